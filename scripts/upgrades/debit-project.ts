@@ -12,7 +12,7 @@ const debit = sagaBuilder("debit")
       throw Object.assign(new Error("the response was lost"), { outcomeUnknown: true });
     },
     lookup: () => ask("lookup"),
-    pendingMs: 86_400_000,
+    pendingMs: Number(env.TEST_PENDING_MS ?? 86_400_000),
   })
   .machine();
 

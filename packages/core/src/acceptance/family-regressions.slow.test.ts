@@ -120,9 +120,9 @@ describe("a late success", () => {
     ["was undone by hand", { outcome: "refused" }],
     [
       "has a skipped compensation that lost its answer",
-      { warnings: [expect.stringContaining("may have taken effect")] },
+      { effects: [{ idempotencyKey: "order/o-1/compensate_charge/1" }] },
     ],
-  ])("of a step that %s is not compensated again unasked", async (what, expected) => {
+  ])("of a step that %s is not compensated under a new key", async (what, expected) => {
     const isByHand = what === "was undone by hand";
     const bank = createBank();
     bank.faults.set("undo charge", "lost");
@@ -206,14 +206,15 @@ describe("a step that was undone twice", () => {
     expect(await summary()).toMatchObject({ letters: 1 });
   });
 
-  it("is reported if a restart compensated it again before the skipped refund landed", async () => {
+  it("is avoided if a restart compensates it again before the skipped refund lands", async () => {
     const bank = createBank();
-    let refunds = 0;
+    const keys: string[] = [];
     const order = sagaBuilder("order")
       .step("charge", {
         ...bank.step("charge"),
         compensateTimeoutMs: 1_000,
-        compensate: (): Promise<unknown> => shop.engine.clock.sleep(++refunds === 1 ? DAY_MS : 0),
+        compensate: ({ idempotencyKey }): Promise<unknown> =>
+          shop.engine.clock.sleep(keys.push(idempotencyKey) === 1 ? DAY_MS : 0),
       })
       .waitFor("approval", { event: "APPROVED", timeoutMs: 1.5 * HOUR_MS })
       .machine();
@@ -222,7 +223,8 @@ describe("a step that was undone twice", () => {
     await shop.run("skip", { answer: "kept" });
     await shop.run("restart");
     await shop.engine.advance(DAY_MS);
-    expect(shop.diagnose().summary).toContain("may have been undone twice");
+    expect(keys).toEqual(Array(2).fill("order/o-1/compensate_charge/1"));
+    expect(await shop.summary()).toMatchObject({ entries: ["charge: undone"], letters: 0 });
   });
 });
 

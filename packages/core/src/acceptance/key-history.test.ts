@@ -167,13 +167,15 @@ describe("a lookup that finds a charge", () => {
     expect(refunds.books).toHaveLength(1);
   });
 
-  it("gives it a second key if the charge was still pending after that refund", async () => {
-    const { run, provider, refunds } = await start("lose response");
+  it("gives it a second key once it is confirmed, if the charge was still pending after that refund", async () => {
+    const { run, provider, refunds, summary } = await start("lose response");
     await run("replay");
     provider.lookupFault = "pending";
     await run("lookup");
     provider.lookupFault = undefined;
     await run("lookup");
+    expect((await run("replay")).warnings).toContainEqual(expect.stringContaining("stays open"));
+    expect([refunds.books.length, (await summary()).letters]).toEqual([1, 1]);
     const { warnings } = await run("replay");
     expect(warnings).toContainEqual(expect.stringContaining("under another key"));
     expect(refunds.books.map(({ key }) => key.split("/").at(-2))).toEqual(["unconfirmed", "late"]);

@@ -42,21 +42,6 @@ async function withLateRefund(kind: "request" | "call" | "item") {
   return { bank, approve, refund, refunds, ...shop };
 }
 
-it.each(["call", "item"] as const)(
-  "a restarted order that fails does not repeat the late refund of a %s",
-  async (kind) => {
-    const { bank, approve, refund, refunds, run, summary } = await withLateRefund(kind);
-    await run("skip", { answer: "kept" });
-    await run("restart");
-    await refund();
-    bank.faults.set("ship", "refused");
-    await approve();
-    expect(new Set(refunds).size).toBe(1);
-    expect(bank.books()).toEqual([]);
-    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
-  },
-);
-
 describe.each(["request", "call", "item"] as const)("the late refund of a %s", (kind) => {
   it("overrides the answer kept, so that a restart charges again", async () => {
     const { bank, approve, refund, run, summary } = await withLateRefund(kind);
@@ -102,6 +87,21 @@ describe.each(["request", "call", "item"] as const)("the late refund of a %s", (
     await run("resolve");
     expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
     expect(bank.books()).toEqual([]);
+  });
+
+  it("keeps a restarted order from its next step, and its advice ends the order", async () => {
+    const { bank, approve, refund, refunds, run, summary, diagnose, kinds } =
+      await withLateRefund(kind);
+    await run("skip", { answer: "kept" });
+    await run("restart");
+    await refund();
+    await approve();
+    expect(await summary()).toMatchObject({ letters: 2 });
+    expect(diagnose().summary).toContain("starts no further step");
+    for (let turn = 0; turn < 5 && diagnose().status === "blocked"; turn += 1)
+      await run(kinds()[0] as "resolve");
+    expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
+    expect([bank.books(), new Set(refunds).size]).toEqual([[], kind === "request" ? 0 : 1]);
   });
 
   it("is reported if the charge was also refunded by hand", async () => {

@@ -8,18 +8,19 @@ import { CHARGE, startIncident } from "./incident-shop.ts";
 const TIMEOUT_MS = 5 * HOUR_MS;
 /** In the order in which the bank queues them. */
 const REQUESTS = ["first charge", "replayed refund", "repeated charge", "own refund"] as const;
-const TWICE = "may have been undone twice";
 
 /** A charge times out, and its replay's refund stays in the bank's queue past the answer `kept` and a restart. */
 async function restartBeforeRefund(kind: string, isConfirmed: boolean) {
   const bank = createBank({ ship: "refused" });
   const clock = simulatedClock();
   const released = new Set<number>();
+  const refunds: unknown[] = [];
   let callCount = 0;
   const { invoke, compensate } = bank.step("charge");
   const queued =
     (perform: typeof invoke | typeof compensate) => async (call: Parameters<typeof invoke>[0]) => {
       const at = callCount++;
+      if (perform === compensate) refunds.push(call.idempotencyKey);
       while (!released.has(at)) await clock.sleep(HOUR_MS / 2);
       await perform(call);
     };
@@ -57,7 +58,11 @@ async function restartBeforeRefund(kind: string, isConfirmed: boolean) {
   await timeOut();
   await shop.run("resolve", { answer: "kept" });
   await shop.run("restart");
-  return { ...shop, bank, land, timeOut };
+  const refundKeys = () => {
+    const commands = shop.queue.filter(({ type }) => type === "refund");
+    return new Set([...refunds, ...commands.map(({ extensions }) => extensions.requestid)]);
+  };
+  return { ...shop, bank, land, timeOut, refundKeys };
 }
 
 describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind) => {
@@ -67,13 +72,13 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
   ])("that was sent %s the charge's confirmation, and outlasts a restart", (_, isConfirmed) => {
     const start = () => restartBeforeRefund(kind, isConfirmed);
 
-    it("is reported if it lands while the charge is repeated", async () => {
+    it("pauses the order if it lands while the charge is repeated", async () => {
       const { bank, land, summary, diagnose } = await start();
       bank.faults.clear();
       await land("replayed refund", "repeated charge");
-      expect(bank.books()).toEqual(["ship"]);
-      expect(await summary()).toMatchObject({ state: "completed", letters: 1 });
-      expect(diagnose().summary).toContain("no longer in effect");
+      expect(bank.books()).toEqual([]);
+      expect(await summary()).toMatchObject({ state: { steps: "ship" }, letters: 2 });
+      expect(diagnose().summary).toContain("starts no further step");
     });
 
     it("is neither awaited nor advised again once it has landed after a further timeout", async () => {
@@ -85,43 +90,38 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
       expect(kinds()[0]).not.toBe("replay");
     });
 
-    it("is reported if it lands while the saga's own refund is in flight", async () => {
-      const { land, run, summary, diagnose } = await start();
-      await land("repeated charge", "replayed refund", "own refund");
-      expect(diagnose().summary).toContain(isConfirmed ? TWICE : "in an unknown order");
-      await run("resolve", { answer: "undone" });
+    it.each([
+      ["before", ["replayed refund", "own refund"]],
+      ["after", ["own refund", "replayed refund"]],
+    ] as const)("is the only refund if it lands %s the saga's own", async (_, order) => {
+      const { bank, land, refundKeys, run, summary, diagnose } = await start();
+      await land("repeated charge", ...order);
+      expect([refundKeys().size, bank.books()]).toEqual([1, []]);
+      // The answer to the repeat could have been the stored one of a refund that preceded the charge.
+      if (!isConfirmed && kind !== "request" && order[0] === "own refund") {
+        expect(diagnose().summary).toContain("may still be in effect");
+        await run("resolve", { answer: "undone" });
+      }
       expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
     });
 
-    it("is reported once if it lands after the saga's own refund", async () => {
-      const { land, run, summary, diagnose } = await start();
-      await land("repeated charge", "own refund", "replayed refund");
-      expect(diagnose().summary).toContain(TWICE);
-      expect(diagnose().summary).toContain("Compensated late: charge");
-      expect(diagnose().summary).not.toContain("not compensated");
-      await run("resolve");
-      await land("replayed refund", "own refund");
-      expect(await summary()).toEqual({
-        state: "failed",
-        entries: ["charge: undone", "ship: refused"],
-        letters: 0,
-      });
-    });
-
-    it("is reported if the saga's own refund has succeeded late", async () => {
-      const { land, timeOut, diagnose } = await start();
+    it("lets the saga end if its own refund has timed out too", async () => {
+      const { bank, land, timeOut, refundKeys, run, summary } = await start();
       await land("repeated charge");
       await timeOut();
       await land("own refund", "replayed refund");
-      expect(diagnose().summary).toContain(TWICE);
+      await run("resume");
+      expect([refundKeys().size, bank.books()]).toEqual([1, []]);
+      expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
     });
 
-    it("is reported after the saga's own refund and a further restart", async () => {
-      const { land, run, diagnose } = await start();
+    it("raises no alarm after the saga's own refund and a further restart", async () => {
+      const { land, run, summary } = await start();
       await land("repeated charge", "own refund");
+      if (!isConfirmed && kind !== "request") await run("resolve", { answer: "undone" });
       await run("restart");
       await land("replayed refund");
-      expect(diagnose().summary).toContain(TWICE);
+      expect(await summary()).toMatchObject({ state: { steps: expect.anything() }, letters: 0 });
     });
   });
 });

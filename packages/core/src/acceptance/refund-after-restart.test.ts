@@ -9,7 +9,7 @@ import { HOUR_MS } from "./forward-shop.ts";
 import { CHARGE, startIncident } from "./incident-shop.ts";
 
 const DAY_MS = 24 * HOUR_MS;
-const WARNING = expect.stringContaining("step 'charge' is already compensated");
+const WARNING = expect.stringContaining("starts no further step");
 const target = { machineId: "order", subject: "o-1" };
 
 /** The charge loses its answer and its refund takes a day. An operator keeps the charge, and restarts the order. */
@@ -55,8 +55,6 @@ async function restartOnKeptCharge(keyLifetimeMs: number, options = {}) {
 
 describe("if a refund lands after a restart has relied on its charge, the dry run warns before", () => {
   it.each([
-    ["cancelling the order", "compensate", 7 * DAY_MS],
-    ["cancelling an order that is paused at the expired key", "compensate", HOUR_MS],
     ["approving the order", "send", 7 * DAY_MS],
     ["supplying the result for the expired key", "skip", HOUR_MS],
   ] as const)("%s", async (_, kind, keyLifetimeMs) => {
@@ -108,7 +106,7 @@ describe("a restarted order whose charge has been refunded late", () => {
     expect(await summary()).toMatchObject({ state: "compensationFailed" });
     await run("resume");
     expect(refunds.size).toBe(1);
-    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+    expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
   });
 
   it("sends no second refund when its own is due for a retry", async () => {
@@ -129,32 +127,43 @@ describe("a restarted order whose charge has been refunded late", () => {
     expect(await engine.client.get("order", "o-1")).toMatchObject({ status: "active" });
     await engine.advance(HOUR_MS);
     expect(refunds.size).toBe(1);
-    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+    expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
   });
 
   it("follows its own refund to the end if the bank has accepted it", async () => {
     let found = "nothing";
-    const { engine, outage, summary } = await restartOnKeptCharge(7 * DAY_MS, {
+    const { engine, outage, refunds, summary } = await restartOnKeptCharge(7 * DAY_MS, {
       compensatePendingMs: 7 * DAY_MS,
       compensateLookup: async () => ({ found }),
     });
     Object.assign(outage, { isOn: true, error: new PendingError() });
     found = "pending";
     await engine.client.cancel("order", "o-1");
-    await engine.advance(3 * DAY_MS);
+    await engine.advance(12 * HOUR_MS);
     expect(await engine.client.get("order", "o-1")).toMatchObject({ status: "active" });
     found = "applied";
     await engine.advance(2 * DAY_MS);
-    expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
+    expect(await summary()).toMatchObject({ state: "failed", entries: [expect.any(String)] });
+    expect(refunds.size).toBe(1);
   });
 
-  it("is refunded once the report is resolved, because the charge may have been repeated by hand", async () => {
+  it("is not refunded again once the report is resolved", async () => {
     const { advice, engine, refunds, run } = await restartOnKeptCharge(7 * DAY_MS);
     await engine.advance(DAY_MS);
     const cancel = advice("compensate");
-    await run("resolve");
-    expect((await run(cancel)).warnings).toEqual([expect.stringContaining("compensate it again")]);
-    expect(refunds.size).toBe(2);
+    await run(advice("resolve"), { answer: "undone" });
+    await run(cancel);
+    expect(refunds.size).toBe(1);
+  });
+
+  it("asks about a charge that was repeated by hand, and does not call it refunded", async () => {
+    const { engine, refunds, run, summary, diagnose } = await restartOnKeptCharge(7 * DAY_MS);
+    await engine.advance(DAY_MS);
+    await run("resolve", { answer: "kept" });
+    await engine.client.cancel("order", "o-1");
+    await engine.advance(HOUR_MS);
+    expect([refunds.size, (await summary()).letters]).toEqual([1, 1]);
+    expect(diagnose().summary).toContain("may still be in effect");
   });
 });
 

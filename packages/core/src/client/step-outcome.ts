@@ -64,9 +64,9 @@ export function pendingCallsOf(
   step: string,
 ): readonly PendingCall[] {
   const byKey = new Map(accepted.map((call) => [call.key, call]));
-  return entriesOf(ledger, step).flatMap(({ key = "", pending, compensation }) => {
+  return entriesOf(ledger, step).flatMap(({ key = "", pending, compensation, followed }) => {
     const call = byKey.get(key);
-    return pending && (call ?? compensation) ? { call, pending } : [];
+    return pending && !followed && (call ?? compensation) ? { call, pending } : [];
   });
 }
 

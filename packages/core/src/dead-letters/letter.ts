@@ -55,6 +55,8 @@ export interface ErrorRecord {
   readonly outcomeUnknown?: true;
   /** Set if the call succeeded, and the transition on its result threw this error. */
   readonly isAfterSuccess?: true;
+  /** Set if the engine reports what a service has answered, after its saga had stopped waiting. */
+  readonly isLateAnswer?: true;
   /** Set if the error is evidence that this attempt had no effect. With neither flag, that is only assumed. */
   readonly refused?: true;
   /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */

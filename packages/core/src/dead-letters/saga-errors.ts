@@ -16,16 +16,10 @@ export function isOutcomeReport(errorName: string | undefined): boolean {
   return isLateReport(errorName) || errorName === "UnknownOutcome" || errorName === "Rejected";
 }
 
-/**
- * Whether an error is the engine's report of anything that a service has answered late. Besides {@link isLateReport}, that
- * covers a rejected compensation, and an `UnknownOutcome` that records an answer instead of the lack of one.
- */
+/** Whether an error is the engine's report of anything that a service has answered late. Releases before 0.8 stored only its name. */
 export function reportsLateAnswer(error: {
   readonly name: string;
-  readonly message: string;
+  readonly isLateAnswer?: true;
 }): boolean {
-  const { name, message } = error;
-  // A replayed compensation can throw an error with any name.
-  if (!isOutcomeReport(name) || !message.startsWith("step '")) return false;
-  return name !== "UnknownOutcome" || !message.includes("' may have taken effect");
+  return error.isLateAnswer ?? isLateReport(error.name);
 }

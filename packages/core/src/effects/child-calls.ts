@@ -189,12 +189,14 @@ async function restart(
     await store.releaseEffects([effect.id], heldDelayMs());
     return undefined;
   }
+  const records = (await lanes.findMembers?.([{ machineId, subject }]))?.[0]?.past;
   let commit: StepCommit;
   try {
     const given = inputOf(env, effect, machineId);
     const input = atEngineTime(env.clock, () => parseInput(lookup.runtime.compiled, given)) ?? null;
     const parent = linkOf(env, effect);
-    commit = planChildRestart(env, lookup.runtime, effect, { instance, ledger, input, parent });
+    const rerun = { instance, ledger, records, input, parent };
+    commit = planChildRestart(env, lookup.runtime, effect, rerun);
   } catch (thrown) {
     return { kind: "failed", error: new ChildStartError(machineId, thrown, false) };
   }

@@ -1,24 +1,20 @@
-import { effectError } from "../planner/effect-error.ts";
-import { wasUndoneByHand } from "../planner/saga/late-answers.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { CALL_INTERRUPTED } from "../ports/errors.ts";
 import { keyOutcomeOf } from "../ports/key-history.ts";
 import type { Found } from "../ports/key-notes.ts";
 import { isAnswered } from "../ports/key-statements.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { wasUndoneByHand } from "../ports/step-history/undone-by-hand.ts";
 import { type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
-import { type GuardedAttempt, waitOrExpire } from "./guard-key.ts";
+import { type GuardedAttempt, stillPending } from "./guard-key.ts";
 import type { StillPending } from "./pending-calls.ts";
 import { recordLateAnswer } from "./record-late.ts";
 import { reportLateSuccess } from "./report-late-success.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
-/**
- * Act on the reply to a follow-up's lookup. A success is a late answer to the accepted call, and the deadline is an unknown
- * outcome.
- */
+/** Act on the reply to a follow-up's lookup. A decision is a late answer to the accepted call. There is no deadline. */
 export async function continueFollowUp(
   deps: CallRunDependencies,
   attempt: Pick<GuardedAttempt, "effect" | "pending">,
@@ -44,30 +40,25 @@ export async function continueFollowUp(
     }
     return ended("applied");
   }
-  if (isRefused) return ended("refused");
-  // An attempt of the key gives the saga its outcome. It takes over once it is pending itself, or at the deadline.
-  if (calls.some(({ pending }) => pending)) return ended("pending");
-  if (policy && calls.some(({ status }) => status === "pending"))
-    return (effect.pending?.ageMs ?? 0) < policy.limitMs
-      ? { kind: "pending", policy, reply }
-      : ended("pending");
+  const reportRefusal = async (): Promise<EffectOutcome> => {
+    if (accepted.call.stepIdempotencyKey === undefined)
+      await whenAvailable(signal, () => reportLateSuccess(deps, accepted, { kind: "refused" }));
+    return ended("refused");
+  };
+  if (isRefused) return wasInterrupted(effect) ? reportRefusal() : ended("refused");
+  // An attempt of the key gives the saga its outcome. It takes over once it is pending itself.
+  if (policy === undefined || calls.some(({ pending }) => pending)) return ended("pending");
+  if (calls.some(({ status }) => status === "pending")) return { kind: "pending", policy, reply };
   if (reply.found === "refused") {
     await recordReply(deps, accepted, reply, { after: effect.call.asks?.errorCount ?? 0 }, control);
-    return ended("refused");
+    return reportRefusal();
   }
   if (reply.found === "applied") {
     const isFound = await whenAvailable(signal, () => isStepNeverUndone(deps, accepted));
     await recordLateAnswer(deps, accepted, reply.outcome, isFound);
     return ended("applied");
   }
-  const outcome = waitOrExpire(deps, attempt, reply, control);
-  if (outcome.kind === "failed") {
-    const why = effectError(deps.env, effect, outcome.error).message;
-    await whenAvailable(signal, () =>
-      reportLateSuccess(deps, accepted, { kind: "unconfirmed", why }),
-    );
-  }
-  return outcome;
+  return stillPending(deps, effect, policy, reply, control);
 }
 
 function wasInterrupted({ deaths, errors }: EffectRecord): boolean {

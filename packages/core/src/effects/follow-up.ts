@@ -1,9 +1,7 @@
 // A follow-up asks about a key that its provider has accepted, although no attempt waits for it any more.
 
 import { readLine } from "../dispatcher/batches/read-line.ts";
-import { versionOf } from "../planner/machines/machine-runtime.ts";
-import { keyPolicyOf } from "../planner/saga/key-policy.ts";
-import { lookupCallOf } from "../planner/saga/lookup-call.ts";
+import { followUpOf } from "../planner/saga/follow-up-call.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { EffectRecord, OpenCall } from "../ports/records.ts";
@@ -24,15 +22,10 @@ export async function startFollowUp(
   { after, data }: { readonly after: number; readonly data: unknown },
 ): Promise<void> {
   const { env, lanes, store } = deps;
-  const version = versionOf(env.machines, effect);
-  if (version.kind === "missing" || !keyPolicyOf(version.runtime, effect.ref)?.pending) return;
+  const progress = storableData(deps, effect, data) ?? effect.call.progress;
+  const lookup = followUpOf(env, { ...effect, call: { ...effect.call, progress } }, after);
+  if (lookup === undefined) return;
   const note = { kind: "accepted", after, at: env.clock.now().toISOString() } as const;
-  const { id: effectId, kind, attempts, call } = effect;
-  const progress = storableData(deps, effect, data) ?? call.progress;
-  const accepted = { ...effect, call: { ...call, progress } };
-  const followUp = { kind, stepIdempotencyKey: call.stepIdempotencyKey, replays: call.replays };
-  const asks = { effectId, attempts, errorCount: after, occurrences: 0, isPaused: false, followUp };
-  const lookup = lookupCallOf(version.runtime, accepted, env.newId(), asks);
   await whenAvailable(NEVER_ABORTED, async () => store.recordKeyNote?.(effect.id, note));
   await commitAndClaim(deps, async () => {
     const line = await readLine(lanes, effect);

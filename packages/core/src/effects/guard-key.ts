@@ -1,6 +1,6 @@
 // Makes the attempt of a call as `decideKey` says, and adds to the key's history.
 
-import type { KeyPolicy } from "../charts/logic.ts";
+import type { KeyPolicy, PendingPolicy } from "../charts/logic.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
@@ -147,23 +147,40 @@ async function settleWithoutSending(
 }
 
 /** An accepted call whose lookup has not decided stays pending until its deadline. */
-export function waitOrExpire(
+function waitOrExpire(
+  deps: CallRunDependencies,
+  { effect, pending: policy }: GuardedAttempt,
+  reply: Reply | undefined,
+  control: CallControl,
+): EffectOutcome | StillPending {
+  if (policy !== undefined && (effect.pending?.ageMs ?? 0) < policy.limitMs)
+    return stillPending(deps, effect, policy, reply, control);
+  const error = errorOfReply(reply);
+  const last = error?.message ?? (reply ? "its lookup found nothing" : "it has no lookup");
+  return {
+    kind: "failed",
+    error: withBug(new PendingExpiredError(effect.src, last), bugOf(error)),
+  };
+}
+
+/** How an attempt of an accepted call ends if its lookup has not decided. */
+export function stillPending(
   { env, log }: CallRunDependencies,
-  { effect, pending: policy }: Pick<GuardedAttempt, "effect" | "pending">,
+  effect: EffectRecord,
+  policy: PendingPolicy,
   reply: Reply | undefined,
   { reason }: CallControl,
-): EffectOutcome | StillPending {
-  const error = reply && "outcome" in reply ? Object(reply.outcome).error : undefined;
-  if (policy === undefined || (effect.pending?.ageMs ?? 0) >= policy.limitMs) {
-    const last = error?.message ?? (reply ? "its lookup found nothing" : "it has no lookup");
-    return {
-      kind: "failed",
-      error: withBug(new PendingExpiredError(effect.src, last), bugOf(error)),
-    };
-  }
+): StillPending {
+  const error = errorOfReply(reply);
   if (error instanceof LookupFailedError && reason === undefined)
     log.stillPending(effect, "lookup", effectError(env, effect, error));
-  return { kind: "pending", policy, data: error?.data, reply };
+  const data = error instanceof LookupPendingError ? error.data : undefined;
+  return { kind: "pending", policy, data, reply };
+}
+
+function errorOfReply(reply: Reply | undefined): Error | undefined {
+  const outcome = reply && "outcome" in reply ? reply.outcome : undefined;
+  return outcome?.kind === "failed" && outcome.error instanceof Error ? outcome.error : undefined;
 }
 
 /** @param after - see {@link KeyNote} */

@@ -91,7 +91,7 @@ export async function parkCall(
   const stored = storableData(deps, effect, data);
   const hasChanged =
     stored !== undefined && JSON.stringify(stored) !== JSON.stringify(call.progress);
-  const delayMs = nextLookupInMs(policy, pending);
+  const delayMs = nextLookupInMs(call.asks ? { limitMs: Infinity } : policy, pending);
   const at = deps.env.clock.now().toISOString();
   const lastLookup = lastLookupAfter(deps, effect, reply, at);
   const hasNewFinding = lastLookup?.found !== pending?.lastLookup?.found;

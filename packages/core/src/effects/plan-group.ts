@@ -85,6 +85,7 @@ export function itemsToUndo(
       item,
       result: status === "done" ? output : lateOutputOf([late ?? null]).lateOutput,
       stepIdempotencyKey: idempotencyKey,
+      reusedKey: call.undoKeys?.[idempotencyKey],
     }));
 }
 
@@ -183,7 +184,8 @@ function itemWrite(
       ...lookupMarkOf(runtime, ref),
       ...((isRepeated || reusedKey) && { repeatsKey: true }),
       stepIdempotencyKey,
-      ...(call.followsRestart && { followsRestart: true }),
+      // A step is checked once, with its group. So is a compensation, unless an earlier one may have been made.
+      ...(stepIdempotencyKey && (reusedKey || call.followsRestart) && { reliesOnOperator: true }),
       distrustsErrors: call.distrustsErrors,
       pausesOnBugs: call.pausesOnBugs,
       correlationId: call.correlationId,

@@ -7,16 +7,12 @@ import { type MachineRuntime, versionOf } from "../planner/machines/machine-runt
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
 import {
-  isCompensatedAfter,
   judgeFinding,
-  judgeLateCompensation,
+  judgeLateRefusal,
   judgeLateSuccess,
-  wasUndoneByHand,
-  wasUndoneThroughLetter,
+  judgeLateUndo,
 } from "../planner/saga/late-answers.ts";
-import { countLateResponses } from "../planner/saga/replay-key.ts";
 import {
-  type Evidence,
   reportUnknownOutcome,
   type UnknownOutcome,
 } from "../planner/saga/report-unknown-outcome.ts";
@@ -32,27 +28,39 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
+import { keyOutcomeOf } from "../ports/key-history.ts";
 import { isAnswered } from "../ports/key-statements.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { dispositionOf } from "../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
 import { abandonedCallOf } from "../ports/saga-work-keys.ts";
 import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
+import { decideStep } from "../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../ports/step-history/step-history.ts";
+import { wasUndoneByHand } from "../ports/step-history/undone-by-hand.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
+import { readStepRecords } from "./read-step-records.ts";
 
 export interface LateSuccessDependencies {
   readonly env: PlanEnvironment;
   readonly lanes: Pick<
     LaneStore,
-    "load" | "commit" | "findLedger" | "findLetter" | "findMembers" | "findKeyCalls"
+    | "load"
+    | "commit"
+    | "findLedger"
+    | "findLetter"
+    | "findMembers"
+    | "findKeyCalls"
+    | "findPastLetters"
   >;
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
-/** A response, a lookup's finding, or the deadline of an accepted call, which may have succeeded unseen. */
-type News = Extract<Evidence, { readonly kind: "late" | "found" | "unconfirmed" }>;
+/** A response, a lookup's finding of either kind, or the success of a compensation that has repeated an earlier run's key. */
+interface News {
+  readonly kind: "late" | "found" | "refused" | "repeated";
+}
 
 /** What a decision has seen that still holds if its commit conflicts. */
 interface Seen {
@@ -63,7 +71,7 @@ interface Seen {
 /**
  * Record in a call's dead letter that it succeeded after its saga had abandoned it, or had begun to compensate its step.
  * A resolved dead letter is reopened, because a compensation may have run before the call took effect. The late success
- * of a compensation is reported on the step that it undoes.
+ * of a compensation is reported on the step that it undoes, and so is a refusal that contradicts an operator.
  * A saga that is still retrying the step with the same idempotency key needs no dead letter, since it reports the call
  * itself if it stops retrying.
  *
@@ -106,8 +114,10 @@ async function reportOnce(
   const ledger = (await lanes.findLedger?.(instance)) ?? [];
   const entry = ledger.find((one) => one.key === key);
   const late = !step
-    ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, stored))
-    : await outcomeOfCall({ lanes, store, runtime, step, instance, entry }, effect, stored);
+    ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, news))
+    : news.kind === "refused"
+      ? await outcomeOfRefusal(lanes, effect, entry)
+      : await outcomeOfCall({ lanes, store, runtime, step, instance, entry }, effect, stored);
   seen.wasInTime ||= late === undefined;
   const isCovered = seen.wasInTime && news.kind === "late" && late?.evidence.kind === "overtaken";
   const outcome = late && !isCovered ? judgeNews(late, news, entry) : undefined;
@@ -132,10 +142,19 @@ function judgeNews(
   news: News,
   entry: LedgerEntry | undefined,
 ): UnknownOutcome | undefined {
-  if (news.kind === "found") return judgeFinding(asResponse, entry);
-  return news.kind === "late"
-    ? asResponse
-    : { ...asResponse, evidence: news, resolution: undefined };
+  return news.kind === "found" ? judgeFinding(asResponse, entry) : asResponse;
+}
+
+/** A refusal contradicts an operator who has supplied the step's result, or has answered that it took effect. */
+async function outcomeOfRefusal(
+  lanes: LateSuccessDependencies["lanes"],
+  effect: EffectRecord,
+  entry: LedgerEntry | undefined,
+): Promise<UnknownOutcome | undefined> {
+  const judged = judgeLateRefusal(entry);
+  if (judged === undefined || (judged.resolution && entry?.declared !== "applied"))
+    return undefined;
+  return { call: await asFirstAttempt(lanes, effect), evidence: judged.evidence };
 }
 
 /** A saga's step, with the ledger entry of the key that has succeeded. */
@@ -170,75 +189,33 @@ interface LateCompensation
   readonly entry: LedgerEntry;
 }
 
-/** Only a compensation that an operator has skipped or replayed needs a report. The saga itself repeats any other. */
+/** A compensation whose key is still being attempted, or has succeeded in time, needs no report. */
 async function outcomeOfCompensation(
   { lanes, runtime: { saga }, instance, entry }: LateCompensation,
   effect: EffectRecord,
-  stored: CallStatus | undefined,
+  news: News,
 ): Promise<UnknownOutcome | undefined> {
-  const { replays } = effect.call;
+  const { idempotencyKey: confirms, call: undoing } = effect;
   const step = saga?.calls.get(entry.step);
-  const skip = skipAnswersOf(instance.snapshot)?.[entry.key ?? ""];
-  const isSkipped = skip !== undefined && skip.revision > effect.revision;
-  const hasEnded = stored?.status !== "pending" && stored?.status !== "done";
-  const isUndone = hasEnded && (await isUndoneAbove(lanes, instance));
   if (step === undefined) return undefined;
-  const letter = entry.deadLetterId ? await lanes.findLetter?.(entry.deadLetterId) : undefined;
-  const isLetterResolved = letter?.resolvedAt !== undefined;
-  // A skip without an answer is not in the snapshot. It matters once the step's own dead letter is answered or replayed.
-  const isSettled =
-    letter?.reason === "unknown_outcome" &&
-    step.child === undefined &&
-    (isLetterResolved ? dispositionOf(entry) !== "resolved" : wasUndoneByHand(entry));
-  const isUnawaited = replays
-    ? hasEnded
-    : isSkipped || (isSettled && (await isAbandoned(lanes, effect)));
-  if (!isUndone && !isUnawaited) return undefined;
-  const isSecond =
-    step.child === undefined &&
-    wasUndoneThroughLetter(letter) &&
-    (await isAbandoned(lanes, effect));
-  const isRepeated =
-    replays !== undefined &&
-    isSettled &&
-    isLetterResolved &&
-    entry.isPending &&
-    isCompensatedAfter(instance, entry, effect.revision);
-  const judged = judgeLateCompensation(instance, entry, {
-    wasSentAfterSuccess: replays?.isAfterSuccess === true,
-    isUndoneAbove: isUndone,
-    isLetterResolved,
-    isLetterOfSaga: letter?.source === "state" && step.child === undefined,
-    isSecond,
-    isRepeated,
-    sentAt: effect.revision,
-  });
+  const records = await readStepRecords(lanes, effect);
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
-  const { revision } = (replays && abandonedCallOf(replays)) ?? effect;
+  const { revision } = (undoing.replays && abandonedCallOf(undoing.replays)) ?? effect;
   const call = { ...effect, ref, src: step.src, revision };
-  if (judged?.resolution !== undefined && (await hasStepSucceededSince(lanes, effect)))
-    return { call, evidence: { kind: "undone-unordered" } };
+  const own = records.calls.filter(({ idempotencyKey }) => idempotencyKey === confirms);
+  if (news.kind === "repeated") {
+    const isNew = !keyOutcomeOf(own).hasSucceeded;
+    const history = stepHistoryOf({ instance, records }, entry, isNew ? { confirms } : {});
+    const isOpen = records.letters.some((one) => one.id === entry.deadLetterId && !one.resolution);
+    return decideStep(history).isCleared || isOpen
+      ? undefined
+      : { call, evidence: { kind: "undo-spent" } };
+  }
+  if (own.some((one) => one.status === "pending" || isAnswered(one))) return undefined;
+  const isAbove = await isUndoneAbove(lanes, instance);
+  const history = stepHistoryOf({ instance, records }, entry, { confirms, isUndoneAbove: isAbove });
+  const judged = judgeLateUndo(history, entry, records.letters);
   return judged && { call, ...judged };
-}
-
-/** Whether a further attempt of a step has succeeded late since this replay's key was sent. */
-async function hasStepSucceededSince(
-  lanes: LateSuccessDependencies["lanes"],
-  replay: EffectRecord,
-): Promise<boolean> {
-  const { replays, stepIdempotencyKey: key = "" } = replay.call;
-  if (replays?.lateResponseCount === undefined) return false;
-  const calls = (await lanes.findKeyCalls?.(replay, [key])) ?? [];
-  return countLateResponses(calls, key) > replays.lateResponseCount;
-}
-
-/** Whether every call with this call's key has ended without a result from its service. */
-async function isAbandoned(
-  lanes: LateSuccessDependencies["lanes"],
-  effect: EffectRecord,
-): Promise<boolean> {
-  const calls = await lanes.findKeyCalls?.(effect, [effect.idempotencyKey]);
-  return calls?.every((call) => call.status !== "pending" && !isAnswered(call)) ?? false;
 }
 
 /** A chart retries a step with new calls. Those that share a key also share the dead letter of the first one's revision. */

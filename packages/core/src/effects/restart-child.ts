@@ -1,11 +1,10 @@
 import { atEngineTime } from "../kernel/engine-time.ts";
-import type { JsonValue } from "../kernel/json.ts";
 import type { MachineRuntime } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
-import { restartSaga } from "../planner/saga/restart-saga.ts";
-import { awaitedChildOf, type ParentLink } from "../ports/child-calls.ts";
+import { restartSaga, type SagaRestart } from "../planner/saga/restart-saga.ts";
+import { awaitedChildOf } from "../ports/child-calls.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { awaitsOperator, leavesOf } from "../ports/ledger-standing.ts";
+import { awaitsOperator, leavesOf, mayStillChange } from "../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 
@@ -22,7 +21,10 @@ export function asksForRestart({ call, replay }: EffectRecord, child: InstanceRe
 export function canRestart(child: InstanceRecord, ledger: readonly LedgerEntry[]): boolean {
   const isBusy = leavesOf(ledger).some(
     ({ entry, path }) =>
-      entry.isPending || awaitsOperator(entry) || path.some((one) => one.child?.phase === "failed"),
+      entry.isPending ||
+      mayStillChange(entry) ||
+      awaitsOperator(entry) ||
+      path.some((one) => one.child?.phase === "failed"),
   );
   return child.phase !== "failed" && !isBusy;
 }
@@ -37,12 +39,7 @@ export function planChildRestart(
   env: PlanEnvironment,
   runtime: MachineRuntime,
   { id, commandId, causeEventId, causeDepth, call }: EffectRecord,
-  restart: {
-    readonly instance: InstanceRecord;
-    readonly ledger: readonly LedgerEntry[];
-    readonly input: JsonValue;
-    readonly parent: ParentLink;
-  },
+  restart: SagaRestart,
 ): StepCommit {
   const cause = {
     kind: "command",

@@ -35,15 +35,16 @@ import {
 } from "./errors.ts";
 import { startFollowUp } from "./follow-up.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
-import { isUndoneAlready } from "./is-undone-already.ts";
+import { guardStep, needsStepGuard, repeatsUndo } from "./guard-step.ts";
 import { withStoppedGroup } from "./item-calls.ts";
 import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
 import { parkCall } from "./pending-calls.ts";
 import { noteAfterTimeout, recordLate } from "./record-late.ts";
+import { reportLateSuccess } from "./report-late-success.ts";
 import { runLookup } from "./run-lookup.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
-import { whenAvailable } from "./when-available.ts";
+import { NEVER_ABORTED, whenAvailable } from "./when-available.ts";
 
 /** The limit on the JSON of a saga's results. A worker loads them as one text. */
 const RESULTS_LENGTH_MAX = 64 * 2 ** 20;
@@ -79,6 +80,11 @@ export async function runCall(
     const error = new SagaTooLargeError(effect.ref, RESULTS_LENGTH_MAX);
     return deps.onResult(effect, { kind: "failed", error });
   }
+  if (needsStepGuard(effect)) {
+    const outcome = await whenAvailable(controller.signal, () => guardStep(deps, effect));
+    if (controller.reason !== undefined) return;
+    if (outcome !== undefined) return settleAttempt(deps, effect, policy, controller, outcome);
+  }
   const ready = deps.items.owns(effect) ? await deps.items.prepare(effect, controller) : resumed;
   if (ready === undefined) return;
   const child = childCallOf(deps.env, ready);
@@ -91,11 +97,7 @@ export async function runCall(
   const history = needsHistory(ready, keys)
     ? await loadKeyHistory(deps, ready, keys, controller)
     : undefined;
-  const isUndone =
-    ready.call.followsRestart &&
-    (await whenAvailable(controller.signal, () => isUndoneAlready(deps, ready, history)));
   if (controller.reason !== undefined) return;
-  if (isUndone) return deps.onResult(ready, { kind: "answered", output: null });
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
@@ -201,6 +203,11 @@ async function settleAttempt(
     return recordLate(deps, effect, outcome);
   }
   if (outcome.kind === "answered") {
+    // Before the result, so that a crash cannot lose the report.
+    if (repeatsUndo(effect))
+      await whenAvailable(NEVER_ABORTED, () =>
+        reportLateSuccess(deps, effect, { kind: "repeated" }),
+      );
     if (!isCallback(effect.call)) deps.onResult(effect, outcome);
     return;
   }

@@ -82,7 +82,7 @@ const ACTIONS = {
     label: "Terminate",
     verb: "Terminate the instance",
     description:
-      "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events.",
+      "Stops the instance at once, in its current state. Nothing is compensated, and it accepts no more events. For a saga that has ended, this only stops asking about its pending calls.",
     inBulk: ["Terminate {instance}", "terminated"],
   },
   restart: {

@@ -8,7 +8,7 @@ import { engineNow } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
-import { runOf, type SagaRun, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
+import { type CarriedKeys, runOf, type SkipAnswers, stepCallsOf } from "../ports/saga-snapshot.ts";
 import type {
   EffectWrite,
   EventWrite,
@@ -29,6 +29,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
+import { refuseContradictedRequest } from "./saga/contradicted-step.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { refuseInvalidTime } from "./saga/invalid-time.ts";
 import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
@@ -64,7 +65,9 @@ export interface StepCause {
 type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
   Pick<CallFacts, "unconfirmed" | "refusedRef" | "repeatedKeys"> & {
     /** Given by a restart, which begins a new run of the saga. */
-    readonly carried?: Pick<SagaRun, "reused" | "spentUndos">;
+    readonly carried?: CarriedKeys;
+    /** Set if the step takes a result that an operator has supplied or repaired, and that a provider may contradict. */
+    readonly reliesOnOperator?: boolean | undefined;
     /** Given by a command of the parent of a child saga. */
     readonly parent?: ParentLink | undefined;
     /** Given by a skipped compensation, or by a restart. */
@@ -85,13 +88,15 @@ export function buildStepCommit(
   const { receipt, audit = [], unconfirmed, refusedRef, repeatedKeys } = extras;
   const { carried, parent, answers } = extras;
   const revision = (instance?.revision ?? 0) + 1;
-  const run = runtime.saga && runOfStep(runtime.saga, instance, cause, carried);
+  const ofStep = runtime.saga && runOfStep(runtime.saga, instance, cause, carried);
+  const run = ofStep && extras.reliesOnOperator ? { ...ofStep, reliesOnOperator: true } : ofStep;
   const { kind, event, causeEventId } = cause;
   const facts = { revision, run, kind, event, causeEventId, unconfirmed, refusedRef, repeatedKeys };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
   const inherited = parentOf(instance?.snapshot) ?? parent;
   refuseInvalidTime(runtime, step, event, inherited);
+  refuseContradictedRequest(env, runtime, step, event);
   const correlationId = instance?.correlationId ?? cause.correlationId;
   const effects = step.effects.map((effect) => {
     const own = workCauseOf(runtime, correlationId, cause, effect.deferredCause);

@@ -161,6 +161,21 @@ export class LookupRefusedError extends SagascopeError {
   }
 }
 
+/** A step was not started, because a provider has contradicted an earlier one. This pauses the saga. */
+export class StepContradictedError extends SagascopeError {
+  readonly code = "STEP_CONTRADICTED";
+  readonly fault = "message";
+  readonly nonRetryable = true;
+  readonly outcomeUnknown = false;
+
+  /** @param step - the contradicted one */
+  constructor(step: string) {
+    super(
+      `the saga starts no further step, because it relies on step '${step}', which its provider has since refused or compensated: cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter`,
+    );
+  }
+}
+
 /** Whether no further attempt follows this error, whatever the retry policy allows. */
 export function endsAttempts(error: unknown): boolean {
   return (

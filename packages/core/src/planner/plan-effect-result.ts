@@ -59,7 +59,10 @@ function answeredPlan(
       step,
       causeOf(effect, instance, `done.invoke.${effect.ref}`),
       doneSettlements(effect, output),
-      { audit: concludedAudit(effect, "processed", true) },
+      {
+        audit: concludedAudit(effect, "processed", true),
+        reliesOnOperator: effect.call.child !== undefined && effect.commandId !== undefined,
+      },
     );
     return { outcome: "processed", step, commit };
   } catch (error) {

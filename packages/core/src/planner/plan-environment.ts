@@ -38,4 +38,6 @@ export interface PlanEnvironment {
   readonly relayAttemptsMax: (relay: string) => number;
   /** The delay before the next attempt, given the attempts so far. */
   readonly retryDelayMs: (attempts: number) => number;
+  /** Set for the work of one saga, while a provider contradicts a step that it relies on. */
+  readonly contradiction?: Error | undefined;
 }

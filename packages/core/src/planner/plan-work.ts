@@ -15,6 +15,8 @@ import { planEffectResult } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { planRelayResult } from "./plan-relay-result.ts";
 import { planTimer, planTimerFailure } from "./plan-timer.ts";
+import { withContradiction } from "./saga/contradicted-step.ts";
+import { followExpired } from "./saga/follow-up-call.ts";
 import { isItem } from "./saga/item-groups.ts";
 import { planItemResult } from "./saga/plan-item-result.ts";
 import { planLookupResult } from "./saga/plan-lookup-result.ts";
@@ -36,10 +38,12 @@ export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: L
   );
 }
 
-function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
+function planKindOfWork(shared: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
   const { work } = prepared;
-  if (work.kind !== "relay-result" && isReferring(loaded.instance(laneOf(work))?.snapshot))
+  const lane = laneOf(work);
+  if (work.kind !== "relay-result" && isReferring(loaded.instance(lane)?.snapshot))
     return { outcome: "held", why: RESULT_IS_MISSING };
+  const env = withContradiction(shared, loaded.ledger?.(lane));
   switch (work.kind) {
     case "delivery": {
       if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };
@@ -66,7 +70,7 @@ function planKindOfWork(env: PlanEnvironment, prepared: PreparedWork, loaded: Lo
             causeEnvelope,
             undoneStep,
           });
-      return withReopening(effect, plan);
+      return withReopening(effect, followExpired(env, work, plan));
     }
     case "relay-result":
       return planRelayResult(env, work.delivery, work.outcome);

@@ -82,6 +82,10 @@ export interface LedgerEntry {
   readonly isUnsent?: true;
   /** Set while the provider has accepted the step or its compensation, and has not finished it. */
   readonly pending?: PendingTimes;
+  /** With `pending`: which of the two the saga no longer waits for. It is followed without a deadline, and `until` has passed. */
+  readonly followed?: "step" | "compensation";
+  /** Set if the saga counts on the step, although its provider has refused it, or has confirmed a compensation. */
+  readonly isContradicted?: true;
   /** Set if the saga no longer uses this key, because of a restart, a rewind or an attempt with another key. */
   readonly isSuperseded?: true;
   /** Set if the step is declared `readOnly`, so that it has no effect in any state. */

@@ -134,6 +134,12 @@ export function awaitsOperator({ state, deadLetterId }: LedgerEntry): boolean {
   return state === "unknown" && deadLetterId !== undefined;
 }
 
+/** Whether a provider may still finish a call of the entry that a restart would not wait for. */
+export function mayStillChange(entry: LedgerEntry): boolean {
+  const isReused = standingOf(entry) !== "cleared" && !entry.isSuperseded;
+  return entry.followed === "compensation" || (entry.followed === "step" && !isReused);
+}
+
 /** An entry of a saga or of one of its descendants. */
 export interface Leaf {
   readonly entry: LedgerEntry;
@@ -158,6 +164,17 @@ export function leavesOf(
       hasOnlyRead(entry, below);
     return isExplained ? below : [...below, { entry, path }];
   });
+}
+
+/** The first step that keeps a running saga from starting another, in itself or in a child that it has completed. */
+export function findContradicted(ledger: readonly LedgerEntry[]): Leaf | undefined {
+  for (const entry of ledger) {
+    const { isContradicted, isSuperseded, child } = entry;
+    if (isContradicted) return { entry, path: [] };
+    const below = !isSuperseded && child?.phase === "completed" && findContradicted(child.ledger);
+    if (below) return { entry: below.entry, path: [entry, ...below.path] };
+  }
+  return undefined;
 }
 
 /** Whether an entry's child completed with read-only steps alone, and nothing has tried to compensate it. */

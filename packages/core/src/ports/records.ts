@@ -346,11 +346,20 @@ export interface PastLetter {
   readonly revision?: number | null;
 }
 
+/** A lookup that is repeated until a key's provider has decided. */
+export interface FollowUp {
+  readonly key: string;
+  /** Null until its first lookup has ended. */
+  readonly pending: PendingState | null;
+}
+
 /** The records that a saga's ledger needs besides its snapshot, oldest first. */
 export interface SagaRecords {
   readonly calls: readonly PastCall[];
   /** The dead letters of unknown outcomes, that of the saga's current state, and the open ones of its calls. */
   readonly letters: readonly PastLetter[];
+  /** The accepted keys that no call waits for any more, and that their providers have yet to decide. */
+  readonly followUps?: readonly FollowUp[] | undefined;
   /** The existing children of the calls, by subject. */
   readonly children?: ReadonlyMap<string, ChildLedger>;
 }

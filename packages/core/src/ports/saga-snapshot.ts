@@ -1,5 +1,7 @@
 // The fields that the planner adds to a saga's snapshot, and their readers.
-import type { JsonValue } from "../kernel/json.ts";
+
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { parseRequestId, type Undo } from "../sagas/request-id.ts";
 import type { Answer } from "./ledger-entry.ts";
 
 /** The latest call of a saga step. */
@@ -78,6 +80,10 @@ export type SagaRun = {
    * compensation with that id as a duplicate.
    */
   readonly spentUndos?: readonly string[];
+  /** By a reused key or request id: that of an earlier compensation which may have been made, and which the next one repeats. */
+  readonly undoKeys?: Readonly<Record<string, string>>;
+  /** See {@link reliesOnOperator}. */
+  readonly reliesOnOperator?: boolean;
   /** The ref of the failed compensation, or the name of the paused request, that an operator last repeated. */
   readonly retried?: string;
   /** The id of the envelope that first asked for a cancellation. */
@@ -90,9 +96,21 @@ export function runOf(snapshot: JsonValue | undefined): SagaRun | undefined {
 }
 
 /** The suffix of the id with which a saga compensates a request itself. */
-export function ownUndoOf(run: SagaRun | undefined, requestId: string): "undo" | "undo-late" {
-  return run?.spentUndos?.includes(requestId) ? "undo-late" : "undo";
+export function ownUndoOf(run: SagaRun | undefined, requestId: string): Undo {
+  const repeated = parseRequestId(run?.undoKeys?.[requestId])?.undo;
+  return repeated ?? (run?.spentUndos?.includes(requestId) ? "undo-late" : "undo");
 }
+
+/**
+ * Whether a run goes on from an operator's statement that a provider may still contradict. Only such a run reads its ledger
+ * before each step. A restart by a release before 0.8 did not record this.
+ */
+export function reliesOnOperator(run: SagaRun | undefined): boolean {
+  return run?.reliesOnOperator ?? run?.isRestarted ?? false;
+}
+
+/** What a restart passes on to the new run. */
+export type CarriedKeys = Pick<SagaRun, "reused" | "spentUndos" | "undoKeys" | "reliesOnOperator">;
 
 /** The keys that a step's next call must reuse. */
 export function reusedKeysOf(
@@ -127,4 +145,10 @@ export type SkipAnswers = Readonly<Record<string, RecordedAnswer>>;
 /** The answers recorded in a snapshot. */
 export function skipAnswersOf(snapshot: unknown): SkipAnswers | undefined {
   return (snapshot as { readonly answers?: SkipAnswers } | null | undefined)?.answers;
+}
+
+/** Whether the saga's current run has a result for the step. */
+export function hasResult(snapshot: JsonValue, step: string): boolean {
+  const { context } = snapshot as { readonly context?: { readonly results?: JsonObject } };
+  return Object.hasOwn(context?.results ?? {}, step);
 }

@@ -262,7 +262,11 @@ export interface EffectCall {
   readonly restartsChild?: true;
   /** Set if an earlier call had this idempotency key, and this call is not merely the next attempt of a step. */
   readonly repeatsKey?: true;
-  /** Set for a compensation of a restarted saga, whose step an earlier run's compensation may have undone late. */
+  /** For the compensation of a `forEach`: by the key of an item, that of an earlier compensation which it repeats. */
+  readonly undoKeys?: Readonly<Record<string, string>>;
+  /** Set if a provider may have contradicted a step of the call's saga, so that its history is read before each attempt. */
+  readonly reliesOnOperator?: true;
+  /** What release 0.7 stored instead, for a compensation. */
   readonly followsRestart?: true;
   /** Set if the code that planned the call has a lookup, and so sends the reference that the lookup searches for. */
   readonly hasLookup?: true;

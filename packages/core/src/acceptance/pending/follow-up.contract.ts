@@ -126,13 +126,13 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       expect(await shop.advice()).toEqual(["compensate"]);
     });
 
-    it("is an unknown outcome again at its deadline", async () => {
+    it("is still followed after its deadline", async () => {
       const shop = await openOrder("invoke");
       await shop.onLetter("resolve", "no-effect");
       await shop.accept();
-      await shop.pass(13 * DAY_MS);
-      expect(await shop.letters()).toEqual([]);
-      await shop.pass(DAY_MS);
+      await shop.pass(60 * DAY_MS);
+      expect([await shop.letters(), (await shop.entry())?.followed]).toEqual([[], "step"]);
+      await shop.finish("applied");
       expect(await shop.letters()).toEqual(["unknown_outcome"]);
     });
 
@@ -150,10 +150,10 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
         keyLifetimeMs: 2 * DAY_MS,
       });
       await shop.accept();
+      await shop.pass(2 * MINUTE_MS);
       const before = shop.bank.asked.length;
-      await shop.pass(MINUTE_MS);
-      await shop.pass(MINUTE_MS);
-      expect(shop.bank.asked).toHaveLength(before + 1);
+      await shop.pass(1_000);
+      expect([shop.bank.asked.length, await shop.letters()]).toEqual([before, []]);
       shop.bank.finish("applied");
       await shop.pass(DAY_MS);
       expect([await shop.state(), await shop.letters()]).toEqual(["completed", []]);
@@ -182,14 +182,14 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     it.each([
       ["succeeds", "applied", ["unknown_outcome"]],
       ["is refused", "refused", []],
-      ["passes its deadline", undefined, ["unknown_outcome"]],
     ] as const)("and %s after the order has shipped", async (_, status, letters) => {
       const shop = await openOrder("compensate");
       await shop.operate({ kind: "skip", answer: "kept" });
       await shop.restart();
       await shop.accept();
       expect([await shop.state(), await shop.letters()]).toEqual(["completed", []]);
-      await (status ? shop.finish(status) : shop.pass(30 * DAY_MS));
+      await shop.pass(60 * DAY_MS);
+      await shop.finish(status);
       expect(await shop.letters()).toEqual(letters);
     });
 

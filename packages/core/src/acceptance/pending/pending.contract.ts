@@ -6,6 +6,7 @@ import { effectText } from "../../operations/words.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
+import { endedCallContract } from "./ended-call.contract.ts";
 import { followUpContract } from "./follow-up.contract.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
@@ -31,6 +32,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
   }
 
   followUpContract(openBackend);
+  endedCallContract(openBackend);
 
   describe("a pending call", () => {
     it.each([
@@ -483,14 +485,14 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       expect([await shop.state(), bank.sent.length]).toEqual(["completed", 1]);
     });
 
-    it("is warned before skipping a pending call, and cannot answer for one", async () => {
+    it("is warned before skipping a pending step or refund", async () => {
       const { bank, ...shop } = await openOrder({}, declines);
       await shop.start();
       const { warnings } = await shop.operate({ kind: "skip", output: { id: "by hand" } });
       expect(String(warnings)).toContain("may still finish 'charge'");
-      const { refusals } = await shop.operate({ kind: "skip", answer: "kept" });
-      expect(String(refusals)).toContain("the provider may still finish");
       expect([await shop.state(), bank.sent.length]).toEqual([{ compensating: "charge" }, 2]);
+      const ofRefund = await shop.operate({ kind: "skip", answer: "kept" });
+      expect(String(ofRefund.warnings)).toContain("the provider may still finish");
     });
 
     it("renews the deadline with a resume, which ends at once and sends nothing", async () => {
@@ -516,6 +518,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       await shop.start();
       await shop.pass(14 * DAY_MS);
       bank.finish("applied");
+      await shop.wake();
       expect(await shop.onLetter("replay")).toMatchObject({ outcome: "pending" });
       expect(await shop.onLetter("replay")).toMatchObject({ outcome: "refused" });
       expect(await shop.onLetter("resolve", "kept")).toMatchObject({ outcome: "refused" });

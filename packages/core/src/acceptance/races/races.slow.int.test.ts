@@ -32,6 +32,7 @@ const SAMPLE: readonly string[] = [
   "pending call past its deadline / resume / finding applied",
   "call with a follow-up / resolve no-effect / pending call found applied",
   "pending refund / retry / pending call found refused",
+  "overdue refund / skip undone / pending call found applied",
   "paused request in a child / resume / compensate at the parent",
   "paused request in a child / resume at the parent / late refusal",
   "paused pivot / abandon pivot / late refusal",

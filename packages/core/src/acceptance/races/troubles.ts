@@ -94,6 +94,7 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
   "pending call past its deadline": [LATER, { charge: "pends" }, "deadline"],
   "call with a follow-up": [ABANDONING, { charge: "pends" }, "deadline", "lookup", "pause"],
   "pending refund": [LATER, { ship: "declines", "undo charge": "pends" }, "pause"],
+  "overdue refund": [LATER, { ship: "declines", "undo charge": "pends" }, "deadline", "pause"],
   "paused request": [PAUSING_REQUEST, SILENT, "timeout"],
   "paused pivot": [PIVOT, SILENT, "timeout"],
   "retrying after the pivot": [PAST_PIVOT, SILENT, "timeout"],

@@ -97,6 +97,8 @@ export interface Providers extends Pick<PendingBank<Request>, "abort" | "takeWeb
   readonly lookups: readonly { readonly order: Order; readonly found: string }[];
   receivePayment(order: Order, step: Step, id: string): void;
   undoByHand(entry: Entry): void;
+  /** Put an effect that was undone into the books again. */
+  repeatByHand(entry: Entry): void;
   /** Whether a request of this order's family has yet to take effect, not counting those in a queue. */
   isBusyWith(order: Order): boolean;
   /** The requests that wait in a queue, oldest first. */
@@ -305,6 +307,8 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
       requests.some((one) => one.key === key && BEHAVIOURS[one.behaviour].takesEffect),
     receivePayment: book,
     undoByHand: ({ step, id }) => reverse(step, id, "hand"),
+    repeatByHand: ({ step, id }) =>
+      void Object.assign(ledgers[step.provider].get(id) ?? {}, { isUndone: false, undoneBy: [] }),
     queued: () => [...queue.keys()],
     release(request) {
       if (request.caller.endTick === undefined) queue.get(request)?.();

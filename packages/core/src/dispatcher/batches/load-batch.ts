@@ -1,4 +1,5 @@
 import type { PreparedWork } from "../../planner/plan-work.ts";
+import { mayBeContradicted } from "../../planner/saga/contradicted-step.ts";
 import { isItem } from "../../planner/saga/item-groups.ts";
 import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
@@ -6,6 +7,7 @@ import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter, ReadMember } from "../../ports/records.ts";
+import { runOf } from "../../ports/saga-snapshot.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { readLine } from "./read-line.ts";
@@ -59,7 +61,7 @@ export async function loadUnknown(
   };
   const work: LoadedWork = { instance: instanceOf, receipt: stored.receipt };
   await prepareChartsOf(deps, lanes, work);
-  const late = lanesWithLateReplies(prepared, work);
+  const late = lanesWithLedgers(prepared, work);
   const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
   const leftOut = isKnown
     ? []
@@ -77,16 +79,19 @@ export async function load(
   const lanes = lanesOf(prepared);
   const work = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
   await prepareChartsOf(deps, lanes, work);
-  return withLedgers(deps, lanesWithLateReplies(prepared, work), work);
+  return withLedgers(deps, lanesWithLedgers(prepared, work), work);
 }
 
-function lanesWithLateReplies(
+/** The sagas with a late reply, and those that must not send a request if they are contradicted. */
+function lanesWithLedgers(
   prepared: readonly PreparedWork[],
   loaded: LoadedWork,
 ): readonly InstanceRecord[] {
   return prepared.flatMap(({ work, decoded }) => {
-    const instance = decoded?.kind === "decoded" && loaded.instance(laneOf(work));
-    return instance && isUnawaitedReply(decoded.envelope, instance) ? instance : [];
+    const instance = needsInstance(work) ? loaded.instance(laneOf(work)) : undefined;
+    if (instance === undefined) return [];
+    const isLate = decoded?.kind === "decoded" && isUnawaitedReply(decoded.envelope, instance);
+    return isLate || (mayBeContradicted(instance) && hasRequests(instance)) ? instance : [];
   });
 }
 
@@ -134,10 +139,16 @@ async function prepareChartsOf(
  * without its instance, because the snapshot contains all the items and may be large.
  */
 function lanesOf(prepared: readonly PreparedWork[]): readonly InstanceKey[] {
-  return prepared
-    .filter(({ work }) => work.kind !== "relay-result")
-    .filter(({ work }) => work.kind !== "effect-result" || !isItem(work.effect))
-    .map(({ work }) => laneOf(work));
+  return prepared.filter(({ work }) => needsInstance(work)).map(({ work }) => laneOf(work));
+}
+
+function needsInstance(work: PreparedWork["work"]): boolean {
+  return work.kind !== "relay-result" && (work.kind !== "effect-result" || !isItem(work.effect));
+}
+
+/** Only the run of a saga with a request step has an origin. */
+function hasRequests({ snapshot }: InstanceRecord): boolean {
+  return runOf(snapshot)?.origin !== undefined;
 }
 
 function uniqueKeys(lanes: readonly InstanceKey[]): readonly InstanceKey[] {

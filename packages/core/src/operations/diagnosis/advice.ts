@@ -42,6 +42,8 @@ export interface SuggestedAction {
    * had no effect, so the operator must check its provider first.
    */
   readonly isKeyExpired?: true;
+  /** Set if the answer is right only once the operator has repeated a step that its provider has refused or compensated. */
+  readonly isRepeatedByHand?: true;
 }
 
 /** The request of an action that has `answers`, with the operator's answer. */
@@ -85,7 +87,6 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
           !isCompensating && (ending?.kind ?? "completed") === "completed",
       );
       return unknownOutcomeActions(
-        at,
         problem,
         (isWanted || problem.wasKept === true) && !problem.isDuplicate,
       );
@@ -204,17 +205,12 @@ function skipWithAnswer(
 }
 
 function unknownOutcomeActions(
-  at: Explanation["at"],
   problem: ProblemOf<"unknown-outcome">,
   isWanted: boolean,
 ): readonly SuggestedAction[] {
   const { letterId, compensation, replayError, isRetryRefused } = problem;
   if (letterId === undefined) return [];
-  if (compensation === "confirmed") {
-    const isGoingOn = at.ending === undefined && !at.isCompensating && !at.cancellation;
-    const cancel = isGoingOn ? [onInstance("compensate", at, { kind: "compensate" })] : [];
-    return [...cancel, onLetter("resolve", letterId)];
-  }
+  if (compensation === "confirmed") return [onLetter("resolve", letterId)];
   const resolve = answerLetter(letterId);
   if (compensation === "none" || compensation === "owed") return [resolve];
   // An operator has already decided to undo the step, and another replay repeats that call with its key.

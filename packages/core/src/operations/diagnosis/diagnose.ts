@@ -21,6 +21,7 @@ const UNSHOWN = [
   "consumed",
   "ledger",
   "reading",
+  "lastLookups",
   "effects",
 ] as const;
 
@@ -235,7 +236,7 @@ function asides(
     .map((letter) => aside(facts, letter));
 }
 
-/** The late answers that have undone or doubled a step of a running saga, which does not stop for them. */
+/** The late answers that have undone or doubled a step of a running saga, which need not have stopped yet. */
 function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
   if (instance.status !== "active") return [];
   return leftOpen(facts, situationOf(facts, instance), instance)
@@ -243,7 +244,7 @@ function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCaus
     .filter(
       ({ problem }) =>
         problem.kind === "unknown-outcome" &&
-        (problem.compensation === "confirmed" || problem.isDuplicate),
+        (problem.compensation === "confirmed" || problem.isDuplicate || problem.isContradicted),
     )
     .map((cause) => ({ ...cause, isAside: true }));
 }

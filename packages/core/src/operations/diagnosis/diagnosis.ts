@@ -1,4 +1,5 @@
 import { actionsOf, type SuggestedAction } from "./advice.ts";
+import { contradictionActions } from "./contradiction-advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
 import type { Explanation } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
@@ -100,7 +101,8 @@ export function toDiagnosis(
 function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const { machineId, actions: first = [], ...cause } = found;
   const { letterId } = cause.problem;
-  const actions = offer(facts, [...first, ...withKeyAdvice(facts, cause, actionsOf(cause))]);
+  const usual = [...first, ...withKeyAdvice(facts, cause, actionsOf(cause))];
+  const actions = offer(facts, contradictionActions(facts, cause, usual) ?? usual);
   return {
     ...cause,
     text: summaryOf([found]),

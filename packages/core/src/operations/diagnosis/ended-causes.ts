@@ -31,6 +31,7 @@ export function endedCauses(
   const open = [
     ...(isOwn ? [locate(at, failedCompensation(facts, instance, step))] : []),
     ...unknownOutcomes(facts, at, instance, below),
+    ...followedKeys(instance).map((cause) => locate(at, cause)),
   ];
   // A replay can be refused until the saga's own compensations have run.
   const rank = ({ problem }: FoundCause): number => Number(problem.kind !== "compensation-failed");
@@ -116,6 +117,26 @@ function unknownOutcome(instance: InstanceFacts, letter: LetterFacts): OwnCause 
   };
 }
 
+/** The keys that a provider has accepted and not decided, although their calls have ended. */
+function followedKeys({ ledger = [], lastLookups }: InstanceFacts): readonly OwnCause[] {
+  return ledger.flatMap(({ step, item, key = "", pending, followed }): readonly OwnCause[] => {
+    if (!pending || !followed) return [];
+    const lastLookup = lastLookups?.get(key);
+    const place = {
+      step,
+      item,
+      ...(followed === "compensation" && { isCompensation: true as const }),
+    };
+    return [
+      {
+        status: lastLookup?.isFailing ? "retrying" : "waiting",
+        root: `follow-up ${key}`,
+        problem: { kind: "pending", src: step, ...place, ...pending, lastLookup, isFollowed: true },
+      },
+    ];
+  });
+}
+
 function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: string): OwnCause {
   const { machineId, subject, chart, failure, ledger = [] } = instance;
   const letter = facts.letters.filter(isAt(instance)).findLast(({ source }) => source === "state");
@@ -156,6 +177,7 @@ function failedCompensation(facts: SubjectFacts, instance: InstanceFacts, step: 
       ...(failure?.isRetryRefused && { isRetryRefused: true }),
       ...(only?.compensation?.source === "lookup" &&
         only.compensation.error && { isKeyRefused: true }),
+      ...(remaining.some(({ followed }) => followed === "compensation") && { isFollowed: true }),
       confirmation: letter?.errorName === LATE_COMPENSATION ? letter.error : undefined,
       child,
     },

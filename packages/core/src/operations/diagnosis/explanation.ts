@@ -116,6 +116,10 @@ interface UnknownOutcome {
   readonly isFound?: true | undefined;
   /** Set if an operator had answered `kept` before the dead letter opened. */
   readonly wasKept?: true | undefined;
+  /** Set while its provider may still finish the step or its compensation. */
+  readonly isFollowed?: true | undefined;
+  /** Set if a running saga starts no further step because of this report. */
+  readonly isContradicted?: true | undefined;
   /** Set if the step has run again under another key, so that this key's effect would be a second one. */
   readonly isDuplicate?: true | undefined;
 }
@@ -126,6 +130,8 @@ interface CompensationFailed {
   readonly isInDoubt: boolean;
   /** Set if a lookup has found the compensation refused, so that its key is never sent again. */
   readonly isKeyRefused?: true | undefined;
+  /** Set while its provider may still finish the compensation. */
+  readonly isFollowed?: true | undefined;
   /** The report that the service has confirmed the compensation since. */
   readonly confirmation?: string | undefined;
   /** If the step ran a child saga: whether nothing of it remains, it cannot be undone, it failed and has nothing to undo, or the reader's role excludes it. */
@@ -181,6 +187,8 @@ export type Problem = ProblemBase &
         readonly kind: "pending";
         readonly src: string;
         readonly lastLookup?: LastLookup | undefined;
+        /** Set if its saga no longer waits for it, so that it has no deadline. */
+        readonly isFollowed?: true;
       } & PendingTimes)
     /** A `forEach` has no open item. */
     | { readonly kind: "items" }

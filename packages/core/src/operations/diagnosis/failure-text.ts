@@ -76,6 +76,8 @@ export function endedSentences(
     return [...endingSentences(name, at, ending, problem.error), compensationAdvice(problem)];
   if (problem.kind === "ended" || problem.kind === "step-failed")
     return endingSentences(name, at, ending);
+  if (problem.kind === "pending")
+    return [...endingSentences(name, at, ending), `Meanwhile, ${clauseOf(problem)}.`];
   if (hasFailed(ending) || problem.kind !== "unknown-outcome")
     return [
       ...endingSentences(name, at, ending),
@@ -92,6 +94,8 @@ export function compensationAdvice(problem: ProblemOf<"compensation-failed">): s
   if (child === "failed") return "Skip the compensation.";
   if (child === "remains")
     return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
+  if (problem.isFollowed)
+    return "Its provider may still finish it, so stop it there before you undo the step in another way. Resume the saga to keep waiting.";
   if (problem.isKeyRefused)
     return "Its key cannot be sent again: undo the step by hand or keep it, then skip the compensation and say which.";
   if (isRetryRefused && child === undefined)

@@ -1,11 +1,12 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { findOvertakenReplay, mayHaveUndone } from "../../planner/saga/replay-key.ts";
 import { answersOf } from "../../ports/key-statements.ts";
 import { awaitsDecision, remainsInEffect } from "../../ports/ledger-standing.ts";
+import { decideStep } from "../../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
-import { doubleCompensationFindings } from "../letters/double-compensation.ts";
+import { isHeldBack } from "../ledger/contradiction-findings.ts";
 import {
   awaitsReply,
   type LetterEntry,
@@ -13,6 +14,7 @@ import {
   requestLettersOf,
   whyOwed,
 } from "../letters/letter-entry.ts";
+import { isUndoneAgain, undoFindings } from "../letters/undo-findings.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Problem, ProblemOf } from "./explanation.ts";
 import { placeOfCall } from "./situation.ts";
@@ -65,8 +67,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const found = instance?.reading && letterEntryOf(instance.reading, letter.id);
   const isFound = entry?.hasSucceeded && entry.source === "lookup";
   // A finding replaces the error of a failed replay in the dead letter, but the next replay still repeats that one.
-  const isRepeat =
-    isFound && found && mayHaveUndone(found.records, entry.key, found.undoKeys.at(-1));
+  const repeats = isFound && found && decideStep(stepHistoryOf(found, found.entry)).repeats;
+  const isRepeat = repeats && repeats.order !== "overtaken";
   const repeated = isRepeat ? entry.compensation?.error?.message : undefined;
   const replayError = isReport ? repeated : letter.error;
   const letters = found ? [...requestLettersOf(found), found.letter] : [];
@@ -86,6 +88,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
         hasSucceeded: true,
       }),
     ...(isFound && { isFound: true }),
+    ...(entry?.followed && { isFollowed: true }),
+    ...(entry?.isContradicted && isHeldBack(found) && { isContradicted: true }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
     ...(compensation === "none" && found && needsForce(found) && { needsForce: true }),
@@ -94,9 +98,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
 }
 
 function needsForce(found: LetterEntry): boolean {
-  const { child, key = "" } = found.entry;
-  if (child || !findOvertakenReplay(found.records, key)?.hasSucceeded) return false;
-  return doubleCompensationFindings(found).every(({ weight }) => weight !== "refusal");
+  if (found.entry.child || !isUndoneAgain(found, stepHistoryOf(found, found.entry))) return false;
+  return undoFindings(found).every(({ weight }) => weight !== "refusal");
 }
 
 /** What the dry run of a replay would find. */
@@ -112,7 +115,7 @@ function replayOf(
   // A child that has ended without completing has run all the compensations that it has.
   if (child && child.phase !== "completed" && child.ledger.some(remainsInEffect)) return "none";
   if (requestLettersOf(found).some(awaitsReply)) return "sent";
-  const findings = doubleCompensationFindings(found);
+  const findings = undoFindings(found);
   if (!allows(findings)) return "none";
   const hasRun = compensation === undefined ? findings.length > 0 : !compensation.error;
   return hasRun ? "repeats" : "available";

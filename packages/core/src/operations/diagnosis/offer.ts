@@ -7,9 +7,9 @@ import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
 import type { SagaLedger } from "../ledger/saga-ledger.ts";
-import { doubleCompensationFindings } from "../letters/double-compensation.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
+import { undoFindings } from "../letters/undo-findings.ts";
 import { type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
 import { reachesExpiredKey } from "./key-advice.ts";
 import { isAt } from "./place.ts";
@@ -74,7 +74,7 @@ function passes(
   if (request.kind !== "instance") {
     if (request.kind === "lookup") return true;
     const found = letterEntryOf(reading, request.target.letterId);
-    if (request.kind === "replay") return allows(doubleCompensationFindings(found));
+    if (request.kind === "replay") return allows(undoFindings(found));
     return !found || !request.answer || allows(letterAnswerFindings(found, request.answer));
   }
   const { action } = request;

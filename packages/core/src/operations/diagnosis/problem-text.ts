@@ -24,6 +24,8 @@ export function because(error: string | undefined): string {
   return error ? ` (${error})` : "";
 }
 
+const UNTIL_DECIDED = "the provider decides, or an operator terminates the saga";
+
 const REPLAY_ADVICE = {
   available: "A replay of the dead letter runs the compensation",
   repeats:
@@ -39,17 +41,24 @@ const DECISION_ADVICE: Partial<Record<keyof typeof REPLAY_ADVICE, string>> = {
   none: "Keep the step or undo it by hand, then resolve the dead letter",
 };
 
+const CONTRADICTION_ADVICE =
+  "The saga starts no further step. Cancel it, or repeat the step by hand and answer 'kept'";
+
 const FORCE_ADVICE =
   "Another attempt has succeeded since the compensation was sent, so check the step in its service. If it is in effect again, force a replay of the dead letter; otherwise answer 'undone'";
 
 export function unknownOutcomeAdvice(problem: ProblemOf<"unknown-outcome">): string {
   const { compensation, isDuplicate, isFound, hasSucceeded } = problem;
+  if (problem.isContradicted) return CONTRADICTION_ADVICE;
   const decision = isFound && hasSucceeded ? DECISION_ADVICE[compensation] : undefined;
   const advice = problem.needsForce ? FORCE_ADVICE : decision;
   const isSecond = isDuplicate && compensation !== "confirmed";
   const duplicate =
     "The step has also run under another key, so this effect would be a duplicate. ";
-  return `${isSecond ? duplicate : ""}${advice ?? REPLAY_ADVICE[compensation]}`;
+  const followed = problem.isFollowed
+    ? "Its provider may still finish it, and is still asked. "
+    : "";
+  return `${followed}${isSecond ? duplicate : ""}${advice ?? REPLAY_ADVICE[compensation]}`;
 }
 
 /** What a call does, without the names that the builder generates. */
@@ -86,7 +95,7 @@ export function clauseOf(problem: Problem): string {
     case "call":
       return callClause(problem);
     case "pending":
-      return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.until}${lookupNote(problem)}`;
+      return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.isFollowed ? UNTIL_DECIDED : problem.until}${lookupNote(problem)}`;
     case "items":
       return progressText(problem.progress ?? {});
     case "retries":

@@ -56,6 +56,8 @@ export interface InstanceFacts extends Position {
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** What `ledger` was derived from, for the checks that advice must pass. Not masked, and never shown. */
   readonly reading?: SagaLedger | undefined;
+  /** Of its follow-ups, masked, by the key of their ledger entry. */
+  readonly lastLookups?: ReadonlyMap<string, LastLookup | undefined> | undefined;
   /**
    * What remains in effect of the `ledger` of one of the story's instances, or of a saga that such a machine has invoked.
    * A long list is cut.

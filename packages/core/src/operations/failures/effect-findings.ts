@@ -1,5 +1,10 @@
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, remainsInEffect, standingOf } from "../../ports/ledger-standing.ts";
+import {
+  awaitsOperator,
+  mayStillChange,
+  remainsInEffect,
+  standingOf,
+} from "../../ports/ledger-standing.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import { type Remainder, remainderOf } from "../ledger/ledger-summary.ts";
@@ -70,6 +75,7 @@ function findingsOf(
     const why = `${label} ${REMAINDERS.missing[1]}, so nothing shows what remains of it: ${START_ANOTHER}`;
     return [finding("Child", "refusal", why)];
   }
+  if (mayStillChange(entry)) return [followedFinding(entry, label, path.length > 0)];
   if (child === undefined) return ownFindings(entry, label, mayRepeat, path.length > 0);
   const refuse = (why: string): Finding =>
     finding("Child", "refusal", `the child saga of ${label} ${why}`);
@@ -134,13 +140,21 @@ function ownFindings(
   return [finding(name, "refusal", fact + (ADVICE[remainderOf(entry) ?? "unknown"] ?? ""))];
 }
 
+function followedFinding({ followed }: LedgerEntry, label: string, isInChild: boolean): Finding {
+  const call = followed === "compensation" ? `the compensation of ${label}` : label;
+  const why = `${call} is still pending at its provider: wait until that has decided, or if it never will, terminate ${isInChild ? "that child saga" : "the saga"} to stop following it`;
+  return finding("Pending call", "refusal", why);
+}
+
 function openLetterFindings(
   ledger: readonly LedgerEntry[],
   path: readonly string[],
 ): readonly Finding[] {
   return ledger.flatMap((entry) => {
     const steps = [...path, entry.step];
-    const own = awaitsOperator(entry) ? [openLetterFinding(`step '${steps.join(" › ")}'`)] : [];
+    const label = `step '${steps.join(" › ")}'`;
+    const followed = mayStillChange(entry) ? [followedFinding(entry, label, true)] : [];
+    const own = awaitsOperator(entry) ? [openLetterFinding(label)] : followed;
     return [...own, ...openLetterFindings(entry.child?.ledger ?? [], steps)];
   });
 }

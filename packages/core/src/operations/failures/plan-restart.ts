@@ -58,7 +58,8 @@ export function planRestart(situation: Restart, deps: Planning): InstancePlan {
   try {
     const { input = null } = contextOf(instance.snapshot);
     const cause = causeOf(situation, RESTART_EVENT);
-    const { step, commit } = restartSaga(env, runtime, { instance, ledger, input }, cause);
+    const restart = { instance, ledger, records: past, input };
+    const { step, commit } = restartSaga(env, runtime, restart, cause);
     const failure = failureIn(instance.snapshot);
     const done = {
       ...withStep(situation, report, step),

@@ -5,6 +5,7 @@ import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
+import { isFollowUp } from "../instances/accepted-calls.ts";
 import type { ActionContext } from "../instances/action-context.ts";
 import { rerunFindings } from "../instances/family.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
@@ -109,7 +110,7 @@ function openWorkFindings(
       ? [finding("Dead letter", "warning", "its open dead letters stay open")]
       : []),
     ...work.calls
-      .filter(({ status }) => status === "pending")
+      .filter((call) => call.status === "pending" && !isFollowUp(call))
       .map(({ src }) =>
         refuse(
           "Running call",

@@ -14,6 +14,7 @@ import type { Finding } from "../findings.ts";
 import { checkKeys, isChecked } from "../keys/check-keys.ts";
 import { keysOfCall } from "../keys/repeated-keys.ts";
 import type { Planning } from "../operation-dependencies.ts";
+import { followCutCalls } from "./accepted-calls.ts";
 import type { ActionContext, InstancePlan, Situation } from "./action-context.ts";
 import type { InstanceAction, MigrateAction } from "./instance-action.ts";
 import { emptyInstanceReport } from "./instance-report.ts";
@@ -50,6 +51,15 @@ export async function planAction(
     const report = emptyInstanceReport(situation.command, action.kind, deps.env.clock.now());
     return { report, commit: undefined, isUnderWay: true };
   }
+  const plan = await planKindOfAction(deps, situation, action);
+  return action.kind === "cancel" ? plan : followCutCalls(situation, plan);
+}
+
+async function planKindOfAction(
+  deps: Planning,
+  situation: Situation,
+  action: InstanceAction,
+): Promise<InstancePlan> {
   const now = (plan: () => InstancePlan) => atEngineTime(deps.env.clock, plan);
   const { facts } = deps;
   const { instance, lookup } = situation;

@@ -4,6 +4,8 @@ import { endRequestPause } from "../../planner/saga/paused-request.ts";
 import { unusedEventLetters } from "../../planner/unused-events.ts";
 import { parentOf, wakeParent } from "../../ports/child-calls.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
+import { finding } from "../findings.ts";
+import { acceptedFindings, isFollowUp } from "./accepted-calls.ts";
 import {
   type ActionContext,
   activeFinding,
@@ -19,6 +21,8 @@ import { endingFindings, orphanFindings } from "./family.ts";
 import type { CancelAction } from "./instance-action.ts";
 import { waitedFor } from "./instance-report.ts";
 
+const NOT_FOLLOWED = "and after this nothing asks or reports how it ends: check it at the provider";
+
 /**
  * Terminate an instance in its current state: the snapshot is kept, and its calls, side effects and timers are
  * cancelled. No step runs and no user code is needed, so this works even if no worker has the chart's version any more.
@@ -26,9 +30,11 @@ import { waitedFor } from "./instance-report.ts";
 export function planCancel(situation: ActionContext<CancelAction>): InstancePlan {
   const { command, instance, work } = situation;
   const { revision, chartId, states, snapshot, correlationId } = instance;
+  if (instance.status !== "active" && work.calls.some(isFollowUp)) return planUnfollow(situation);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     activeFinding(situation),
+    ...acceptedFindings(situation, work.calls, NOT_FOLLOWED),
     ...orphanFindings(situation.family, work.calls, "warning"),
     ...endingFindings(situation.family),
   ]);
@@ -83,4 +89,19 @@ export function planCancel(situation: ActionContext<CancelAction>): InstancePlan
     resolves: cut.letters,
   };
   return donePlan(command, done, commit);
+}
+
+/** Stop following the keys of a saga that has ended. This is the way out for a key that its provider never decides. */
+function planUnfollow(situation: ActionContext<CancelAction>): InstancePlan {
+  const { command, instance, work } = situation;
+  const followUps = work.calls.filter(isFollowUp);
+  const report = reportOf(situation, [
+    ...commonFindings(situation),
+    finding("Instance", "fine", "the saga has ended, so this only stops its remaining lookups"),
+    ...acceptedFindings(situation, followUps, NOT_FOLLOWED),
+  ]);
+  if (report.refusals.length > 0) return refusedPlan(command, report);
+  const done = { ...report, outcome: "processed" as const, ended: waitedFor(followUps, []) };
+  const commit = settleOnly(instance, cutCalls(followUps, [], "cancelled").settlements);
+  return donePlan(command, done, commit, { keys: followUps.map((one) => one.idempotencyKey) });
 }

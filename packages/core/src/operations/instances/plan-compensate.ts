@@ -2,17 +2,17 @@ import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { isCancelling, whyTooLate } from "../../instances/cancel-saga.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
-import { isCompensationWithheld } from "../../planner/saga/withheld-compensation.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
+import { decideStep } from "../../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import { remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
-import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
+import { type SagaLedger, sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
-import { listUndoneLate, undoneLateFindings } from "../ledger/undone-late.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { endingFindings } from "./family.ts";
 import type { CompensateAction } from "./instance-action.ts";
@@ -64,18 +64,18 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
     const advice = pivot ? `; ${ABANDON_ADVICE}` : "";
     return [finding("Saga", "refusal", `the saga is already ${state}${advice}`)];
   }
-  const undoneLate = listUndoneLate(read);
   const ledger = (read?.ledger ?? []).map(
-    (entry): LedgerEntry =>
-      read && undoneLate.includes(entry)
-        ? { ...entry, state: isCompensationWithheld(entry, read.records) ? "undone" : "applied" }
-        : entry,
+    (entry): LedgerEntry => (isCleared(read, entry) ? { ...entry, state: "undone" } : entry),
   );
   return [
     ...(pivot ? pivotFindings(saga, pivot.name, ledger) : sagaFindings(saga, ledger, situation)),
-    ...undoneLateFindings(read),
     ...endingFindings(situation.family),
   ];
+}
+
+/** Whether a provider has refused or compensated a step that the saga counts on, so that nothing is left to undo. */
+function isCleared(read: SagaLedger | undefined, entry: LedgerEntry): boolean {
+  return Boolean(read && entry.isContradicted && decideStep(stepHistoryOf(read, entry)).isCleared);
 }
 
 /** At the pivot, its outcome decides whether a cancellation takes effect. */
@@ -131,11 +131,8 @@ function sagaFindings(
   const applied = ledger.filter((entry) => standingOf(entry) === "in-effect");
   // The other items of a `forEach` may still need their compensation.
   const isWithheld = (step: string): boolean =>
-    read !== undefined &&
     findStep(saga, step)?.kind === "call" &&
-    listUndoneLate(read).some(
-      (one) => one.step === step && isCompensationWithheld(one, read.records),
-    );
+    (read?.ledger.some((one) => one.step === step && isCleared(read, one)) ?? false);
   const undone = saga.compensations.flatMap(({ step, isOnFailure }) => {
     const isDone = applied.some((one) => one.step === step && !one.isSuperseded);
     if (isWithheld(step)) return [];

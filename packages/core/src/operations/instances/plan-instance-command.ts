@@ -1,3 +1,4 @@
+import { withContradiction } from "../../planner/saga/contradicted-step.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord } from "../../ports/records.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
@@ -100,7 +101,7 @@ function situationOf(
   if (member?.instance === undefined) return undefined;
   const { instance, lookup, work, past, read } = member;
   return {
-    env,
+    env: withContradiction(env, instance.phase === "running" ? read?.ledger : undefined),
     command,
     instance,
     lookup,

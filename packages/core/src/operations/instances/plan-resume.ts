@@ -14,6 +14,7 @@ import { instanceTarget } from "../commands/command-request.ts";
 import type { ChildRestart } from "../failures/child-restart.ts";
 import { type Finding, finding, pauseFindings, summarizeFindings } from "../findings.ts";
 import { checkedFieldOf, isChecked } from "../keys/check-keys.ts";
+import { contradictionFindings } from "../ledger/contradiction-findings.ts";
 import { branchesOf, callAgain, predictRepeat } from "../letters/plan-effect-replay.ts";
 import { resendFinding } from "../letters/plan-paused-request-replay.ts";
 import { reportedCall } from "../letters/replay-report.ts";
@@ -100,6 +101,7 @@ function planCallAgain(
     versionFinding(lookup),
     finding("Service call", "fine", detail),
     ...(repeated?.findings ?? []),
+    ...(call.kind === "action" ? [] : contradictionFindings(situation.read, "refusal")),
   ]);
   if (base.refusals.length > 0 || repeated === undefined) return refusedPlan(command, base);
   const effects = [reportedCall(call)];

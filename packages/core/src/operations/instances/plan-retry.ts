@@ -8,13 +8,16 @@ import { attemptField } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
 import { contextOf } from "../ledger/saga-progress.ts";
 import type { ReportedCall } from "../letters/replay-report.ts";
+import { isFollowUp } from "./accepted-calls.ts";
 import {
   type ActionContext,
+  commonFindings,
   donePlan,
   type InstancePlan,
   refusedPlan,
   reportOf,
   runningFindings,
+  versionFinding,
 } from "./action-context.ts";
 
 /** A call that waits for its next attempt, and the write that ends the wait. */
@@ -54,9 +57,13 @@ export function planRetry(situation: ActionContext): InstancePlan {
     const report = reportOf(situation, [finding("Retry", "warning", why)]);
     return donePlan(command, { ...report, outcome: "ignored" }, settleOnly(instance, []));
   }
+  // A saga that has ended may still follow a key.
+  const isFollowing = instance.status !== "active" && situation.work.calls.some(isFollowUp);
   const report = reportOf(situation, [
-    ...runningFindings(situation),
-    ...(lookup.kind === "found" && instance.status === "active"
+    ...(isFollowing
+      ? [...commonFindings(situation), versionFinding(lookup)]
+      : runningFindings(situation)),
+    ...(lookup.kind === "found" && (instance.status === "active" || isFollowing)
       ? [retryFinding(situation, backoffs)]
       : []),
   ]);

@@ -7,7 +7,7 @@ import { answeredRequest } from "../../planner/saga/saga-requests.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding } from "../findings.ts";
-import { undoneLateFindings } from "../ledger/undone-late.ts";
+import { contradictionFindings } from "../ledger/contradiction-findings.ts";
 import {
   type ActionContext,
   causeOf,
@@ -32,7 +32,7 @@ export function planSend(situation: ActionContext<SendAction>): InstancePlan {
   const { event: type, payload } = action;
   const findings = [
     ...eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined),
-    ...undoneLateFindings(situation.read),
+    ...contradictionFindings(situation.read, "warning"),
   ];
   return planEvent(situation, payload === undefined ? { type } : { type, payload }, findings);
 }

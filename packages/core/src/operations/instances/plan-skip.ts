@@ -10,13 +10,15 @@ import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
 import { answersFor } from "../../planner/saga/skip-answers.ts";
 import { correlationIdOf } from "../../planner/work-correlation.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceWork, OpenCall } from "../../ports/records.ts";
 import type { SkipAnswers } from "../../ports/saga-snapshot.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { type Finding, finding } from "../findings.ts";
-import { undoneLateFindings } from "../ledger/undone-late.ts";
+import { contradictionFindings } from "../ledger/contradiction-findings.ts";
+import { acceptedFindings } from "./accepted-calls.ts";
 import {
   type ActionContext,
   causeOf,
@@ -37,6 +39,9 @@ import type { SkipAction } from "./instance-action.ts";
 import type { InstanceReport } from "./instance-report.ts";
 import { type EarlierStep, isUndone } from "./plan-rewind.ts";
 import { checkSkipAnswer, type SkipAnswer } from "./skip-answer.ts";
+
+const STAYS_FOLLOWED =
+  "so its lookup goes on, and an outcome that contradicts this skip opens a dead letter";
 
 /**
  * Supply the result of the service call that an instance is waiting for, so that the chart continues as if the service
@@ -115,10 +120,12 @@ function planFailedSkip(
   const { command, action, work } = situation;
   const call = failed ?? failedRequestOf(situation);
   const answer = planAnswer(situation, call?.ref);
+  const followUps = work.calls.filter((one) => groupRefOf(one.call.asks?.ref ?? "") === call?.ref);
   const report = reportOf(situation, [
     ...commonFindings(situation),
     versionFinding(lookup),
     failedCallFinding(call, action),
+    ...acceptedFindings(situation, followUps, STAYS_FOLLOWED),
     ...answer.findings,
   ]);
   if (report.refusals.length > 0 || lookup.kind === "missing" || !revision || !call)
@@ -202,6 +209,7 @@ function planResult(
     const cause = { ...own, causeEventId, causeDepth, correlationId };
     const commit = buildStepCommit(env, runtime, subject, instance, step, cause, cut.settlements, {
       answers,
+      reliesOnOperator: keyPolicyOf(runtime, call.ref)?.pending !== undefined,
     });
     const others = endedBy(step, work);
     const done = {
@@ -273,7 +281,7 @@ function chooseCall(
 }
 
 function callFinding(
-  { action, lookup, instance }: ActionContext<SkipAction>,
+  { lookup, instance }: ActionContext<SkipAction>,
   call: OpenCall | undefined,
   why: string,
   { isStepSkipped }: PlannedAnswer,
@@ -300,31 +308,22 @@ function callFinding(
       "refusal",
       `'${callLabel(call.ref)}' has not ended: wait for it`,
     );
-  // Unlike a late response, the end of a pending call reaches the engine only through the call's own lookups.
-  if (
-    call.status === "pending" &&
-    lookup.kind === "found" &&
-    keyPolicyOf(lookup.runtime, call.ref)?.pending
-  )
-    return finding(
-      "Service call",
-      action.answer === undefined ? "warning" : "refusal",
-      `the provider may still finish '${callLabel(call.ref)}', and after a skip nothing would report how: wait for its lookup`,
-    );
   const state = call.status === "dead" ? "is dead-lettered" : "is open";
   return finding("Service call", "fine", `'${callLabel(call.src)}' ${state}`);
 }
 
 function consequenceFindings(
-  { lookup, family, read }: ActionContext,
+  situation: ActionContext,
   call: OpenCall,
   { isStepSkipped }: PlannedAnswer,
 ): readonly Finding[] {
+  const { lookup, family, read } = situation;
   const isPivot = lookup.kind === "found" && lookup.runtime.saga?.pivot?.name === call.ref;
   const detail = `this declares that the pivot '${call.ref}' took effect: the saga then only goes forward, even if it was cancelled`;
   return [
     ...(isPivot ? [finding("Pivot", "warning", detail)] : []),
-    ...undoneLateFindings(read),
+    ...contradictionFindings(read, "warning"),
+    ...acceptedFindings(situation, [call], STAYS_FOLLOWED),
     ...orphanFindings(family, [call], "warning"),
     ...(isStepSkipped ? [] : failedChildFindings(family, call)),
   ];

@@ -1,5 +1,6 @@
 import type { ActiveWork, SnapshotCall } from "../../instances/active-work.ts";
 import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../../ports/records.ts";
+import { isFollowUp } from "./accepted-calls.ts";
 import type { StartedCall, WorkChanges } from "./plan-restoration.ts";
 
 /** The triggering event of a restarted call whose earlier row is no longer stored. */
@@ -37,11 +38,11 @@ export function unknownCalls({ standing, earlier }: Return): readonly SnapshotCa
 
 /**
  * For a rewind, every call and timer of the snapshot restarts, with new idempotency keys, and all work from later steps
- * is cancelled. Side effects requested up to that revision continue.
+ * is cancelled. Side effects requested up to that revision continue, and so do follow-ups.
  */
 export function workChangesOfRewind(work: InstanceWork, target: Return): WorkChanges {
-  const isSideEffectBefore = ({ kind, revision }: OpenCall) =>
-    kind === "action" && revision <= target.revision;
+  const isSideEffectBefore = (call: OpenCall) =>
+    call.kind === "action" && (call.revision <= target.revision || isFollowUp(call));
   const isOld = (timer: TimerRecord) => isRaise(timer) && timer.revision <= target.revision;
   return {
     starts: waitedFor(target).map((call) => startedCall(target, call, false)),

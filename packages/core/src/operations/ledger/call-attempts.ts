@@ -14,6 +14,7 @@ const NOT_MADE: readonly unknown[] = [
   "UNKNOWN_SERVICE",
   "LIMIT_KEY",
   "SAGA_TOO_LARGE",
+  "STEP_CONTRADICTED",
 ];
 
 /**

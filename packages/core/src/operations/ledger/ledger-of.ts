@@ -13,6 +13,7 @@ import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
 import { withChild, withoutChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
+import { markContradiction, markFollowUps } from "./open-statements.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
 
@@ -29,8 +30,10 @@ const LATE_REPORTS = [
 export function ledgerOf(
   saga: SagaModel,
   instance: SagaPosition,
-  { calls: stored, letters, children }: SagaRecords,
+  all: SagaRecords,
 ): readonly LedgerEntry[] {
+  const { calls: stored, letters, children } = all;
+  const withFollowUp = markFollowUps(all);
   const isLegacy = stepCallsOf(instance.snapshot as JsonValue) === undefined;
   const calls = (isLegacy ? stored.map(withInferredOutcomes) : stored).map((call) => ({
     ...call,
@@ -69,7 +72,11 @@ export function ledgerOf(
     };
     const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
     return [...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
-      const entry = entryOf(name, records, evidence);
+      const entry = markContradiction(
+        instance,
+        all,
+        withFollowUp(entryOf(name, records, evidence)),
+      );
       const childSubject = childSubjects.get(evidence.key ?? "");
       const child = children?.get(childSubject ?? evidence.key ?? "");
       if (child !== undefined) return withChild(entry, child, evidence);

@@ -4,9 +4,9 @@ import { withQueue } from "../../planner/queue-call.ts";
 import { childFieldOf } from "../../planner/saga/child-links.ts";
 import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { lookupMarkOf } from "../../planner/saga/key-policy.ts";
-import { type ReplayKey, replayKeyOf } from "../../planner/saga/replay-key.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
@@ -16,11 +16,12 @@ import { successorOf } from "../ledger/answer-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";
-import { doubleCompensationFindings } from "./double-compensation.ts";
 import { findLetterEntry, type LetterEntry, pendingFindings } from "./letter-entry.ts";
+import { type ReplayUndo, replayUndoOf } from "./replay-undo.ts";
+import { undoFindings } from "./undo-findings.ts";
 
 const STAYS_OPEN =
-  "this repeats a replay that may have run before the step's latest success, so the dead letter stays open: afterwards, check whether the step is still in effect";
+  "this repeats a compensation that may have run before the step's latest success, so the dead letter stays open: afterwards, check whether the step is still in effect";
 
 /** A call that may have taken effect, and the compensation of its step. */
 interface CompensationTarget {
@@ -50,9 +51,11 @@ export async function planCompensationReplay(
   const findings = compensationReplayFindings(letter, running !== undefined);
   if (!("call" in target)) return { findings: [...findings, ...target], facts: key };
   const found = findLetterEntry(deps.facts, letter, target.call.idempotencyKey);
-  const replayKey = replayKeyOf(target.call, target.compensation.ref, found?.records);
+  const history = found && stepHistoryOf(found, found.entry);
+  const past = found?.records.calls ?? [];
+  const replayKey = replayUndoOf(target.call, target.compensation.ref, history, past);
   const undoing = { ...target, call: withResultToUndo(target.call, replayKey, found) };
-  const twice = doubleCompensationFindings(found, replayKey.key);
+  const twice = undoFindings(found);
   const keys = undoing.call.call.child ? [] : [replayKey.key];
   const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
     by: "call",
@@ -108,10 +111,12 @@ async function loadCompensationTarget(
 /** After another compensation, a late success can be a new effect with a new id. A repeated key gets the same result again. */
 function withResultToUndo(
   call: EarlierCall,
-  { key, lateResponseCount }: ReplayKey,
+  { key, lateResponseCount, isOvertaken }: ReplayUndo,
   found: LetterEntry | undefined,
 ): EarlierCall {
   const { lateOutputs } = call;
+  if (isOvertaken && lateResponseCount === undefined && !found?.hasResult)
+    return { ...call, lateOutput: undefined, hasSucceededLate: undefined };
   if (!lateResponseCount || lateOutputs === undefined) return call;
   const isFirstKey = (found?.undoKeys[0] ?? key) === key;
   const first = lateOutputs.find((output) => output !== undefined) ?? call.lateOutput;
@@ -182,7 +187,7 @@ function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
   { runtime, call, compensation }: CompensationTarget,
-  { key, isAfterSuccess, lateResponseCount, isOvertaken }: ReplayKey,
+  { key, isAfterSuccess, lateResponseCount, isOvertaken }: ReplayUndo,
   now: Date,
 ): EffectWrite {
   const { step, ref, src } = compensation;

@@ -21,6 +21,7 @@ import {
 } from "../findings.ts";
 import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
+import { contradictionFindings } from "../ledger/contradiction-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
@@ -59,6 +60,7 @@ export function planEffectReplay(
   const ofKeys = checkKeys(deps.facts, keys, { by: "call", isChecked: isChecked(command) });
   const { findings, branches } = predictRepeat(lookup.runtime, repeat);
   const { kind, src, ref, idempotencyKey } = effect;
+  const ofLedger = kind === "action" ? [] : contradictionFindings(member.read, "refusal");
   const prediction = {
     outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,
@@ -71,7 +73,7 @@ export function planEffectReplay(
     audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
   });
   return {
-    findings: [...checks, ...ofKeys, ...findings],
+    findings: [...checks, ...ofKeys, ...findings, ...ofLedger],
     facts,
     prepare: () => ({ prediction, perform }),
   };

@@ -1,3 +1,4 @@
+import { mayBeContradicted, withContradiction } from "../../planner/saga/contradicted-step.ts";
 import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
 import { type Dedup, decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
@@ -171,7 +172,9 @@ export async function planStoredReplay(
   const dedup = dedupFor(deps.env.machines, versioned, instance);
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
   const replay = { command, letter, original, decoded, target, instance, receipt, dedup };
-  return planEnvelopeReplay(deps.env, edit === undefined ? replay : { ...replay, edit });
+  const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger?.(key));
+  const env = withContradiction(deps.env, ledger || undefined);
+  return planEnvelopeReplay(env, edit === undefined ? replay : { ...replay, edit });
 }
 
 /**

@@ -18,9 +18,9 @@ import { type Finding, finding } from "../findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Proposal } from "./conclude.ts";
-import { doubleCompensationFindings } from "./double-compensation.ts";
 import { findLetterEntry } from "./letter-entry.ts";
 import { compensationReplayFindings, noCompensationText } from "./plan-compensation-replay.ts";
+import { undoFindings } from "./undo-findings.ts";
 
 /** A compensating command, ready to publish. */
 interface CompensatingCommand {
@@ -56,7 +56,7 @@ export function planRequestReplay(
   if (typeof undoing === "string") return { findings, facts: key };
 
   const { runtime, instance, request, data } = undoing;
-  findings.push(...doubleCompensationFindings(findLetterEntry(facts, letter)));
+  findings.push(...undoFindings(findLetterEntry(facts, letter)));
   // A compensation without a reply is complete once it is published.
   const last = lastEffectOfStep(facts.member(key)?.read?.ledger ?? [], id.ofStep);
   const undone = !request.success && last?.deadLetterId === letter.id ? last.step : undefined;

@@ -39,7 +39,7 @@ export function planResolution(
   if (facts.newEvidence !== undefined) return leaveOpen(facts.newEvidence);
   const answer = ANSWERS.find((one) => one === parameters.answer);
   const isOfStep = (abandonedCallOf(letter) ?? requestOfLetter(letter)) !== undefined;
-  const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION;
+  const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION && answer !== "kept";
   const resolving = answer || isUndone ? undefined : reasonTextsOf(letter.reason).resolving;
   const { findings, settlements } = releaseParent(ofParent);
   const found = answer && isOfStep ? findLetterEntry(facts, letter) : undefined;
@@ -109,7 +109,8 @@ function checkAnswer(
     return refuse(
       "only the dead letter of an unknown outcome takes an answer: resolve this one without an answer",
     );
-  if (letter.resolvedAt !== undefined && !MANUAL_RESOLUTIONS.includes(letter.resolution ?? ""))
+  const isSettled = letter.resolvedAt && !MANUAL_RESOLUTIONS.includes(letter.resolution ?? "");
+  if (isSettled && !(answer === "kept" && found?.entry.isContradicted))
     return refuse(`the dead letter is settled already (${letter.resolution})`);
   return found === undefined
     ? [finding("Answer", "fine", "the answer is recorded on the dead letter")]
@@ -123,6 +124,10 @@ function refuse(why: string): readonly Finding[] {
 /** Check an answer to the dead letter of an unknown outcome. */
 export function letterAnswerFindings(found: LetterEntry, answer: Answer): readonly Finding[] {
   const { letter, entry, step, ledger } = found;
+  if (entry.isContradicted && answer === "kept") {
+    const detail = `this records that step '${entry.step}' is in effect again, although its provider has refused or compensated it, so a running saga goes on: first repeat the step by hand`;
+    return [finding("Evidence", "warning", detail)];
+  }
   if (letter.errorName === LATE_COMPENSATION) {
     const fact = `its service has confirmed the compensation of step '${entry.step}'`;
     return answer === "undone"

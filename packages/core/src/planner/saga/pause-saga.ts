@@ -6,7 +6,13 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
-import { bugOf, ChildStartError, ItemsFailedError, KeyExpiredError } from "../errors.ts";
+import {
+  bugOf,
+  ChildStartError,
+  ItemsFailedError,
+  KeyExpiredError,
+  StepContradictedError,
+} from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { willRetry } from "./saga-events.ts";
 import { mustStop } from "./stop-steps.ts";
@@ -49,13 +55,14 @@ function isUndecided({ errors }: EffectRecord, error: unknown): boolean {
 /**
  * Whether this error pauses a step: by the `pauseOn` of the step, its saga or its parent, or because it follows the pivot. A bug
  * in a function that prepares the call always does, as a bug in `when` stops the saga. So does a repair that finds its
- * key expired.
+ * key expired, and a step that was not started because of a contradiction.
  */
 export function matchesPausePolicy(
   runtime: MachineRuntime,
   { ref, call }: EffectRecord,
   error: unknown,
 ): boolean {
+  if (error instanceof StepContradictedError) return true;
   const bug = bugOf(error);
   if (call.pausesOnBugs && isProgrammingError(bug ?? error)) return true;
   if (bug !== undefined && matchesDeclaredPause(runtime, groupRefOf(ref), bug)) return true;

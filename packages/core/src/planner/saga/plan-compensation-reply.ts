@@ -2,24 +2,21 @@ import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
-import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { findStepCall, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import {
   type RequestLetterKey,
   requestOfLetter,
   resolveRequestLetter,
 } from "../../ports/saga-work-keys.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
+import { wasUndoneThroughLetter } from "../../ports/step-history/undone-by-hand.ts";
 import type { RequestId } from "../../sagas/request-id.ts";
 import { positionOf } from "../instance-letter.ts";
 import type { Plan } from "../plan.ts";
 import { stateLetter } from "../state-letter.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
-import {
-  awaitsCompensation,
-  isCompensatedAfter,
-  judgeLateCompensation,
-  wasUndoneThroughLetter,
-} from "./late-answers.ts";
+import { awaitsCompensation, judgeLateUndo } from "./late-answers.ts";
 import { isCurrent, lettersOf, type Reply, reported, settled, undone } from "./reply.ts";
 
 /**
@@ -115,25 +112,25 @@ function findSettledReplay({ handling, instance, id }: Reply): PastLetter | unde
 
 function planLateCompensation(reply: Reply): Plan {
   const { handling, instance, id, entry } = reply;
-  // A service performs only one of two commands with the same id.
-  const replayed =
-    id.undo === ownUndoOf(runOf(instance.snapshot), id.ofStep)
-      ? undefined
-      : findReplayBeforeRestart(reply);
+  const saga = { instance, records: { calls: [], letters: lettersOf(handling, id) } };
+  const confirms = `${id.ofStep}:${id.undo}`;
+  const { isUndoneAbove } = handling.work;
+  const isKnown = (known: LedgerEntry): boolean =>
+    stepHistoryOf(saga, known).undos.some(
+      ({ key, outcome }) => key === confirms && outcome === "confirmed",
+    );
   const judged =
     entry &&
-    judgeLateCompensation(instance, entry, {
-      wasSentAfterSuccess: id.undo === "undo-late",
-      isUndoneAbove: handling.work.isUndoneAbove === true,
-      isSecond: replayed && entry.state === "undone",
-      isRepeated: replayed && isCompensatedAfter(instance, entry, replayed.revision ?? 0),
-      isLetterResolved: lettersOf(handling, id).some(
-        (one) => one.id === entry.deadLetterId && one.resolution !== null,
-      ),
-    });
+    !isKnown(entry) &&
+    judgeLateUndo(
+      stepHistoryOf(saga, entry, { confirms, isUndoneAbove }),
+      entry,
+      saga.records.letters,
+    );
   if (!entry || !judged) return settled(handling, "ignored");
   // An entry that is undone no longer counts as confirmed, but the replay's own dead letter must record this reply.
-  const isAfterSuccess = isConfirmed(entry) || (replayed !== undefined && id.undo === "undo-late");
+  const isAfterSuccess =
+    isConfirmed(entry) || (id.undo === "undo-late" && findReplayBeforeRestart(reply));
   const undo = isAfterSuccess ? "undo-late" : "undo-unconfirmed";
   return reported(reply, { ...id, undo }, judged);
 }

@@ -65,14 +65,18 @@ export function planUnawaitedReply(
     );
   const entry = ledger?.find(({ key }) => key === id.ofStep);
   const reply = { handling, instance, request, id, event, entry };
-  const isSpent =
-    isCurrent(instance, id) && ownUndoOf(runOf(instance.snapshot), id.ofStep) !== "undo";
+  const run = runOf(instance.snapshot);
+  const own = isCurrent(instance, id) ? ownUndoOf(run, id.ofStep) : "undo";
+  const isRepeated = run?.undoKeys?.[id.ofStep] !== undefined;
   // A further confirmation of a spent id says nothing about the compensation that has replaced it.
-  if (isSpent && id.undo === "undo") return settled(handling, "ignored");
+  if (own !== "undo" && id.undo === "undo" && run?.spentUndos?.includes(id.ofStep))
+    return settled(handling, "ignored");
   const isOwnUndo =
-    isSpent &&
-    id.undo === "undo-late" &&
-    (isWaitingFor(instance, request) || !lettersOf(handling, id).some(({ isSent }) => isSent));
+    id.undo === own &&
+    (isWaitingFor(instance, request) ||
+      (isRepeated
+        ? entry?.compensation !== undefined
+        : !lettersOf(handling, id).some(({ isSent }) => isSent)));
   if (id.undo !== undefined && id.undo !== "undo" && !isOwnUndo)
     return planReplayedUndo(reply, { ...id, undo: id.undo });
   if (!isCurrent(instance, id) && entry === undefined)
@@ -86,7 +90,7 @@ export function planUnawaitedReply(
 }
 
 /**
- * Whether an event is the success that a step's request waits for. A restart can repeat a request id, and a service may
+ * Whether an event is the success that a request waits for. A restart can repeat a request id, and a service may
  * then send its stored reply again, so this event counts even if it has a receipt from the earlier run.
  */
 export function isAwaitedSuccess(
@@ -95,12 +99,16 @@ export function isAwaitedSuccess(
 ): boolean {
   return requestsOf(runtime.compiled.chart).some(
     (request) =>
-      !request.isCompensation &&
       request.success === event.type &&
       instance !== undefined &&
       isWaitingFor(instance, request) &&
-      findStepCall(instance.snapshot, request.step)?.requestId === envelope.extensions[REQUEST_ID],
+      awaitedIdOf(instance, request) === envelope.extensions[REQUEST_ID],
   );
+}
+
+function awaitedIdOf({ snapshot }: InstanceRecord, request: ChartRequest): string | undefined {
+  const id = findStepCall(snapshot, request.step)?.requestId;
+  return id && request.isCompensation ? `${id}:${ownUndoOf(runOf(snapshot), id)}` : id;
 }
 
 /** Whether an envelope replies to a request of this saga that it does not wait for. Its plan then needs the saga's ledger. */

@@ -5,6 +5,7 @@ import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-k
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import { type RequestLetterKey, requestWorkKey } from "../../ports/saga-work-keys.ts";
+import type { UndoReport } from "../../ports/step-history/step-decision.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
@@ -24,15 +25,10 @@ export type Evidence =
   | { readonly kind: "overtaken" }
   /** Its service refused it, although an operator had answered that it took effect. */
   | { readonly kind: "late-refusal" }
-  /** Its compensation was confirmed late; see `judgeLateCompensation`. */
-  | {
-      readonly kind:
-        | "undone-late"
-        | "undone-twice"
-        | "undone-repeated"
-        | "undone-after-restart"
-        | "undone-unordered";
-    }
+  /** Its compensation was confirmed late. */
+  | { readonly kind: UndoReport }
+  /** The saga has compensated it under a key that may have been used up before. */
+  | { readonly kind: "undo-spent" }
   /** A replay has sent its compensating command, which is not confirmed or was rejected. */
   | { readonly kind: "undo-sent" | "undo-rejected"; readonly why: string };
 
@@ -72,7 +68,10 @@ export function reportUnknownOutcome(
   const step = runtime.saga && findStep(runtime.saga, groupRefOf(ref));
   if (step?.isReadOnly) return [];
   const at = env.clock.now().toISOString();
-  const errors = [{ ...errorOf(ref, step, outcome.evidence), at, attempt: facts.attempts, source }];
+  const { evidence } = outcome;
+  const isAnswer = evidence.kind !== "unconfirmed" && evidence.kind !== "undo-sent";
+  const error = { ...errorOf(ref, step, evidence), at, attempt: facts.attempts, source };
+  const errors: readonly ErrorRecord[] = [isAnswer ? { ...error, isLateAnswer: true } : error];
   const kind = { source: "effect", reason: "unknown_outcome" } as const;
   const letter = instanceLetter(env, runtime, { ...position, ...facts, ...kind, errors });
   const { resolution } = outcome;
@@ -153,6 +152,11 @@ function errorOf(
       return error(
         "UnknownOutcome",
         "may or may not be in effect: its service has confirmed both the step and a compensation, in an unknown order",
+      );
+    case "undo-spent":
+      return error(
+        "UnknownOutcome",
+        "may still be in effect: the saga compensated it under the key of an earlier compensation, which may have run before the step took effect",
       );
     case "undo-sent":
       return error("UnknownOutcome", `may have taken effect, and ${evidence.why}`);

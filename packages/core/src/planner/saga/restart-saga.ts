@@ -3,17 +3,19 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
+import type { InstanceRecord, SagaRecords } from "../../ports/records.ts";
 import {
+  type CarriedKeys,
   findStepCall,
   ownUndoOf,
-  reusedKeysOf,
   runOf,
-  type SagaRun,
   type SkipAnswers,
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
+import { decideStep } from "../../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
+import { parseRequestId } from "../../sagas/request-id.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
 import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
@@ -26,6 +28,8 @@ import { keysToReuse } from "./reused-keys.ts";
 export interface SagaRestart {
   readonly instance: InstanceRecord;
   readonly ledger: readonly LedgerEntry[];
+  /** Undefined if the store cannot list them. */
+  readonly records: SagaRecords | undefined;
   /** The output of the saga's schema, which is not run again. */
   readonly input: JsonValue;
   /** Set if a call of the saga's parent restarts it. */
@@ -40,7 +44,7 @@ export interface SagaRestart {
 export function restartSaga(
   env: PlanEnvironment,
   runtime: MachineRuntime,
-  { instance, ledger, input, parent }: SagaRestart,
+  { instance, ledger, records, input, parent }: SagaRestart,
   cause: Omit<StepCause, "event">,
 ): { readonly step: StepResult; readonly commit: StepCommit } {
   const { compiled, saga } = runtime;
@@ -53,7 +57,7 @@ export function restartSaga(
   const step = { ...first, snapshot: { ...(first.snapshot as JsonObject), stepCalls: {} } };
   const restart = { ...cause, event: RESTART_EVENT };
   const commit = buildStepCommit(env, runtime, instance.subject, instance, step, restart, [], {
-    carried: saga && carriedKeys(saga, instance, ledger),
+    carried: saga && carriedKeys(saga, instance, ledger, records),
     answers: saga && compensatedRequests(saga, instance, ledger),
     parent,
   });
@@ -64,7 +68,8 @@ function carriedKeys(
   saga: SagaModel,
   instance: InstanceRecord,
   ledger: readonly LedgerEntry[],
-): Pick<SagaRun, "reused" | "spentUndos"> {
+  records: SagaRecords = { calls: [], letters: [] },
+): CarriedKeys {
   const { snapshot } = instance;
   const reused = keysToReuse(saga, instance, ledger);
   const isSpent = ({ step, key = "", compensation, answer }: LedgerEntry): boolean =>
@@ -75,14 +80,31 @@ function carriedKeys(
     (compensation !== undefined &&
       compensation.error === undefined &&
       findStepCall(snapshot, step)?.compensationReply === undefined);
-  const spentUndos = ledger
-    .filter(
-      ({ step, key = "" }) =>
-        findStep(saga, step)?.kind === "request" && reusedKeysOf({ reused }, step)?.includes(key),
-    )
-    .filter(isSpent)
+  const reusedKeys = new Set<unknown>(Object.values(reused).flat());
+  const kept = ledger.filter(({ key }) => reusedKeys.has(key));
+  const spentUndos = kept
+    .filter((entry) => findStep(saga, entry.step)?.kind === "request" && isSpent(entry))
     .flatMap(({ key }) => key ?? []);
-  return spentUndos.length === 0 ? { reused } : { reused, spentUndos };
+  const answered = kept.filter((one) => one.compensation ?? one.deadLetterId ?? one.answer);
+  const repeated = answered.flatMap((entry) => {
+    const { key = "", child } = entry;
+    const undo = child
+      ? undefined
+      : decideStep(stepHistoryOf({ instance, records }, entry)).repeats;
+    // A request's own id is repeated anyway, unless it is spent.
+    return undo && undo.key !== `${key}:undo` ? [[key, undo.key] as const] : [];
+  });
+  // A reply to an earlier run's compensation is recognised by its id.
+  const earlier = Object.entries(runOf(snapshot)?.undoKeys ?? {}).filter(
+    ([key]) => parseRequestId(key) && !reusedKeys.has(key),
+  );
+  const undoKeys = [...earlier, ...repeated];
+  return {
+    reused,
+    ...(spentUndos.length > 0 && { spentUndos }),
+    ...(undoKeys.length > 0 && { undoKeys: Object.fromEntries(undoKeys) }),
+    reliesOnOperator: answered.length > 0 || kept.some(({ child }) => child),
+  };
 }
 
 /**

@@ -6,6 +6,8 @@ import {
   findCallIn,
   findStepCall,
   firstRevisionOf,
+  hasResult,
+  reliesOnOperator,
   reusedKeysOf,
   type SagaRun,
   type StepCall,
@@ -102,11 +104,6 @@ export function hasReachedCompensation(
   if (compensation === undefined) return false;
   const hasFailed = error?.reason === "compensation" && error.step === name;
   return hasFailed || states.includes(compensation.state) || compensated.includes(name);
-}
-
-function hasResult(snapshot: JsonValue, step: string): boolean {
-  const { context } = snapshot as { readonly context: { readonly results?: JsonObject } };
-  return Object.hasOwn(context.results ?? {}, step);
 }
 
 /** Record the idempotency keys of a saga's steps, and find the calls that it abandons although they may have taken effect. */
@@ -274,7 +271,8 @@ export interface CallLineage
     | "reusedItemKeys"
     | "restartsChild"
     | "repeatsKey"
-    | "followsRestart"
+    | "undoKeys"
+    | "reliesOnOperator"
   > {
   readonly idempotencyKey: string;
 }
@@ -294,6 +292,7 @@ export function lineageOf(
   const instance = { machineId, subject, snapshot };
   const keyOf = (number = revision): string => idempotencyKeyOf(machineId, subject, ref, number);
   const declared = saga?.calls.get(ref);
+  const reliance = reliesOnOperator(run) && ({ reliesOnOperator: true } as const);
   if (declared !== undefined) {
     const earlierAttempts = declared.retryState === undefined ? 0 : failuresOf(declared, snapshot);
     const reusedItemKeys = declared.kind === "forEach" && reusedKeysOf(run, ref);
@@ -304,6 +303,7 @@ export function lineageOf(
       ...(reusedItemKeys && { reusedItemKeys }),
       ...(declared.child && isCarriedOver && { restartsChild: true }),
       ...(!declared.child && isCarriedOver && earlierAttempts === 0 && { repeatsKey: true }),
+      ...reliance,
     };
   }
   const undone = saga?.compensations.find((one) => one.ref === ref)?.step;
@@ -312,9 +312,14 @@ export function lineageOf(
     return { idempotencyKey: keyOf(status === "done" ? run?.number : revision) };
   const stepIdempotencyKey = keyOfStepCall(instance, undone);
   const number = run && Math.max(run.number, findStepCall(snapshot, undone)?.revision ?? 0);
+  const undoKeys = run?.undoKeys;
+  const isGroup = saga?.calls.get(undone)?.kind === "forEach";
+  const repeated = isGroup ? undefined : undoKeys?.[stepIdempotencyKey ?? ""];
   return {
-    idempotencyKey: keyOf(number),
+    idempotencyKey: repeated ?? keyOf(number),
     ...(stepIdempotencyKey && { stepIdempotencyKey }),
-    ...(run?.isRestarted && { followsRestart: true }),
+    ...(repeated && { repeatsKey: true }),
+    ...(isGroup && undoKeys && { undoKeys }),
+    ...reliance,
   };
 }

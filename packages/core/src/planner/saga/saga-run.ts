@@ -1,7 +1,7 @@
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
-import { runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
+import { type CarriedKeys, runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
@@ -19,7 +19,7 @@ export function runOfStep(
   saga: SagaModel,
   instance: InstanceRecord | undefined,
   cause: { readonly kind: string; readonly id: string; readonly event: string },
-  carried: Pick<SagaRun, "reused" | "spentUndos"> | undefined,
+  carried: CarriedKeys | undefined,
 ): SagaRun | undefined {
   const revision = (instance?.revision ?? 0) + 1;
   const stored = runOf(instance?.snapshot);

@@ -37,6 +37,8 @@ export interface Action {
   readonly rows?: readonly LedgerEntry[];
   /** What the operator undoes at the providers before answering `undone`. */
   readonly undoes?: readonly Entry[];
+  /** What the operator repeats at the providers before answering `kept` for a contradicted step. */
+  readonly repeats?: readonly Entry[];
 }
 
 /** An action that was requested for real. */
@@ -45,8 +47,6 @@ export interface Taken extends Action {
   readonly queued: readonly Request[];
   /** Whether its dry run warned that a command may still be delivered. */
   readonly wasWarned: boolean;
-  /** Whether its dry run warned of an earlier compensation. */
-  readonly wasAskedForEffect: boolean;
   /** Whether its dry run said that a failed child runs again. */
   restartsChild: boolean;
   /** How many requests the providers had received from its family. */

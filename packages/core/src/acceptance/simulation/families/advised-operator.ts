@@ -138,6 +138,10 @@ function follow(
     const command = withResult(advice, rows[0]?.key ?? null);
     return [{ ...action, command, ...(onlyIf === "no-effect" && { rows }) }];
   }
+  if (advice.isRepeatedByHand) {
+    const repeats = effectsOf(member, rows).filter(({ isUndone }) => isUndone);
+    return [{ ...action, command: withAnswer(advice, "kept"), about: member.order, rows, repeats }];
+  }
   const truths = trueAnswers(member, rows);
   // No answer fits a child with both an irreversible effect and a skipped refund that succeeded unseen.
   if (truths.length === 0 && advice.kind !== "pass-over" && childrenOf(member, rows).length > 0)

@@ -12,7 +12,7 @@ import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
 import type { FamilyRule } from "./desk.ts";
 import { entriesOf, membersOf, placesOf, standingPlacesOf } from "./findings.ts";
-import { outlastedAnswer, outlastedReplay, outlastedRestart } from "./queue-rules.ts";
+import { outlastedAnswer, outlastedRestart } from "./queue-rules.ts";
 
 /** These hold whenever the workers and the providers are at rest, whatever an operator has done. */
 export const SAFETY: readonly FamilyRule[] = [
@@ -20,6 +20,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noEffectIsUndoneTwice,
   noForgottenKeyIsSent,
   noAcceptedKeyIsSent,
+  noAcceptedKeyIsLeft,
   noResendIsLeftUnasked,
   noEffectIsHidden,
   noUndoingIsHidden,
@@ -60,10 +61,12 @@ function* noEffectIsDoubled(root: Report, taken: readonly Taken[]): Iterable<str
       yield `${id} took effect while ${earlier.id} was in effect`;
 }
 
+/** A queued refund can follow one by hand. A call's refund never gets a second key, however long the first is queued. */
 function* noEffectIsUndoneTwice(root: Report, taken: readonly Taken[]): Iterable<string> {
-  for (const { id, undoneBy } of entriesOf(root))
+  for (const { id, step, undoneBy } of entriesOf(root))
     if (
-      undoneBy.filter((by) => !outlastedAnswer(taken, by) && !outlastedReplay(taken, by)).length > 1
+      undoneBy.filter((by) => !outlastedAnswer(taken, by)).length > 1 ||
+      (!step.isRequest && undoneBy.filter((by) => by !== "hand").length > 1)
     )
       yield `${id} was undone ${undoneBy.length} times (${undoneBy.map(describeUndo).join(", then ")})`;
 }
@@ -104,6 +107,18 @@ function* noAcceptedKeyIsSent(root: Report, taken: readonly Taken[]): Iterable<s
     )
       yield `${key} was sent again after the bank had accepted it`;
   }
+}
+
+/** Require a key that has passed its deadline to stay pending until the ledger knows that the bank has applied it. */
+function* noAcceptedKeyIsLeft(root: Report): Iterable<string> {
+  for (const { state, requests } of membersOf(root))
+    for (const { key, stepKey, isCompensation, behaviour } of requests) {
+      const row = state?.ledger?.find((one) => one.key === stepKey);
+      const { error } = (isCompensation ? row?.compensation : row) ?? {};
+      const isLatest = requests.findLast((one) => one.stepKey === stepKey)?.key === key;
+      if (behaviour === "pends" && isLatest && error?.code === "PENDING_EXPIRED" && !row?.pending)
+        yield `${key} is not followed after its deadline`;
+    }
 }
 
 /** Require a lookup before a step's last attempt ends with a 429 that hides a request. */

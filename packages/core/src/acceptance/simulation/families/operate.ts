@@ -9,7 +9,7 @@ import type { Desk, Meanwhile } from "./desk.ts";
 import { judge, SAFETY, SETTLED } from "./family-rules.ts";
 import { membersOf } from "./findings.ts";
 import { anyOperator, checkAdvice, playTurn, shuffle } from "./operators.ts";
-import { harmIsReported } from "./queue-rules.ts";
+import { harmIsReported, noStepFollowsARefund } from "./queue-rules.ts";
 
 /** The most actions that settling a family may take. */
 const SETTLING_TURNS_MAX = 30;
@@ -42,10 +42,11 @@ export async function operateAtRest(
   let roots: readonly Report[] = [];
 
   const inspect = async (): Promise<void> => {
+    const before = roots;
     roots = await desk.rest();
     if (violations.length > 0) return;
     violations.push(
-      ...judge(SAFETY, roots, taken),
+      ...judge([...SAFETY, noStepFollowsARefund(before)], roots, taken),
       ...(await checkAdvice(desk, roots, checkedAdvice)),
     );
   };
@@ -131,8 +132,8 @@ export async function operateAtRest(
  * Only these actions are crossed. If an operator undoes a step by hand and a refund overtakes the answer, the step is
  * undone twice before the engine has heard of the first time.
  */
-function isByCommand({ undoes = [] }: Action): boolean {
-  return undoes.length === 0;
+function isByCommand({ undoes = [], repeats = [] }: Action): boolean {
+  return undoes.length + repeats.length === 0;
 }
 
 /**

@@ -62,11 +62,11 @@ export async function playTurn(
       if (isRefused(report) || !isTruthful(action, report)) continue;
       queues.delete(root);
       for (const entry of action.undoes ?? []) world.providers.undoByHand(entry);
+      for (const entry of action.repeats ?? []) world.providers.repeatByHand(entry);
       const one: Taken = {
         ...action,
         queued: world.providers.queued(),
         wasWarned: report.checks.some(({ code }) => code === "open_request"),
-        wasAskedForEffect: asksForEffect(report.checks),
         restartsChild: restartsChild(report),
         requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
       };

@@ -2,6 +2,7 @@
 import { descendsFrom, keyAt } from "../children.ts";
 import type { Entry, Request } from "../providers.ts";
 import type { Order } from "../scenario.ts";
+import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
 import type { FamilyRule } from "./desk.ts";
 import { entriesOf, membersOf } from "./findings.ts";
@@ -25,17 +26,6 @@ function findOverruled(taken: readonly Taken[], request: Request | "hand" | unde
 /** Whether a request stayed in its queue while an operator answered for its step. */
 export function outlastedAnswer(taken: readonly Taken[], request: Request | "hand"): boolean {
   return findOverruled(taken, request) >= 0;
-}
-
-/** Whether a compensating call stayed in its queue while an operator, warned of it, found the step in effect and replayed. */
-export function outlastedReplay(taken: readonly Taken[], request: Request | "hand"): boolean {
-  if (request === "hand" || request.step.isRequest) return false;
-  return taken.some(
-    ({ queued, wasAskedForEffect, checked = [] }) =>
-      wasAskedForEffect &&
-      queued.includes(request) &&
-      checked.some(({ key }) => key === request.stepKey),
-  );
 }
 
 /** Whether a request that outlasted an answer also stayed in its queue while an operator ran a saga again. Resuming a parent restarts its failed child. */
@@ -88,6 +78,33 @@ export function harmIsReported(
             if (descendsFrom(order, parent) && !letterIds.includes(letterId))
               yield `${entry.id} ${harm}, and the diagnosis of ${parent.subject} does not show it`;
       }
+  };
+}
+
+/**
+ * Require that a saga which has received the late refund of a step that it uses again sends no request under a new key, until
+ * the step is repeated by hand or the saga has failed.
+ *
+ * @param before - the families when they were last at rest
+ */
+export function noStepFollowsARefund(before: readonly Report[]): FamilyRule {
+  const earlier = new Map(before.flatMap(membersOf).map((one) => [one.order.subject, one]));
+  const keysOf = ({ requests }: Report): readonly string[] =>
+    requests.flatMap(({ key, isCompensation }) => (isCompensation ? [] : key));
+  return function* noStepFollowsARefund(root) {
+    for (const member of membersOf(root)) {
+      const was = earlier.get(member.order.subject);
+      if (was?.state?.status !== "active" || !Object(was.state.value).steps) continue;
+      const refunded = was.entries.find(({ id, undoneBy: [by] }) => {
+        if (by === undefined || by === "hand" || by.timing !== "queued" || !by.answer) return false;
+        const last = was.requests.findLast(({ stepKey }) => stepKey === id);
+        return !last?.isCompensation && member.entries.some((one) => one.id === id && one.isUndone);
+      });
+      const started = keysOf(member).find((key) => !keysOf(was).includes(key));
+      const isRerun = member.state?.ledger?.find(({ key }) => key === refunded?.id)?.isSuperseded;
+      if (refunded && started && !isRerun)
+        yield `${started} was sent after ${refunded.id} was refunded`;
+    }
   };
 }
 

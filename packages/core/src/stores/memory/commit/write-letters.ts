@@ -142,7 +142,10 @@ export function resolveLetter(
   if (resolution !== "compensated" && answerOfResolution(resolution) === undefined) return;
   // An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation.
   const row = db.letters.rows().find(({ id }) => id === resolved.letterId);
-  if (row && MANUAL_RESOLUTIONS.includes(row.resolution ?? "") && row.resolution !== resolution)
+  // A step that was repeated by hand is kept, however its dead letter was closed.
+  const isKept = answerOfResolution(resolution) === "kept" && row?.resolution !== undefined;
+  const isRevised = isKept || MANUAL_RESOLUTIONS.includes(row?.resolution ?? "");
+  if (row && isRevised && row.resolution !== resolution)
     db.letters.put(letterKey(row), { ...row, resolution, earlierAnswers: answersSoFar(row) });
 }
 

@@ -101,13 +101,18 @@ export function toPastCall(db: MemoryDatabase, row: EffectRow): PastCall {
 
 /** The {@link SagaRecords} without the children. */
 function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey): SagaRecords {
-  const calls = db.effects
+  const rows = db.effects
     .rows()
-    .filter((row) => row.machineId === machineId && row.subject === subject)
+    .filter((row) => row.machineId === machineId && row.subject === subject);
+  const calls = rows
     .filter(({ kind, ref }) => kind === "invoke" || stepOfCompensation(ref) !== undefined)
     .sort((first, second) => first.revision - second.revision || first.id - second.id)
     .map((row) => toPastCall(db, row));
-  return { calls, letters: findPastLetters(db, { machineId, subject }) };
+  const followUps = rows
+    .filter(({ ref, status }) => ref.startsWith(LOOKUP_PREFIX) && status === "pending")
+    .filter(({ commandId }) => commandId === undefined)
+    .map((row) => ({ key: row.idempotencyKey, pending: toEffectRecord(db, row).pending ?? null }));
+  return { calls, followUps, letters: findPastLetters(db, { machineId, subject }) };
 }
 
 function withChildren<Records extends SagaRecords>(db: MemoryDatabase, records: Records): Records {

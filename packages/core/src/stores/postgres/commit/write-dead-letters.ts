@@ -2,7 +2,7 @@ import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
-import { MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
+import { ANSWER_RESOLUTIONS, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { isOfEarlierLife } from "../instances/life-sql.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
@@ -88,8 +88,11 @@ const FREE_WORK_KEYS = `
 
 const CLOSES = "l.resolved_at IS NULL AND s.occurrences IN (0, l.occurrences)";
 const MANUAL = `('${MANUAL_RESOLUTIONS.join("', '")}')`;
-/** An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation. */
-const IS_REVISED = `l.resolution IN ${MANUAL} AND s.resolution <> 'resolved'
+/**
+ * An operator had resolved the dead letter, and has now given an answer, or forced the replay of its compensation. A step that
+ * was repeated by hand is kept, however its dead letter was closed.
+ */
+const IS_REVISED = `(l.resolution IN ${MANUAL} OR s.resolution = '${ANSWER_RESOLUTIONS.kept}') AND s.resolution <> 'resolved'
   AND (s.resolution = 'compensated' OR s.resolution IN ${MANUAL})`;
 const IS_SENT = "l.source = 'external' AND s.resolution IN ('replayed', 'covered')";
 const IS_PUT_BACK = "s.resolution = 'put back'";

@@ -4,7 +4,13 @@ import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Found, KeyNote } from "../../../ports/key-notes.ts";
 import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";
 import type { PendingState } from "../../../ports/pending-calls.ts";
-import type { KeyCall, PastCall, PastLetter, SagaRecords } from "../../../ports/records.ts";
+import type {
+  FollowUp,
+  KeyCall,
+  PastCall,
+  PastLetter,
+  SagaRecords,
+} from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { COMPENSATION_PREFIX, LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
 import { AGE_MS, PENDING_STATE, STARTED_AT_MS } from "../effects/effect-row.ts";
@@ -31,6 +37,7 @@ export interface PastCallRow
 export interface SagaRecordsRow {
   readonly calls: readonly PastCallRow[];
   readonly letters: readonly PastLetter[];
+  readonly followUps?: readonly FollowUp[];
 }
 
 const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
@@ -74,12 +81,19 @@ const LETTERS = `
          OR (l.source = 'effect' AND l.resolved_at IS NULL))
   ORDER BY l.last_seen_at, l.id`;
 
+/** The follow-ups of a row `i` of `sagascope.instance`. An operator's lookup has a command. */
+export const FOLLOW_UPS = `
+  SELECT e.idempotency_key AS key, ${PENDING_STATE} AS pending FROM sagascope.effect e
+  WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND e.status = 'pending' AND starts_with(e.ref, '${LOOKUP_PREFIX}')
+    AND e.command_id IS NULL`;
+
 const FIND_LETTERS = `
   SELECT past.* FROM sagascope.instance i CROSS JOIN LATERAL (${LETTERS}) past WHERE i.machine_id = $1 AND i.subject = $2`;
 
 /** A JSON expression for the {@link SagaRecords} of a row `i` of `sagascope.instance`. */
 export const SAGA_RECORDS = `json_build_object(
   'calls', (SELECT coalesce(json_agg(r), '[]') FROM (${CALLS}) r),
+  'followUps', (SELECT coalesce(json_agg(r), '[]') FROM (${FOLLOW_UPS}) r),
   'letters', (SELECT coalesce(json_agg(r), '[]') FROM (${LETTERS}) r))`;
 
 /** In two parts, because the console takes any name after `sagascope.` for a table when it restricts a statement to a role. */
@@ -96,8 +110,8 @@ export const IS_CANCEL_REQUESTED = `EXISTS (
   SELECT FROM sagascope.event e WHERE e.subject = i.subject AND ${IS_CANCELLATION} AND ${isOwnEvent("e", "i")} OFFSET 0)`;
 
 /** The records without the children, which `readSagaRecords` adds. */
-export function toSagaRecords({ calls, letters }: SagaRecordsRow): SagaRecords {
-  return { calls: calls.map(toPastCall), letters };
+export function toSagaRecords({ calls, letters, followUps = [] }: SagaRecordsRow): SagaRecords {
+  return { calls: calls.map(toPastCall), followUps, letters };
 }
 
 /** See `LaneStore.findPastLetters`. */

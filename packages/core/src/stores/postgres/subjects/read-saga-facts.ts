@@ -1,5 +1,6 @@
 import type { JsonValue } from "../../../kernel/json.ts";
 import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
+import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import {
   type RemainingEffect,
   remainingEffectsOf,
@@ -11,6 +12,7 @@ import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
 import type { SagaLedger } from "../../../operations/ledger/saga-ledger.ts";
 import { progressOf } from "../../../operations/ledger/saga-progress.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
+import { maskLastLookup } from "../../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import type { PastCall } from "../../../ports/records.ts";
 import type { DisplayRedaction } from "../../../projects/redaction-rules.ts";
@@ -45,6 +47,8 @@ interface Role extends Pick<SubjectFacts, "letters"> {
   readonly isOwn: boolean;
   /** Whether a machine that is not a saga has invoked it. Such a machine has no ledger that would list its steps. */
   readonly isInvoked: boolean;
+  /** Whether it or a descendant has a follow-up. */
+  readonly isFollowing: boolean;
 }
 
 /**
@@ -53,7 +57,7 @@ interface Role extends Pick<SubjectFacts, "letters"> {
  */
 export async function withSagaFacts(
   sql: Sql,
-  { letters, isOwn, isInvoked }: Role,
+  { letters, isOwn, isInvoked, isFollowing }: Role,
   instance: InstanceFacts,
   failed: FailedRow | null,
   redaction: DisplayRedaction,
@@ -61,6 +65,7 @@ export async function withSagaFacts(
   const saga = sagaModelOf(instance.chart);
   const isTroubled =
     failed !== null ||
+    isFollowing ||
     instance.status === "cancelled" ||
     instance.calls.some(({ isDead }) => isDead) ||
     letters.some((letter) => isOwn || letter.subject === instance.subject);
@@ -81,8 +86,22 @@ export async function withSagaFacts(
     isChild: parentOf(reading.instance.snapshot) && true,
     ledger: maskLedger(ledger, redactor, reading.instance.snapshot),
     reading,
+    lastLookups: lastLookupsOf(reading, redactor),
     effects: isOwn || isInvoked ? await readEffects(sql, instance, ledger, redaction) : undefined,
   };
+}
+
+function lastLookupsOf(
+  { records, instance }: SagaLedger,
+  redactor: Redactor,
+): InstanceFacts["lastLookups"] {
+  const mask = (text: string): string => redactor.redactErrorText(text, instance.snapshot);
+  return new Map(
+    records.followUps?.map(({ key, pending }) => [
+      records.calls.find((call) => call.idempotencyKey === key)?.stepIdempotencyKey ?? key,
+      maskLastLookup(pending?.lastLookup, mask),
+    ]),
+  );
 }
 
 /** See `SubjectFacts.letterOwners`. A ledger covers its whole family, but only some descendants are among the instances. */

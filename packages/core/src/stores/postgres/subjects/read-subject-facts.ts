@@ -59,6 +59,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "isChild"
       | "ledger"
       | "reading"
+      | "lastLookups"
       | "effects"
     >
   > & {
@@ -66,6 +67,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
     readonly failed: FailedRow | null;
+    readonly isFollowing: boolean;
     readonly calls: readonly (WithErrors<Omit<CallFacts, "pending" | "lastLookup">> & {
       readonly pending: PendingState | null;
       readonly call: unknown;
@@ -135,7 +137,7 @@ export async function readSubjectFacts(
   const isWithin = (inner: string | undefined, outer: string): boolean =>
     inner !== undefined && (inner === outer || isWithin(parents.get(inner), outer));
   const instances: InstanceFacts[] = [];
-  for (const { chartId, failed, ...stored } of row.instances) {
+  for (const { chartId, failed, isFollowing: _own, ...stored } of row.instances) {
     const version = versions.get(chartId);
     if (version === undefined) continue;
     const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
@@ -145,7 +147,10 @@ export async function readSubjectFacts(
       (parent === undefined && instance.subject !== story.startedBy);
     const isInvoked = parent !== undefined && !isSaga(parent);
     const family = letters.filter((letter) => isWithin(letter.subject, instance.subject));
-    const shown = { letters: family, isOwn, isInvoked };
+    const isFollowing = row.instances.some(
+      (one) => one.isFollowing && isWithin(one.subject, instance.subject),
+    );
+    const shown = { letters: family, isOwn, isInvoked, isFollowing };
     instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
   }
   return {
@@ -202,7 +207,7 @@ async function hasChildren(sql: Sql, { instances, versions }: Row): Promise<bool
 }
 
 function toInstanceFacts(
-  { snapshot, ...instance }: Omit<Row["instances"][number], "chartId" | "failed">,
+  { snapshot, ...instance }: Omit<Row["instances"][number], "chartId" | "failed" | "isFollowing">,
   version: Pick<InstanceFacts, "version" | "chart">,
   redactor: Redactor,
 ): InstanceFacts {

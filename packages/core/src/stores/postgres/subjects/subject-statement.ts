@@ -5,7 +5,7 @@ import { childOfCall } from "../instances/family-sql.ts";
 import { isInLife, isOwnEvent, isOwnStep } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { STOP_OF_CHILD } from "../instances/stop-sql.ts";
-import { IS_CANCELLATION } from "../operations/find-past.ts";
+import { FOLLOW_UPS, IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
@@ -62,6 +62,7 @@ const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause", (${TOLERATED}) AS tolerated,
+         EXISTS (${FOLLOW_UPS}) AS "isFollowing",
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,

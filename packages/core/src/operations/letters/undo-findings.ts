@@ -1,23 +1,17 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
-import { findOvertakenReplay } from "../../planner/saga/replay-key.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { decideStep, type StepHistory } from "../../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { type Finding, finding } from "../findings.ts";
 import { progressOf } from "../ledger/saga-progress.ts";
 import { awaitsReply, type LetterEntry, requestLettersOf, whyOwed } from "./letter-entry.ts";
 
-/**
- * Check whether replaying an unknown outcome could undo its step twice, or could not undo it. A replay does not share its
- * key with the saga's own compensation, so a service cannot tell that one repeats the other.
- *
- * @param replayKey - the idempotency key of the compensation that the replay would call
- */
-export function doubleCompensationFindings(
-  found: LetterEntry | undefined,
-  replayKey?: string,
-): readonly Finding[] {
+/** Check whether replaying an unknown outcome could undo its step twice, or could not undo it. */
+export function undoFindings(found: LetterEntry | undefined): readonly Finding[] {
   if (found === undefined) return [];
   const { letter, entry, step, hasResult } = found;
   const { key = "" } = entry;
@@ -43,31 +37,49 @@ export function doubleCompensationFindings(
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  const overtaken = findOvertakenReplay(found.records, key);
-  if (overtaken?.hasSucceeded) {
+  const history = stepHistoryOf(found, entry);
+  if (isUndoneAgain(found, history)) {
     const detail = `another attempt of '${step.name}' has succeeded since its last compensation was sent, and a replay compensates it again under a new key: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  const others = requestLettersOf(found).filter(({ id }) => id !== letter.id);
-  if (others.some(awaitsReply)) {
+  // The replay of a request can send only the id that belongs to its dead letter.
+  const isRequest = step.kind === "request";
+  const ownId = `${key}:${requestOfLetter(letter)?.undo}`;
+  const repeated = isRequest ? ownId : decideStep(history).repeats?.key;
+  const others = history.undos.filter((one) => one.key !== repeated && one.outcome !== "refused");
+  if (requestLettersOf(found).some((one) => one.id !== letter.id && awaitsReply(one))) {
     const detail = `a compensation of '${step.name}' was sent and may still be delivered, so a replay could undo it twice: wait for its reply`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
-  const wasSent = others.some(({ resolution }) => resolution === "compensated");
-  const compensation = skip?.isCompensated || wasSent ? { error: undefined } : entry.compensation;
-  if (entry.state !== "unknown" || entry.isPending) return [];
-  if (compensation === undefined) return skippedCommandFindings(found);
-  if (compensation.error !== undefined) {
-    const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;
-    const hasOtherKey = step.kind === "request" || found.undoKeys.some((one) => one !== replayKey);
-    return hasOtherKey ? [finding("Earlier compensation", "warning", detail)] : [];
+  if (entry.state !== "unknown" || entry.isPending || (repeated && !isRequest)) return [];
+  if (others.some(({ outcome }) => outcome === "confirmed")) {
+    // If another attempt gave the result, a service that honours the key did nothing for the late one.
+    const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: ${advice}`;
+    return [
+      finding(
+        "Earlier compensation",
+        hasResult && letter.errorName !== "UnknownOutcome" ? "forcible" : "warning",
+        detail,
+      ),
+      ...skippedCommandFindings(found),
+    ];
   }
-  // If another attempt gave the result, a service that honours the key did nothing for the late one.
-  const detail = `'${step.name}' has been compensated once, and a replay compensates it again under another key: ${advice}`;
+  const detail = `a compensation of '${step.name}' failed, but may have taken effect, and a replay calls it under another key: ${advice}`;
+  const isInDoubt = others.length > 0 && entry.compensation !== undefined;
   return [
-    finding("Earlier compensation", hasResult ? "forcible" : "warning", detail),
+    ...(isInDoubt ? [finding("Earlier compensation", "warning", detail)] : []),
     ...skippedCommandFindings(found),
   ];
+}
+
+/** Whether a further attempt of a call has succeeded since a replay compensated its late success. */
+export function isUndoneAgain({ records }: LetterEntry, { undos }: StepHistory): boolean {
+  const { key, outcome, order } = undos.at(-1) ?? {};
+  return (
+    outcome === "confirmed" &&
+    order === "overtaken" &&
+    records.calls.some((call) => call.idempotencyKey === key && call.replays?.isAfterSuccess)
+  );
 }
 
 /** Skipping the compensation of a request does not withdraw its command, and neither does a restart. */

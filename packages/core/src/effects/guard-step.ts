@@ -1,0 +1,56 @@
+// Ends a call without an attempt if `decideStep` says so.
+
+import { contradictionOf } from "../planner/saga/contradicted-step.ts";
+import type { EffectOutcome } from "../planner/work/work.ts";
+import { awaitedChildOf } from "../ports/child-calls.ts";
+import { keyHistoryOf } from "../ports/key-history.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import { decideStep } from "../ports/step-history/step-decision.ts";
+import { stepHistoryOf } from "../ports/step-history/step-history.ts";
+import { readStepRecords } from "./read-step-records.ts";
+import type { CallRunDependencies } from "./runner-dependencies.ts";
+
+/** Whether a provider may have contradicted a step of the call's saga. A call that has begun is followed to its end. */
+export function needsStepGuard({ call, pending }: EffectRecord): boolean {
+  const isFlagged = call.reliesOnOperator ?? call.followsRestart;
+  return isFlagged === true && (pending ?? awaitedChildOf(call.progress)) === undefined;
+}
+
+/** Whether a call is a saga's own compensation under the key of an earlier run's. */
+export function repeatsUndo({ call }: EffectRecord): boolean {
+  return Boolean(call.stepIdempotencyKey && call.repeatsKey && call.reliesOnOperator);
+}
+
+/** The outcome of a call that must not be made; undefined if it may. */
+export async function guardStep(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+): Promise<EffectOutcome | undefined> {
+  if (effect.call.stepIdempotencyKey !== undefined)
+    return (await isUnneeded(deps, effect)) ? { kind: "answered", output: null } : undefined;
+  const error = contradictionOf(await deps.lanes.findLedger?.(effect));
+  return error && !(await hasBegun(deps, effect)) ? { kind: "failed", error } : undefined;
+}
+
+/** Whether a `forEach` has started its items, or a provider has accepted the call. */
+async function hasBegun(
+  { lanes, store }: CallRunDependencies,
+  effect: EffectRecord,
+): Promise<boolean> {
+  if ((await store.findGroupProgress?.(effect.id))?.total !== undefined) return true;
+  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  return keyHistoryOf(calls)?.isAccepted === true;
+}
+
+/** Whether a compensation has succeeded already, or has nothing left to undo. */
+async function isUnneeded({ lanes }: CallRunDependencies, effect: EffectRecord): Promise<boolean> {
+  const { idempotencyKey, call } = effect;
+  const entry = (await lanes.findLedger?.(effect))?.find(
+    ({ key }) => key === call.stepIdempotencyKey,
+  );
+  const instance = entry && (await lanes.load([effect], [])).instance(effect);
+  if (!instance || entry.child) return false;
+  const history = stepHistoryOf({ instance, records: await readStepRecords(lanes, effect) }, entry);
+  const own = history.undos.find(({ key }) => key === idempotencyKey);
+  return own?.outcome === "confirmed" || (own?.outcome !== "open" && decideStep(history).isCleared);
+}

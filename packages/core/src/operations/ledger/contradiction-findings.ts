@@ -1,0 +1,20 @@
+import { contradictionOf } from "../../planner/saga/contradicted-step.ts";
+import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
+import { type Finding, finding } from "../findings.ts";
+import type { SagaLedger } from "./saga-ledger.ts";
+
+/** Whether a saga would go on, if a provider did not contradict one of its steps. */
+export function isHeldBack(read: SagaLedger | undefined): boolean {
+  return contradictionFindings(read, "warning").length > 0;
+}
+
+/** A finding if a running saga starts no further step. One that is being cancelled only has to end its calls. */
+export function contradictionFindings(
+  read: SagaLedger | undefined,
+  weight: "warning" | "refusal",
+): readonly Finding[] {
+  if (read?.instance.phase !== "running" || hasAcceptedCancellation(read.instance.snapshot))
+    return [];
+  const error = contradictionOf(read.ledger);
+  return error ? [finding("Evidence", weight, error.message)] : [];
+}

@@ -1,0 +1,96 @@
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import type { PastLetter } from "../records.ts";
+import {
+  findStepCall,
+  firstRevisionOf,
+  hasResult,
+  ownUndoOf,
+  runOf,
+  skipAnswersOf,
+} from "../saga-snapshot.ts";
+import { requestOfLetter } from "../saga-work-keys.ts";
+import type { Undo } from "./step-decision.ts";
+import type { StoredStep, StoredUndos } from "./stored-step.ts";
+
+type Sent = Pick<Undo, "key" | "outcome" | "isLate">;
+
+/** The compensations of a request. It has no stored call, so only the snapshot and the dead letters record them. */
+export function requestUndosOf(stored: StoredStep): StoredUndos {
+  const { instance, records, entry, key, kept, confirms } = stored;
+  const { snapshot, status } = instance;
+  const letters = records.letters.filter((one) => requestOfLetter(one)?.ofStep === key);
+  const replayed = letters.filter(({ sentOccurrence }) => sentOccurrence).map(replayOf);
+  const own = ownOf(stored);
+  const isOwnLast = entry.compensation !== undefined && runOf(snapshot)?.isRestarted;
+  const all = isOwnLast ? [...replayed, ...own] : [...own, ...replayed];
+  // A restarted saga may have repeated a replay's id.
+  const distinct = all.filter(
+    (one) => (all.find((same) => isBetter(same, one)) ?? all.findLast(hasKey(one.key))) === one,
+  );
+  const isReported = letters.some(({ errorName }) => errorName === LATE_COMPENSATION);
+  const sent = withConfirmation(isReported ? withReport(distinct) : distinct, confirms);
+  const hasSucceededLate = letters.some((one) => requestOfLetter(one)?.undo === "undo-late");
+  const skip = skipAnswersOf(snapshot)?.[key];
+  const hasSucceeded = hasResult(snapshot, entry.step) || skip?.hasSucceeded;
+  const orderOf = (one: Sent): Undo["order"] => {
+    const wasReported = one.isLate || !own.some(hasKey(one.key));
+    if (kept && one.outcome === "confirmed" && one.key !== confirms && wasReported) return "before";
+    if (one.key === `${key}:undo-late`) return "after";
+    if (hasSucceededLate) return "overtaken";
+    return one.key === `${key}:undo` && hasSucceeded ? "after" : "unknown";
+  };
+  const calledAt = firstRevisionOf(findStepCall(snapshot, entry.step)) ?? 0;
+  const isInUse = hasResult(snapshot, entry.step) || (status === "active" && entry.isPending);
+  return {
+    undos: sent.map((one) => ({ ...one, order: orderOf(one) })),
+    isRefused: false,
+    isReliedOn:
+      entry.compensation === undefined &&
+      (calledAt > (skip?.revision ?? calledAt) || (isInUse === true && sent.length > 0)),
+  };
+}
+
+function hasKey(key: string): (one: Sent) => boolean {
+  return (one) => one.key === key;
+}
+
+function isBetter(one: Sent, than: Sent): boolean {
+  return one.key === than.key && one.outcome === "confirmed";
+}
+
+/** The command that the replay of a dead letter has sent. */
+function replayOf(letter: PastLetter): Sent {
+  const { ofStep, undo } = requestOfLetter(letter) ?? {};
+  const key = `${ofStep}:${undo}`;
+  if (letter.resolution === "compensated") return { key, outcome: "confirmed" };
+  if (letter.isSent) return { key, outcome: "open" };
+  // A reply has given the dead letter a further occurrence.
+  return { key, outcome: letter.errorName === "Rejected" ? "refused" : "assumed" };
+}
+
+/** The command that the saga has sent itself, if any. */
+function ownOf({ instance: { snapshot }, entry, key: ofStep }: StoredStep): readonly Sent[] {
+  const { compensation, isPending, step } = entry;
+  const key = `${ofStep}:${ownUndoOf(runOf(snapshot), ofStep)}`;
+  const skip = skipAnswersOf(snapshot)?.[ofStep];
+  if (skip?.isCompensated) return [{ key, outcome: "confirmed" }];
+  if (compensation === undefined)
+    return skip && !skip.isStepSkipped ? [{ key, outcome: "open" }] : [];
+  if (compensation.error?.name === "Rejected") return [{ key, outcome: "refused" }];
+  const isSkipped = findStepCall(snapshot, step)?.compensationReply === "operator";
+  return [{ key, outcome: compensation.error || isPending || isSkipped ? "open" : "confirmed" }];
+}
+
+/** A dead letter does not say which command a late confirmation answered. If two were sent, it has reported both. */
+function withReport(sent: readonly Sent[]): readonly Sent[] {
+  const first = sent.find(({ outcome }) => outcome !== "refused");
+  return sent.map((one) => (one === first ? { ...one, outcome: "confirmed", isLate: true } : one));
+}
+
+function withConfirmation(sent: readonly Sent[], key: string | undefined): readonly Sent[] {
+  if (key === undefined) return sent;
+  const confirmed = { key, outcome: "confirmed", isLate: true } as const;
+  return sent.some(hasKey(key))
+    ? sent.map((one) => (one.key === key ? confirmed : one))
+    : [confirmed, ...sent];
+}
