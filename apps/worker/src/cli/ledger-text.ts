@@ -64,9 +64,8 @@ function rowOf({ entry, depth }: Row): string[] {
     entry.source === "lookup" &&
       (state === "refused" ? "found by lookup" : "success found by lookup"),
     compensation?.source === "lookup" && "compensation found by lookup",
-    pending
-      ? `${compensation ? "compensation " : ""}at its provider until ${timeText(new Date(pending.until))}`
-      : entry.isPending && openNote(entry),
+    pending ? pendingNote(entry, pending.until) : entry.isPending && openNote(entry),
+    entry.isContradicted && "contradicted by its provider",
     entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
@@ -81,6 +80,12 @@ function rowOf({ entry, depth }: Row): string[] {
         ? `compensation: ${compensation.error.message}`
         : (error?.message ?? "-"),
   ];
+}
+
+function pendingNote({ followed, compensation }: LedgerEntry, until: string): string {
+  const isCompensation = followed ? followed === "compensation" : compensation !== undefined;
+  const end = followed ? ", still followed" : ` until ${timeText(new Date(until))}`;
+  return `${isCompensation ? "compensation " : ""}at its provider${end}`;
 }
 
 function openNote({ isUnsent, compensation }: LedgerEntry): string {

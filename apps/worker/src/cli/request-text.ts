@@ -28,7 +28,8 @@ export function suggestionText(suggested: SuggestedAction): string {
     "action" in request && "repeat" in request.action && request.action.repeat?.length;
   const condition = isKeyExpired ? KEY_EXPIRED : onlyIf && CONDITIONS[onlyIf];
   const note = repeats ? "if those steps are safe to run twice" : condition;
-  const remark = suggested.kind === "ask-now" ? ASK_NOW : note;
+  const ofAnswer = suggested.isRepeatedByHand ? "if you have repeated the step by hand" : note;
+  const remark = suggested.kind === "ask-now" ? ASK_NOW : ofAnswer;
   const comment = remark ? [` # ${remark}`] : [];
   return ["sagascope", ...words, ...answer, ...guardWords(request), ...comment].join(" ");
 }

@@ -148,6 +148,7 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
     case "pending":
       if (problem.lastLookup?.isFailing)
         return `${name} cannot find out whether the provider has finished ${what}${progressText(problem)}`;
+      if (problem.isFollowed) return `${name} has ended, but the provider may still finish ${what}`;
       return `${name} is waiting for the provider to finish ${what}${progressText(problem)}`;
     case "awaits-child":
       return (
@@ -177,6 +178,8 @@ function sentenceOf(cause: Cause, cancellation: Cancellation): string | undefine
 function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
   const { compensation, isDuplicate, error, replayError } = problem;
   const step = stepName(problem);
+  if (problem.isContradicted)
+    return `The service has ${compensation === "confirmed" ? "undone" : "refused or undone"} ${step}, which the saga relies on, so the saga starts no further step`;
   if (compensation === "confirmed")
     return `The service confirmed late that it undid ${step}, after an operator had answered for that step`;
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
@@ -185,6 +188,7 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
       ? `${step} took effect, as its lookup has found${replay}`
       : `${step} ${problem.hasSucceeded ? "succeeded after the saga had stopped waiting for it" : `may have taken effect${because(error)}${replay}`}`,
     isDuplicate && "It has also run under another key, so this effect would be a duplicate",
+    problem.isFollowed && "Its provider may still finish it, and is still asked",
     compensation === "sent" && "Its compensation was sent, and the service has not replied yet",
   ]
     .filter(Boolean)

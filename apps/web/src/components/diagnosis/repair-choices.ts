@@ -69,7 +69,8 @@ export function choicesOf(
       const words = wordsOf(action, answer, cause);
       if (words === undefined) return [];
       const label = words[1] || actionWords(words[0]).verb;
-      const step = stepName(targetOf(cause, inEffect)) || "the step";
+      const target = action.isRepeatedByHand ? undefined : targetOf(cause, inEffect);
+      const step = (target && stepName(target)) || "the step";
       const [effect, doing] = stepPhrases(
         words[0],
         step,
@@ -118,7 +119,8 @@ function permissionOf({ request: { kind } }: SuggestedAction): Choice["permissio
 
 /** Whether the choices depend on what the operator finds in the step's service. */
 export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
-  if (isAfterSuccess(problem)) return false;
+  if (isAfterSuccess(problem) || actions.some(({ isRepeatedByHand }) => isRepeatedByHand))
+    return false;
   if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
   const first = firstAnswerable(actions);
   return (
@@ -138,7 +140,11 @@ export function isKnownToHaveSucceeded({ problem }: DiagnosedCause): boolean {
 }
 
 /** What to do before choosing, for a cause that asks for no finding. */
-export function instructionOf({ problem }: DiagnosedCause): string {
+export function instructionOf({ problem, actions }: DiagnosedCause): string {
+  if (actions.some(({ isRepeatedByHand }) => isRepeatedByHand))
+    return "A step that the saga relies on is no longer in effect. Cancel the saga, or first repeat that step in its service.";
+  if (problem.kind === "compensation-failed" && problem.isFollowed)
+    return "The provider may still finish this compensation. Stop it there before you undo the step in another way.";
   if (problem.kind === "unknown-outcome" && problem.compensation === "confirmed")
     return "Check the step in its service, and correct it there if necessary.";
   if (problem.kind === "compensation-failed" && problem.isKeyRefused)
@@ -173,7 +179,7 @@ function orderOf({ request, isKeyExpired }: SuggestedAction, answer: Answer | un
 
 /** What an action is, and its label if that answers a question. Undefined for an action that the form does not offer. */
 function wordsOf(
-  { kind, onlyIf, isKeyExpired }: SuggestedAction,
+  { kind, onlyIf, isKeyExpired, isRepeatedByHand }: SuggestedAction,
   answer: Answer | undefined,
   cause: DiagnosedCause,
 ): readonly [action: OperatorAction, label?: string | false] | undefined {
@@ -188,6 +194,7 @@ function wordsOf(
         kind,
         (isQuestion && PASS_OVER_LABELS[answer]) || `Pass over it: the step ${outcome}`,
       ];
+    if (isRepeatedByHand) return ["answer", "I have repeated that step by hand: go on"];
     if (kind === "skip") return ["skip-undo", `Skip it: the step ${finding}`];
     if (!isQuestion) return ["answer", `Resolve it: the step ${finding}`];
     return [

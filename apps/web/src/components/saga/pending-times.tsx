@@ -7,13 +7,21 @@ import { Time } from "@/ui/time.tsx";
 export function PendingTimes(props: {
   readonly since: Date | string;
   readonly until: Date | string;
+  /** Set if the call has no deadline. */
+  readonly isFollowed?: boolean | undefined;
   readonly lastLookup?: LastLookup | undefined;
 }) {
   const { lastLookup: last } = props;
   return (
     <span>
       Pending at its provider since <Time at={new Date(props.since)} show="clock" />, until{" "}
-      <Time at={new Date(props.until)} show="clock" /> at the latest{" "}
+      {props.isFollowed ? (
+        "the provider decides or you terminate the saga"
+      ) : (
+        <>
+          <Time at={new Date(props.until)} show="clock" /> at the latest
+        </>
+      )}{" "}
       {last && (
         <span className={cx("block wrap-anywhere", last.misses && "text-red")}>
           The last lookup, at <Time at={new Date(last.at)} show="clock" />, {lastLookupText(last)}

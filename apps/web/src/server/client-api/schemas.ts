@@ -108,6 +108,14 @@ const ledgerEntry = z.object({
   deadLetterId: z.string().optional(),
   isPending: z.literal(true).optional(),
   pending: pendingTimes.optional().describe("Set while the provider has not finished the call."),
+  followed: z
+    .enum(["step", "compensation"])
+    .optional()
+    .describe("With pending: the call that its saga no longer waits for."),
+  isContradicted: z
+    .literal(true)
+    .optional()
+    .describe("The saga counts on the step, but its provider has refused or compensated it."),
   isSuperseded: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),
   isIrreversible: z.literal(true).optional(),

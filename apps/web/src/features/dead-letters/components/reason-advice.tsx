@@ -20,8 +20,9 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
   if (reason === "unknown_outcome" && props.letter.errors.at(-1)?.name === LATE_COMPENSATION)
     return (
       <Note kind="warn" title="The service confirmed late that it undid the step.">
-        An operator had already answered for it. Correct the step in its service if necessary, then
-        resolve the dead letter.
+        An operator had already answered for it. A saga that is still running and relies on the step
+        starts no further one. Correct the step in its service if necessary, then resolve the dead
+        letter.
       </Note>
     );
   if (reason === "unknown_outcome" && props.letter.errors.at(-1)?.name === "LateSuccess")

@@ -34,7 +34,7 @@ export function effectOf(entry: LedgerEntry): Effect {
   const disposition = dispositionOf(entry);
   const isOpen = entry.isPending && entry.deadLetterId === undefined;
   if (disposition !== "unknown") return disposition;
-  if (entry.pending) return "accepted";
+  if (entry.pending && !entry.followed) return "accepted";
   if (isNotSent(entry)) return "unsent";
   if (isKnownInEffect(entry)) return isOpen ? "applied" : "confirmed";
   return isOpen ? "pending" : disposition;
