@@ -130,7 +130,11 @@ export async function judgeCells(
       orders.push({ moves: race.moves, first: 0, heldAt: 0 });
     if (!canWait) return orders;
     const waiting = { ...race, heldAt: 0 };
-    return [...orders, waiting, ...(move.decision ? [{ ...waiting, isSent: true }] : [])];
+    if (!move.decision) return [...orders, waiting];
+    // A saga pauses at the step that it has reached when a late refund is reported, so that moment matters.
+    const inLane =
+      move.kind === "late refund" ? [{ ...waiting, isInside: false, isInLane: true }] : [];
+    return [...orders, waiting, { ...waiting, isSent: true }, ...inLane];
   };
   await playNew(
     cells.flatMap((cell) =>
@@ -182,8 +186,9 @@ function describePlay(play: Play): string {
   const [one, other] = [moves[first].name, moves[1 - first]?.name];
   const served = servesBetween ? " and its calls" : "";
   if (heldAt === undefined) return `${first + 1}. ${one}${served}, then ${other}`;
+  const place = isSent ? "in the broker " : play.isInLane ? "in its lane " : "";
   if (heldAt === 0)
-    return `${first + 1}. ${one} waits ${isSent ? "in the broker " : ""}for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
+    return `${first + 1}. ${one} waits ${place}for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
   const where = isInside ? "before COMMIT" : "at the port";
   return `write ${heldAt} of ${first + 1}. ${one} held ${where} for ${handsOver ? "a hand-over and " : ""}${other}${served}`;
 }

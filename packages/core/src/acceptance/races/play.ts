@@ -26,6 +26,8 @@ export interface Play {
   readonly heldAt?: number;
   /** With a reply in flight: whether it waits in the broker, and not in the service that has decided it. */
   readonly isSent?: boolean;
+  /** With a reply in flight: whether it occupies its saga's lane, and has read nothing yet. */
+  readonly isInLane?: boolean;
   readonly isInside?: boolean;
   readonly handsOver?: boolean;
   readonly servesBetween?: boolean;
@@ -127,7 +129,7 @@ async function playOne({ stage, account }: Family, play: Play, starts: readonly 
     account.waiting = [];
   };
   const { decision } = play.moves[first];
-  if (heldAt === 0 && decision !== undefined) {
+  if (heldAt === 0 && decision !== undefined && !play.isInLane) {
     await (play.isSent ? starts[first]?.() : account.queued?.decide(decision));
     const deliver = play.isSent ? await stage.delayReplies() : undefined;
     await land(1 - first);
