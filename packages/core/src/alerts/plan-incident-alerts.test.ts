@@ -6,7 +6,7 @@ import { planIncidentAlerts } from "./plan-incident-alerts.ts";
 
 const MINUTE_MS = 60_000;
 
-/** @param counts - by the reason of its dead letters, or `retrying` */
+/** @param counts - by the reason of its dead letters, or `retrying` or `compensated` */
 function row(
   cause: string,
   counts: Record<string, number>,
@@ -14,7 +14,7 @@ function row(
 ): IncidentReading {
   const parts = Object.entries(counts).map(([reason, count]) => ({
     ...{ id: `${cause} ${reason}`, count, project: "shop", work: { reason } },
-    kind: reason === "retrying" ? reason : "letters",
+    kind: ["retrying", "compensated"].includes(reason) ? reason : "letters",
     fold: cause === "many" ? {} : undefined,
   }));
   return incidentReading({
@@ -129,6 +129,25 @@ it("reports an unknown outcome that follows just after the last one was settled"
   const lost = row("lost", { unknown_outcome: 1 });
   expect([at(0, lost), at(0.1), at(0.2, lost)].map(({ length }) => length)).toEqual([1, 0, 1]);
 });
+
+it.each([1, 60])(
+  "ends an alert once only compensated sagas are left after %i minutes, so that the next unknown outcome pages",
+  (minute) => {
+    const at = watch();
+    const left = row("503", { compensated: 40 });
+    expect(at(0, row("503", { unknown_outcome: 2, compensated: 30 }))).toHaveLength(1);
+    expect([0, 1, 2, 3, 30].map((later) => at(minute + later, left))).toEqual([
+      [],
+      ["ended order/charge 503"],
+      ["order › charge: 40 sagas compensated: 503"],
+      [],
+      [],
+    ]);
+    expect(at(minute + 31, row("503", { unknown_outcome: 1, compensated: 40 }))).toEqual([
+      "again order › charge: 1 unknown outcome, 40 sagas compensated: 503",
+    ]);
+  },
+);
 
 it("puts a long cause with control characters on one short line", () => {
   const { cause } = row(`a\0\n\ud800b${"😀".repeat(900)}`, { paused: 1 }).facts;

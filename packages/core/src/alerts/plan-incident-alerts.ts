@@ -70,6 +70,7 @@ export function planIncidentAlerts(
         : [],
     );
   const changed = covers.flatMap((cover) => {
+    if (isRepaired(cover)) return planRecovery(cover.alert, rule);
     if (cover.rows.length > 0)
       return [...updateOf(cover, rule, nowMs), ...planLateChannels(cover.alert, rule)];
     // Its sagas may now be in a row of another alert, so their trouble has not ended.
@@ -78,6 +79,18 @@ export function planIncidentAlerts(
       : planRecovery(cover.alert, rule);
   });
   return [...raised, ...changed];
+}
+
+/**
+ * Whether only compensated sagas are left of a worse harm. They stay listed for days, and PagerDuty would not page for
+ * that harm again while the alert is open. So it ends, and they get an alert of their own.
+ */
+function isRepaired({ known, rows }: Cover): boolean {
+  return (
+    rows.length > 0 &&
+    known.harms.some((harm) => rankOf(harm) < rankOf("compensated")) &&
+    rows.every(({ trace }) => trace.harms.every((harm) => harm === "compensated"))
+  );
 }
 
 /** Whether a row has taken over members of an alert's rows, as when causes are folded or attempts run out. */
