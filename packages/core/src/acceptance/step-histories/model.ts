@@ -106,7 +106,10 @@ function entryOf({ letter, latestAnswer }: World) {
 
 export function historyOf(world: World, confirms?: string): StepHistory {
   const { saga, calls, letter, skip } = world;
-  const snapshot = { context: { results: { charge: null } }, ...(skip && { answers: { [KEY]: skip } }) };
+  const snapshot = {
+    context: { results: { charge: null } },
+    ...(skip && { answers: { [KEY]: skip } }),
+  };
   const instance = { status: saga === "running" ? "active" : "done", snapshot };
   const records = { calls, letters: letter ? [letter] : [] };
   return stepHistoryOf({ instance, records }, entryOf(world), { confirms });
