@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useId, useState } from "react";
 import { cx } from "@/lib/cx.ts";
+import { useHydrated } from "@/lib/use-hydrated.ts";
 import { Glyph } from "@/ui/glyph.tsx";
 import { findOnMap, type MapMatch } from "../scene/find-on-map.ts";
 import type { MapGraph } from "../scene/map-scene.ts";
@@ -14,6 +15,7 @@ export function MapSearch(props: {
   const [text, setText] = useState("");
   const [active, setActive] = useState(0);
   const [hasFocus, setHasFocus] = useState(false);
+  const hydrated = useHydrated();
   const matches = hasFocus ? findOnMap(props.graph, text) : [];
   const current = matches[active] ?? matches[0];
   const choose = ({ target }: MapMatch): void => {
@@ -45,6 +47,7 @@ export function MapSearch(props: {
         placeholder={LABEL}
         autoComplete="off"
         spellCheck={false}
+        disabled={!hydrated}
         value={text}
         onChange={({ target }) => {
           setText(target.value);
