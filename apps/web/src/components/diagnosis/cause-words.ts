@@ -9,6 +9,13 @@ type Place = Pick<PathLevel, "step" | "item" | "isCompensation">;
 type Ending = NonNullable<Cause["at"]["ending"]>;
 type Cancellation = Pick<SagaRun, "cancelReason" | "wasCompleted">;
 
+const HOLD_TEXTS = {
+  stands: "a step that it relies on was refused or undone",
+  cancelled:
+    "a step that it relies on was refused or undone. A retry makes no call, and lets the cancellation go on",
+  lifted: "an earlier step was not in effect. That has been settled, so it can be retried",
+} as const satisfies Record<NonNullable<ProblemOf<"stopped">["hold"]>, string>;
+
 /** `pay`, or `pay[2]` for an item. */
 export function stepName({ step = "", item }: Place): string {
   return item === undefined ? step : `${step}[${item}]`;
@@ -181,7 +188,8 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
   if (problem.isContradicted)
     return `The service has ${compensation === "confirmed" ? "undone" : "refused or undone"} ${step}, which the saga relies on, so the saga starts no further step`;
   if (compensation === "confirmed")
-    return `The service confirmed late that it undid ${step}, after an operator had answered for that step`;
+    return `The service confirmed late that it undid ${step}, after an operator had answered for that step${because(problem.report)}. Correct that in its service if necessary`;
+  if (problem.isRefused) return `The service refused ${step} after an operator had settled it`;
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
   return [
     problem.isFound
@@ -199,6 +207,7 @@ function stoppedText(name: string, problem: ProblemOf<"stopped">): string {
   const { pivot, isInDoubt, isPaused, error, thrownAt = [] } = problem;
   const place = { at: `, its ${PIVOT_LABEL}`, after: `, after its ${PIVOT_LABEL}` };
   const where = [workName(problem), ...thrownAt.map(stepName)].join(" › ");
+  if (problem.hold) return `${name} has not started ${where}, because ${HOLD_TEXTS[problem.hold]}`;
   if (problem.afterSuccess)
     return `${name} has stopped: ${where} succeeded, but the ${problem.afterSuccess} after it failed${because(error)}`;
   const doubt = isInDoubt ? ". The step may have taken effect" : "";

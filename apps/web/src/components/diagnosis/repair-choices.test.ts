@@ -90,6 +90,17 @@ it.each([
     true,
   ],
   [
+    "a compensation that may be a second one",
+    causeOf(
+      { ...UNKNOWN, compensation: "confirmed", report: "step 'pay' may have been undone twice" },
+      act("compensate"),
+      onLetter("resolve"),
+    ),
+    "may have been undone twice",
+    ["Cancel and compensate", "Resolve the dead letter"],
+    false,
+  ],
+  [
     "a compensation that was confirmed late",
     causeOf({ ...UNKNOWN, compensation: "confirmed" }, act("compensate"), onLetter("resolve")),
     "confirmed late that it undid pay",

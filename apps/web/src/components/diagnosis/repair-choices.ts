@@ -121,6 +121,7 @@ function permissionOf({ request: { kind } }: SuggestedAction): Choice["permissio
 export function asksForFinding({ actions, problem }: DiagnosedCause): boolean {
   if (isAfterSuccess(problem) || actions.some(({ isRepeatedByHand }) => isRepeatedByHand))
     return false;
+  if (problem.kind === "unknown-outcome" && problem.isRefused) return false;
   if (problem.kind === "stopped" && problem.pivot === "after" && !problem.isInDoubt) return false;
   const first = firstAnswerable(actions);
   return (
@@ -143,6 +144,9 @@ export function isKnownToHaveSucceeded({ problem }: DiagnosedCause): boolean {
 export function instructionOf({ problem, actions }: DiagnosedCause): string {
   if (actions.some(({ isRepeatedByHand }) => isRepeatedByHand))
     return "A step that the saga relies on is no longer in effect. Cancel the saga, or first repeat that step in its service.";
+  if (problem.kind === "stopped" && problem.hold) return "The step has not been called.";
+  if (problem.kind === "unknown-outcome" && problem.isRefused)
+    return "There is nothing to undo. Check that its service has not compensated it.";
   if (problem.kind === "compensation-failed" && problem.isFollowed)
     return "The provider may still finish this compensation. Stop it there before you undo the step in another way.";
   if (problem.kind === "unknown-outcome" && problem.compensation === "confirmed")

@@ -16,7 +16,7 @@ export function PendingTimes(props: {
     <span>
       Pending at its provider since <Time at={new Date(props.since)} show="clock" />, until{" "}
       {props.isFollowed ? (
-        "the provider decides or you terminate the saga"
+        "the provider decides or you terminate the saga that made the call"
       ) : (
         <>
           <Time at={new Date(props.until)} show="clock" /> at the latest

@@ -129,6 +129,50 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
     expect(String(warnings)).toContain("the provider may still finish 'charge'");
   });
 
+  describe("a saga that was stopped before its pivot by a refused charge", () => {
+    async function stop() {
+      const { bank, charge } = createSlowBank();
+      const calls: string[] = [];
+      const order = sagaBuilder("order")
+        .step("charge", { ...charge, compensate: async () => void calls.push("refund") })
+        .waitFor("packing", { event: "PACKED" })
+        .step("ship", { invoke: async () => void calls.push("ship"), pivot: true });
+      const shop = await open(bank, order.machine());
+      await shop.operate({ kind: "skip", output: { id: "by hand" } });
+      await shop.finish("refused");
+      await shop.client.send("order", "o-1", { type: "PACKED" });
+      await shop.pass(60_000);
+      const summary = async () => (await shop.diagnose())?.summary;
+      expect(await summary()).not.toContain("resume");
+      return { ...shop, calls, summary };
+    }
+
+    it("is said to make no call once it is cancelled, and to have nothing to undo", async () => {
+      const shop = await stop();
+      await shop.operate({ kind: "compensate" });
+      expect(await shop.summary()).toContain("ends without a call");
+      const [resume = { request: {} }, ...others] = await shop.advice();
+      expect([await shop.follow(resume), others]).toMatchObject([
+        { effects: [], refusals: [] },
+        [],
+      ]);
+      expect(await shop.summary()).toContain("It had no effect");
+      const [answer = { request: {} }, ...rest] = await shop.advice();
+      expect([answer, rest]).toMatchObject([{ kind: "resolve", answers: ["no-effect"] }, []]);
+      await shop.follow(answer, "no-effect");
+      expect([await shop.state(), await shop.letters(), shop.calls]).toEqual(["failed", [], []]);
+    });
+
+    it("is not told to repeat the charge again after the answer kept", async () => {
+      const shop = await stop();
+      const kept = (await shop.advice()).find(({ isRepeatedByHand }) => isRepeatedByHand);
+      await shop.follow(kept ?? { request: {} }, "kept");
+      expect(await shop.summary()).not.toContain("by hand");
+      await shop.follow((await shop.advice())[0] ?? { request: {} });
+      expect([await shop.letters(), shop.calls]).toEqual([[], ["ship"]]);
+    });
+  });
+
   describe.each(["call", "request", "child"])(
     "a skipped charge that is refused, before a %s",
     (next) => {

@@ -156,6 +156,9 @@ function stoppedActions(
   // A failed child has undone its other steps, so one of them that took effect is no reason to go on.
   const mayBeDone = isInDoubt && (thrownAt === undefined || pivot === "at");
   const canCompensate = step !== undefined && pivot === undefined && at.cancellation === undefined;
+  const compensates = canCompensate ? [onInstance("compensate", at, { kind: "compensate" })] : [];
+  // The call was never made, so there is nothing to look up or confirm.
+  if (problem.hold === "cancelled" || problem.hold === "lifted") return [resume, ...compensates];
   const confirms =
     confirm && (mayBeDone || pivot === "after")
       ? [{ ...confirm, onlyIf: "took-effect", needsResult: true } as const]
@@ -163,7 +166,7 @@ function stoppedActions(
   const others = [
     ...(pivot === "at" ? [{ ...abandon, onlyIf: "no-effect" } as const] : []),
     ...(pivot === "after" && !problem.afterSuccess ? [skipWithAnswer("pass-over", at, ref)] : []),
-    ...(canCompensate ? [onInstance("compensate", at, { kind: "compensate" })] : []),
+    ...compensates,
   ];
   const isRefused = problem.isRetryRefused && !isInDoubt;
   return withRetry(
@@ -212,6 +215,7 @@ function unknownOutcomeActions(
   if (letterId === undefined) return [];
   if (compensation === "confirmed") return [onLetter("resolve", letterId)];
   const resolve = answerLetter(letterId);
+  if (problem.isRefused) return [{ ...resolve, answers: ["no-effect"] }];
   if (compensation === "none" || compensation === "owed") return [resolve];
   // An operator has already decided to undo the step, and another replay repeats that call with its key.
   if (replayError !== undefined && compensation === "available")

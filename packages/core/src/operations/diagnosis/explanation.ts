@@ -93,6 +93,8 @@ interface Stopped {
   /** What failed last, if the call has succeeded: the transition on its result, or a later retry. */
   readonly afterSuccess?: "transition" | "retry" | undefined;
   readonly pivot?: "at" | "after" | undefined;
+  /** Set if the call was not made because a provider had contradicted an earlier step: what has become of that. */
+  readonly hold?: "stands" | "cancelled" | "lifted" | undefined;
 }
 
 /** A step that may have taken effect, and has an open dead letter. */
@@ -118,6 +120,8 @@ interface UnknownOutcome {
   readonly wasKept?: true | undefined;
   /** Set while its provider may still finish the step or its compensation. */
   readonly isFollowed?: true | undefined;
+  /** Set if its provider has refused the step after an operator had settled it, and its saga no longer counts on it. */
+  readonly isRefused?: true | undefined;
   /** Set if a running saga starts no further step because of this report. */
   readonly isContradicted?: true | undefined;
   /** Set if the step has run again under another key, so that this key's effect would be a second one. */

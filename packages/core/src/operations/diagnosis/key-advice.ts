@@ -53,6 +53,7 @@ export function withKeyAdvice(
   const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
   if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
   if (problem.kind === "stopped" && !problem.isInDoubt) return advised;
+  if (problem.kind === "unknown-outcome" && problem.isRefused) return advised;
   const lookup = onLetter("lookup", problem.letterId ?? "");
   if (findKeyHistory(records, asked.entry.key)?.finding === "nothing") return [...advised, lookup];
   // A resume asks the provider too, and also goes on if it finds nothing.

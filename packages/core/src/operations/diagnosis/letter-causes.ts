@@ -66,8 +66,9 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const isReport = letter.hasNoCompensation || isOutcomeReport(letter.errorName);
   const found = instance?.reading && letterEntryOf(instance.reading, letter.id);
   const isFound = entry?.hasSucceeded && entry.source === "lookup";
+  const history = found && stepHistoryOf(found, found.entry);
   // A finding replaces the error of a failed replay in the dead letter, but the next replay still repeats that one.
-  const repeats = isFound && found && decideStep(stepHistoryOf(found, found.entry)).repeats;
+  const repeats = isFound && history && decideStep(history).repeats;
   const isRepeat = repeats && repeats.order !== "overtaken";
   const repeated = isRepeat ? entry.compensation?.error?.message : undefined;
   const replayError = isReport ? repeated : letter.error;
@@ -88,6 +89,9 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
         hasSucceeded: true,
       }),
     ...(isFound && { isFound: true }),
+    ...(history?.isRefused &&
+      !entry?.isContradicted &&
+      compensation !== "confirmed" && { isRefused: true }),
     ...(entry?.followed && { isFollowed: true }),
     ...(entry?.isContradicted && isHeldBack(found) && { isContradicted: true }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),

@@ -4,6 +4,7 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import { standingOf } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
+import { holdOf } from "../ledger/contradiction-findings.ts";
 import { answerLetter, onInstance } from "./advice.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Link, ProblemOf, RetryInProgress, Situation } from "./explanation.ts";
@@ -266,6 +267,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   const entry = instance.ledger?.findLast(
     ({ step, item, isSuperseded }) => step === place.step && item === place.item && !isSuperseded,
   );
+  const hold = call.isInDoubt ? undefined : holdOf(instance.reading, id);
   return {
     status: "blocked",
     root: letter === undefined ? `call ${id}` : `letter ${letter.id}`,
@@ -281,6 +283,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       isInDoubt: call.isInDoubt === true,
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),
+      ...(hold && { hold }),
       pivot: place.isCompensation ? undefined : pivotOf(instance.chart, place.step),
     },
   };

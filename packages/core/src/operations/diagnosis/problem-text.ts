@@ -44,12 +44,23 @@ const DECISION_ADVICE: Partial<Record<keyof typeof REPLAY_ADVICE, string>> = {
 const CONTRADICTION_ADVICE =
   "The saga starts no further step. Cancel it, or repeat the step by hand and answer 'kept'";
 
+const REFUSAL_ADVICE =
+  "It had no effect, so do not undo it. Check that its service has not compensated it, then answer 'no-effect'";
+
+const HOLD_TEXTS = {
+  stands: `a provider has refused or compensated a step that the saga relies on, so it starts no further step. Cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter`,
+  cancelled:
+    "a provider has refused or compensated a step that the saga relies on. Resume the saga: the step then ends without a call, and the cancellation goes on",
+  lifted: "an earlier step was not in effect. That has been settled, so resume the saga",
+} as const satisfies Record<NonNullable<ProblemOf<"stopped">["hold"]>, string>;
+
 const FORCE_ADVICE =
   "Another attempt has succeeded since the compensation was sent, so check the step in its service. If it is in effect again, force a replay of the dead letter; otherwise answer 'undone'";
 
 export function unknownOutcomeAdvice(problem: ProblemOf<"unknown-outcome">): string {
   const { compensation, isDuplicate, isFound, hasSucceeded } = problem;
   if (problem.isContradicted) return CONTRADICTION_ADVICE;
+  if (problem.isRefused) return REFUSAL_ADVICE;
   const decision = isFound && hasSucceeded ? DECISION_ADVICE[compensation] : undefined;
   const advice = problem.needsForce ? FORCE_ADVICE : decision;
   const isSecond = isDuplicate && compensation !== "confirmed";
@@ -75,7 +86,9 @@ function failed(attempts: number, error: string | undefined): string {
 export function clauseOf(problem: Problem): string {
   switch (problem.kind) {
     case "stopped":
-      return stoppedClause(problem) + pivotNote(problem);
+      return problem.hold
+        ? `${stepText(problem)} was not started, because ${HOLD_TEXTS[problem.hold]}`
+        : stoppedClause(problem) + pivotNote(problem);
     case "unknown-outcome": {
       const { src, report, replayError } = problem;
       const effect = problem.isFound

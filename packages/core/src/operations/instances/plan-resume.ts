@@ -90,9 +90,9 @@ function planCallAgain(
   { call }: TargetOf<"call">,
   child: ChildRestart | undefined,
 ): InstancePlan {
-  const { command, instance, lookup } = situation;
+  const { command, instance, lookup, read } = situation;
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
-  const repeat = { instance, call, letter, child, parent: situation.family?.parent };
+  const repeat = { instance, call, letter, child, read, parent: situation.family?.parent };
   const repeated = lookup.kind === "found" ? predictRepeat(lookup.runtime, repeat) : undefined;
   const detail = `'${callLabel(call.src)}' had stopped retrying and is resumed`;
   const base = reportOf(situation, [
@@ -101,10 +101,10 @@ function planCallAgain(
     versionFinding(lookup),
     finding("Service call", "fine", detail),
     ...(repeated?.findings ?? []),
-    ...(call.kind === "action" ? [] : contradictionFindings(situation.read, "refusal")),
+    ...(call.kind === "action" ? [] : contradictionFindings(read, "refusal")),
   ]);
   if (base.refusals.length > 0 || repeated === undefined) return refusedPlan(command, base);
-  const effects = [reportedCall(call)];
+  const effects = repeated.isMade ? [reportedCall(call)] : [];
   const report: InstanceReport = {
     ...base,
     outcome: "retrying",

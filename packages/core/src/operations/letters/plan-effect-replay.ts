@@ -21,7 +21,8 @@ import {
 } from "../findings.ts";
 import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
-import { contradictionFindings } from "../ledger/contradiction-findings.ts";
+import { contradictionFindings, holdOf } from "../ledger/contradiction-findings.ts";
+import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
@@ -54,18 +55,19 @@ export function planEffectReplay(
     call: effect,
     letter,
     child,
+    read: member.read,
     parent: instance && parentIn(deps.facts, instance),
   };
   const keys = [{ ...member, keys: effect.call.child ? [] : [effect.idempotencyKey] }];
   const ofKeys = checkKeys(deps.facts, keys, { by: "call", isChecked: isChecked(command) });
-  const { findings, branches } = predictRepeat(lookup.runtime, repeat);
+  const { findings, branches, isMade } = predictRepeat(lookup.runtime, repeat);
   const { kind, src, ref, idempotencyKey } = effect;
   const ofLedger = kind === "action" ? [] : contradictionFindings(member.read, "refusal");
   const prediction = {
     outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,
     ...(instance && { before: { revision: instance.revision, states: instance.states } }),
-    effects: [{ kind, src, ref }],
+    effects: isMade ? [{ kind, src, ref }] : [],
     branches,
   };
   const perform = (report: ReplayReport): Performed => ({
@@ -86,20 +88,42 @@ interface RepeatedCall {
   readonly letter: LetterRecord | undefined;
   readonly child: ChildRestart | undefined;
   readonly parent: Family["parent"];
+  readonly read: SagaLedger | undefined;
 }
+
+interface RepeatPrediction {
+  readonly findings: readonly Finding[];
+  readonly branches: readonly ReplayBranch[];
+  /** False if the call would end without reaching its service. */
+  readonly isMade: boolean;
+}
+
+const NOT_MADE =
+  "the saga is being cancelled, and a provider has refused or compensated a step that it relies on, so this step ends without a call";
 
 /** What repeating a call can lead to. */
 export function predictRepeat(
   runtime: MachineRuntime,
-  { instance, call, letter, child, parent }: RepeatedCall,
-): { readonly findings: readonly Finding[]; readonly branches: readonly ReplayBranch[] } {
+  { instance, call, letter, child, parent, read }: RepeatedCall,
+): RepeatPrediction {
+  if (holdOf(read, call.id) === "cancelled")
+    return {
+      findings: [finding("Cancellation", "warning", NOT_MADE)],
+      branches: [],
+      isMade: false,
+    };
   const own = [...repeatedSuccessFindings(letter, call.src), ...(child?.findings ?? [])];
   const cancelling = cancellingFindings(runtime, instance, call);
-  if (cancelling.length > 0) return { findings: [...own, ...cancelling], branches: [] };
+  if (cancelling.length > 0)
+    return { findings: [...own, ...cancelling], branches: [], isMade: true };
   const pauses = pauseRuleOf(runtime, call, call.call.pausesOnBugs);
   const ofParent = instance?.phase === "running" ? unawaitedFindings(parent) : [];
   const branches = call.kind === "action" ? [] : branchesOf(runtime, call.ref, pauses);
-  return { findings: [...own, ...pauseFindings(pauses, letter), ...ofParent], branches };
+  return {
+    findings: [...own, ...pauseFindings(pauses, letter), ...ofParent],
+    branches,
+    isMade: true,
+  };
 }
 
 /** The settlement that repeats a call. Its command stays open until the call ends. */
