@@ -48,7 +48,8 @@ const REFUSAL_ADVICE =
   "It had no effect, so do not undo it. Check that its service has not compensated it, then answer 'no-effect'";
 
 const HOLD_TEXTS = {
-  stands: `a provider has refused or compensated a step that the saga relies on, so it starts no further step. Cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter`,
+  stands:
+    "a provider has refused or compensated a step that the saga relies on, so it starts no further step. Cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter",
   cancelled:
     "a provider has refused or compensated a step that the saga relies on. Resume the saga: the step then ends without a call, and the cancellation goes on",
   lifted: "an earlier step was not in effect. That has been settled, so resume the saga",
