@@ -67,7 +67,7 @@ export async function listApprovals(
   const requests = await sql.query<ApprovalView>("list approvals", LIST, [withErasures]);
   if (requests.length === 0) return [];
   const selections = await sql.query<Pick<ApprovalView, "id" | "members" | "dryRunId">>(
-    "describe selections of approvals",
+    "list selections of approvals",
     DESCRIBE,
     [requests.map(({ targetId }) => targetId)],
   );
