@@ -41,24 +41,28 @@ export {
 } from "./choreography/shared-topics.ts";
 export { answerJson } from "./client/http-answer.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { REQUEST_TRACE } from "./client/store-client.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
 export { isAfterSuccess } from "./dead-letters/error-fields.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
 export { isReservedEventName, START_EVENT } from "./envelope/event-names.ts";
+export { withTraceparent } from "./envelope/with-traceparent.ts";
 export { childMachinesOf } from "./instances/actors/child-machines.ts";
 export { maskKeptErrors } from "./instances/actors/error-masks.ts";
 export { diffContext } from "./instances/context-diff.ts";
 export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
+export { findRequestTraceparent } from "./kernel/caller-trace.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
 export { isReleaseBefore, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";
+export { isTracing, outsideTrace } from "./kernel/tracing.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
@@ -230,6 +234,7 @@ export {
 export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
 export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";
+export { isPasswordRejected } from "./stores/postgres/connections/rejected-passwords.ts";
 export { whenReleaseIsRefused } from "./stores/postgres/connections/release-check.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
@@ -400,6 +405,7 @@ export {
 export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays.ts";
 export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";
 export { type Backlog, measureBacklog } from "./stores/postgres/outbox/measure-backlog.ts";
+export { discoverOutboxTable } from "./stores/postgres/outbox/table/discover-table.ts";
 export { releaseTooOldOf, sqlStateOf } from "./stores/postgres/pg-errors.ts";
 export { readPipeTrend, type SampledBucket } from "./stores/postgres/pipes/read-pipe-trend.ts";
 export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";
@@ -503,6 +509,10 @@ export {
 export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
 export { listWorkerReleases } from "./stores/postgres/workers/list-worker-releases.ts";
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
+export {
+  measureWaitingWork,
+  type WaitingWork,
+} from "./stores/postgres/workers/measure-waiting-work.ts";
 export { heldBecause, MISSING_CHARTS } from "./stores/postgres/workers/missing-versions.ts";
 export { releaseWorkerLeases } from "./stores/postgres/workers/release-worker-leases.ts";
 export { retireWorker } from "./stores/postgres/workers/retire-worker.ts";

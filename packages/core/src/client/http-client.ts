@@ -1,3 +1,4 @@
+import { findActiveTraceparent, TRACE_HEADER } from "../kernel/caller-trace.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { stringifyDoubles } from "../kernel/scan-json.ts";
@@ -75,6 +76,7 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
    * `AbortSignal.timeout`.
    */
   const exchange = async (path: string, { body, signal }: Call) => {
+    const traceparent = body && findActiveTraceparent();
     const controller = new AbortController();
     const abort = () => controller.abort();
     const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + RESPONSE_TIMEOUT_MS);
@@ -88,6 +90,7 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
           authorization: `Bearer ${token}`,
           "content-type": "application/json",
           ...(listed && { [SHARE_HEADER]: shareText(listed) }),
+          ...(traceparent && { [TRACE_HEADER]: traceparent }),
         },
         body: body === undefined ? null : stringifyDoubles(body),
         signal: controller.signal,

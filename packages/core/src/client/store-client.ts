@@ -2,6 +2,8 @@ import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelop
 import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { withTraceparent } from "../envelope/with-traceparent.ts";
+import { findActiveTraceparent } from "../kernel/caller-trace.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
@@ -29,6 +31,16 @@ const CLIENT_SOURCE = "sagascope/client";
 /** The maximum length of a default correlation id, which is the limit for an indexed CloudEvents attribute. */
 const CORRELATION_MAX = 512;
 
+/**
+ * The key of the option by which the console passes on a request's `traceparent`. It is a registered symbol, because a
+ * bundler may duplicate this module.
+ */
+export const REQUEST_TRACE: unique symbol = Symbol.for("sagascope.requestTrace");
+
+interface TracedOptions extends SendOptions {
+  readonly [REQUEST_TRACE]?: string | undefined;
+}
+
 interface ClientEvent {
   readonly type: string;
   readonly data: JsonValue | undefined;
@@ -50,13 +62,14 @@ export function createStoreClient(
   const envelopeOf = (
     { machineId, subject }: InstanceKey,
     { type, data }: ClientEvent,
-    { id, correlationId }: SendOptions = {},
+    { id, correlationId, [REQUEST_TRACE]: traceparent }: TracedOptions = {},
   ): Envelope => {
     const correlationid =
       correlationId ?? [...`${machineId}/${subject}`].slice(0, CORRELATION_MAX).join("");
-    return keepingNumbers(
+    const envelope = keepingNumbers(
       createEnvelope({ type, data, id, subject, correlationid, source: CLIENT_SOURCE }, sources),
     );
+    return withTraceparent(envelope, traceparent ?? findActiveTraceparent());
   };
 
   // Orders each instance's requests, so that an event cannot overtake a start that the caller did not await.

@@ -1,5 +1,6 @@
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
+import { outsideTrace } from "../kernel/tracing.ts";
 import { laneOf, type Work } from "../planner/work/work.ts";
 import type { HandedStart, TakeStart } from "../ports/hand-over.ts";
 import type { DeliveryRecord } from "../ports/records.ts";
@@ -82,7 +83,9 @@ export function createHandedStarts(deps: {
       if (waiting.length === 0) timer = setTimeout(declineWaiting, WAIT_MS);
       return new Promise((answer) => {
         waiting.push({ work: { kind: "delivery", delivery }, answer });
-        deps.onAdded();
+        // This may begin a batch, whose other work does not belong to the client's trace.
+        if (envelope.extensions.traceparent === undefined) deps.onAdded();
+        else outsideTrace(deps.onAdded);
       });
     },
 

@@ -7,7 +7,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import type { Found, KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
-import { callService, spanOf } from "./call-service.ts";
+import { callService, errorOf, spanOf } from "./call-service.ts";
 import { LookupFailedError, LookupPendingError } from "./errors.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
@@ -57,11 +57,12 @@ export async function askProvider(
   const outcome = await inSpan(
     () => ({ ...spanOf(effect), name: `lookup ${effect.src}` }),
     () => callService(calling, effect, timeoutMs, request),
+    errorOf,
   );
   // `found` may have been set after the timeout.
   const isAnswered = found !== undefined && (outcome.kind === "answered" || !request.reason);
   if (!isAnswered) {
-    const error = outcome.kind === "failed" ? outcome.error : undefined;
+    const error = errorOf(outcome);
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
     const failure = withBug(new LookupFailedError(effect.src, error, retryAfterMs), error);
     return { found: "failure", outcome: { kind: "failed", error: failure }, thrown: error };

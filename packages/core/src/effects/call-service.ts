@@ -186,13 +186,18 @@ export function spanOf({
   machineId,
   subject,
   attempts,
-  call: { traceparent },
+  call: { traceparent, earlierAttempts = 0 },
 }: EffectRecord): SpanDescription {
   const attributes = {
     "sagascope.machine": machineId,
     "sagascope.subject": subject,
     "sagascope.service": src,
-    "sagascope.attempt": attempts,
+    "sagascope.attempt": attempts + earlierAttempts,
   };
   return { name: `call ${src}`, kind: "client", traceparent, attributes };
+}
+
+/** The error that an attempt's span reports. */
+export function errorOf(outcome: EffectOutcome): unknown {
+  return outcome.kind === "failed" ? outcome.error : undefined;
 }

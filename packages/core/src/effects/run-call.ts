@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { areResultsLonger } from "../kernel/context-texts.ts";
+import { isPendingError } from "../kernel/pending-error.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { effectError } from "../planner/effect-error.ts";
@@ -22,7 +23,7 @@ import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { CallControl } from "./call-control.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
-import { callService, spanOf } from "./call-service.ts";
+import { callService, errorOf, spanOf } from "./call-service.ts";
 import { endsWithoutAttempt, isStepCancelled, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { childCallOf, runChildCall } from "./child-calls.ts";
 import { createCallHost } from "./create-call-host.ts";
@@ -250,7 +251,11 @@ export function isPoisonCall(
 function call(
   deps: CallRunDependencies,
   { effect, save }: AttemptProgress,
-  { timeoutMs, firstSentAtMs }: Pick<GuardedAttempt, "timeoutMs" | "firstSentAtMs">,
+  {
+    timeoutMs,
+    firstSentAtMs,
+    pending,
+  }: Pick<GuardedAttempt, "timeoutMs" | "firstSentAtMs" | "pending">,
   controller: CallControl,
   onSettled: (() => void) | undefined,
 ): Promise<EffectOutcome> {
@@ -273,11 +278,12 @@ function call(
       timeoutMs,
       controller,
     );
-  return inSpan(() => spanOf(effect), make, errorOf);
+  return inSpan(() => spanOf(effect), make, pending === undefined ? errorOf : errorUnlessPending);
 }
 
-function errorOf(outcome: EffectOutcome): unknown {
-  return outcome.kind === "failed" ? outcome.error : undefined;
+function errorUnlessPending(outcome: EffectOutcome): unknown {
+  const error = errorOf(outcome);
+  return isPendingError(error) ? undefined : error;
 }
 
 /** The chart id of the call's instance, if this worker has not loaded that version or has no code for it. */

@@ -2,13 +2,14 @@ import {
   type Attributes,
   type Context,
   context,
-  isSpanContextValid,
   ProxyTracerProvider,
+  ROOT_CONTEXT,
   type Span,
   SpanKind,
   SpanStatusCode,
   trace,
 } from "@opentelemetry/api";
+import { traceparentOf } from "./caller-trace.ts";
 import { isError } from "./realm.ts";
 
 /** W3C Trace Context, version 00: trace id, parent span id, flags. */
@@ -18,7 +19,7 @@ export interface SpanDescription {
   /** The span's name. Keep its cardinality low: use the kind of work and its type, never an id. */
   readonly name: string;
   readonly kind: "consumer" | "producer" | "client";
-  /** The parent trace context. Without one, the span joins the active trace or starts a new one. */
+  /** The parent trace context. Without one, the span starts a new trace: a span that happens to be active did not cause its work. */
   readonly traceparent: string | undefined;
   readonly attributes: Attributes;
 }
@@ -59,7 +60,7 @@ async function runInSpan<Result>(
   failureOf: (result: Result) => unknown,
 ): Promise<Result> {
   try {
-    const result = await context.with(trace.setSpan(context.active(), span), run);
+    const result = await context.with(trace.setSpan(ROOT_CONTEXT, span), run);
     recordFailure(span, failureOf(result));
     return result;
   } catch (error) {
@@ -88,7 +89,7 @@ export function openSpan(factsOf: () => SpanDescription): OpenSpan | undefined {
   if (!isTracing()) return undefined;
   const span = startSpan(factsOf());
   return {
-    traceparent: traceparentOf(span),
+    traceparent: traceparentOf(span.spanContext()),
     end(attributes, failure) {
       span.setAttributes(attributes);
       recordFailure(span, failure);
@@ -97,11 +98,9 @@ export function openSpan(factsOf: () => SpanDescription): OpenSpan | undefined {
   };
 }
 
-function traceparentOf(span: Span): string | undefined {
-  const spanContext = span.spanContext();
-  if (!isSpanContextValid(spanContext)) return undefined;
-  const { traceId, spanId, traceFlags } = spanContext;
-  return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, "0")}`;
+/** Start background work without the caller's active span, which all of its timers and callbacks would otherwise inherit. */
+export function outsideTrace<Result>(run: () => Result): Result {
+  return context.with(ROOT_CONTEXT, run);
 }
 
 function startSpan({ name, kind, traceparent, attributes }: SpanDescription): Span {
@@ -119,8 +118,8 @@ function recordFailure(span: Span, failure: unknown): void {
 
 function contextOf(traceparent: string | undefined): Context {
   const [, traceId, spanId, flags] = TRACEPARENT.exec(traceparent ?? "") ?? [];
-  if (traceId === undefined || spanId === undefined || flags === undefined) return context.active();
-  return trace.setSpanContext(context.active(), {
+  if (traceId === undefined || spanId === undefined || flags === undefined) return ROOT_CONTEXT;
+  return trace.setSpanContext(ROOT_CONTEXT, {
     traceId,
     spanId,
     traceFlags: Number.parseInt(flags, 16),

@@ -171,6 +171,20 @@ it("a client of several consoles uses one only while it holds the share of its p
   expect(await listing.get("booking", subject)).toBeUndefined();
 });
 
+it("a start, an event and a cancellation carry their request's trace", async () => {
+  const traceparent = `00-${"1".repeat(32)}-${"2".repeat(16)}-01`;
+  const headers = { authorization: `Bearer ${token}`, traceparent };
+  const bodies = { start: { input: {} }, events: { event: { type: "LEAVE" } }, cancel: {} };
+  for (const [path, body] of Object.entries(bodies)) {
+    const url = `http://console.test/api/v1/machines/booking/instances/traced/${path}`;
+    await serve(url, { method: "POST", headers, body: JSON.stringify(body) });
+  }
+  const { rows } = await database.pool.query(
+    "SELECT envelope ->> 'traceparent' AS traceparent FROM sagascope.event WHERE subject = 'traced' AND source = 'sagascope/client'",
+  );
+  expect(rows).toEqual([{ traceparent }, { traceparent }, { traceparent }]);
+});
+
 const post = (path: string, body: string) =>
   serve(`http://console.test/api/v1/machines/booking/instances/${path}`, {
     method: "POST",

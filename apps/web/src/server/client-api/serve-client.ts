@@ -1,6 +1,6 @@
 import { NoResultError, type ResultOptions } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import type { TokenGrant } from "@sagascope/core/internal";
+import { findRequestTraceparent, REQUEST_TRACE, type TokenGrant } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type { z } from "zod";
@@ -54,7 +54,8 @@ export const answerStart: Answer = operation("/start", async (call) => {
   const { alreadyKnown } = await write(call, {
     action: "start",
     reason,
-    run: (client) => client.start(call.machine, call.subject, input, { correlationId }),
+    run: (client) =>
+      client.start(call.machine, call.subject, input, traced(call, { correlationId })),
   });
   return { status: 202, body: { accepted: true, alreadyKnown } };
 });
@@ -66,7 +67,7 @@ export const answerSend: Answer = operation("/events", async (call) => {
     action: "send",
     reason,
     event: event.type,
-    run: (client) => client.send(call.machine, call.subject, event, options),
+    run: (client) => client.send(call.machine, call.subject, event, traced(call, options)),
   });
   return ACCEPTED;
 });
@@ -77,7 +78,7 @@ export const answerCancel: Answer = operation("/cancel", async (call) => {
   await write(call, {
     action: "cancel",
     reason: options.reason,
-    run: (client) => client.cancel(call.machine, call.subject, options),
+    run: (client) => client.cancel(call.machine, call.subject, traced(call, options)),
   });
   return ACCEPTED;
 });
@@ -140,6 +141,11 @@ function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Re
   return call.token.scopes.includes("operate")
     ? auditedWrite(database().pool, call, change)
     : change.run(processClients(database().pool).display);
+}
+
+/** Add the request's trace to the options of a write. */
+function traced<Options extends object>({ request }: Operation, options: Options): Options {
+  return { ...options, [REQUEST_TRACE]: findRequestTraceparent(request.headers) };
 }
 
 /** Answer a request that waits. A wait that ends without a result gets a normal response, not an HTTP error. */

@@ -93,6 +93,27 @@ describe("ingestEvents", () => {
     });
   });
 
+  it("gives the request's trace to each event that has none and has room for it, and ignores an invalid header", async () => {
+    const [own, traceparent] = ["1", "2"].map(
+      (digit) => `00-${digit.repeat(32)}-${digit.repeat(16)}-01`,
+    ) as [string, string];
+    const full = { ...EVENT, id: "e3", datacontenttype: "application/json", data: "" };
+    full.data = "x".repeat(MIB - JSON.stringify(full).length);
+    await send([{ ...EVENT, id: "e2", traceparent: own }, full], {
+      type: BATCH,
+      headers: { traceparent },
+    });
+    await send(JSON.stringify(EVENT).replace("}", ',"data":{"n":1.50}}'), {
+      headers: { traceparent },
+    });
+    await send({ ...EVENT, id: "e4" }, { headers: { traceparent: "nonsense" } });
+    const { rows } = await database.pool.query(
+      "SELECT envelope ->> 'traceparent' AS trace, envelope #>> '{data,n}' AS n FROM sagascope.event ORDER BY id",
+    );
+    expect(rows.map(({ trace }) => trace)).toEqual([traceparent, own, null, null]);
+    expect(rows[0].n).toBe("1.50");
+  });
+
   it("stores any event type on a topic that an observer declares, but still refuses malformed events [DSP-13] [DSP-14]", async () => {
     await registerProject(
       fromPgPool(database.pool),

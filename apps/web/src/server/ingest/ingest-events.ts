@@ -1,5 +1,9 @@
 import { decodeHttpEvents, type Envelope } from "@sagascope/core";
-import { findTopicRouting } from "@sagascope/core/internal";
+import {
+  findRequestTraceparent,
+  findTopicRouting,
+  withTraceparent,
+} from "@sagascope/core/internal";
 import { publishEvents, type Sql, scheduleEvents } from "@sagascope/core/postgres";
 import { type ApiRequest, queryOf, type RequestHeaders } from "../http/api-exchange.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
@@ -37,12 +41,13 @@ export async function ingestEvents(
   const schedule = readSchedule(queryOf(request));
   const maxBytes = isBatch(request.headers) ? BATCH_BYTES_MAX : EVENT_BYTES_MAX;
   const body = await readCapped(request, maxBytes);
+  const traceparent = findRequestTraceparent(request.headers);
   const envelopes = decodeHttpEvents({
     headers: request.headers,
     body,
     maxBytes,
     maxBatch: BATCH_EVENTS_MAX,
-  });
+  }).map((envelope) => withTraceparent(envelope, traceparent));
   checkEnvelopes(envelopes, routing);
   if (schedule === undefined) {
     await publishEvents(sql, { topic, envelopes, direction: "received" });

@@ -1,6 +1,6 @@
 import { type OpenSpan, openSpan, type SpanDescription } from "../../kernel/tracing.ts";
 import type { Work } from "../../planner/work/work.ts";
-import type { TimerRecord } from "../../ports/records.ts";
+import type { DeliveryRecord, TimerRecord } from "../../ports/records.ts";
 import type { BatchResult } from "./batch-result.ts";
 
 /** The envelope fields needed for a span. Tolerates text that is not JSON. */
@@ -17,13 +17,13 @@ function traceOf(envelope: string): { readonly type: string; readonly traceparen
 }
 
 /**
- * Describe the span for delivering an envelope to a machine, relay or feed. Parses the envelope, so call it only when
+ * Describe the span for delivering an envelope to a machine or relay. Parses the envelope, so call it only when
  * tracing is on.
  */
 export function spanOfDelivery(
   what: "handle" | "relay",
   sink: string,
-  delivery: { readonly topic: string; readonly envelope: string; readonly subject: string },
+  delivery: Pick<DeliveryRecord, "topic" | "envelope" | "subject" | "attempts">,
 ): SpanDescription {
   const { type, traceparent } = traceOf(delivery.envelope);
   return {
@@ -35,6 +35,7 @@ export function spanOfDelivery(
       "messaging.destination.name": delivery.topic,
       "sagascope.sink": sink,
       "sagascope.subject": delivery.subject,
+      "sagascope.attempt": delivery.attempts + 1,
     },
   };
 }
