@@ -49,7 +49,14 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     readings
       .filter((reading) => reading.signal === name)
       .map(({ subject, value }) => [{ machine: subject }, value] as const);
-  const rows = backlog.rows.map((row) => {
+  // A later value replaces an earlier one with the same labels, so a drained backlog is 0 instead of absent.
+  const drained = facts.subscriptions.map((labels) => ({
+    ...labels,
+    waiting: 0,
+    retrying: 0,
+    oldestAt: null,
+  }));
+  const rows = [...drained, ...backlog.rows].map((row) => {
     const { project, topic, sink, kind } = row;
     return [{ project, topic, sink, kind }, row] as const;
   });
@@ -58,6 +65,12 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     statusGauge(facts),
     ...healthGauges(facts, ageOf),
     ...inputGauges(facts.inputs, ageOf),
+    {
+      name: "sagascope_work_waiting",
+      help: "Due deliveries, timers and calls that wait for a worker, each counted up to 100,000",
+      labels: ["project"],
+      values: facts.waiting.map(({ project, waiting }) => [{ project }, waiting]),
+    },
     {
       name: "sagascope_deliveries_waiting",
       help: "Pending deliveries, counted up to the oldest 100,000",
@@ -125,7 +138,10 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
       name: "sagascope_calls_leased",
       help: "Service calls in flight",
       labels: ["project"],
-      values: leasedCalls.map(({ project, calls }) => [{ project }, calls]),
+      values: [
+        ...facts.waiting.map(({ project }) => [{ project }, 0] as const),
+        ...leasedCalls.map(({ project, calls }) => [{ project }, calls] as const),
+      ],
     },
     {
       name: "sagascope_calls_pending",

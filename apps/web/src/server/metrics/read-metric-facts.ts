@@ -15,6 +15,7 @@ import {
   listStalledWork,
   listWorkers,
   measureBacklog,
+  measureWaitingWork,
   openTalliesSql,
   PENDING_COUNTS,
   postgresAlertStore,
@@ -23,6 +24,7 @@ import {
   type StalledWork,
   type StatusCount,
   type VacuumHolder,
+  type WaitingWork,
   type WorkerView,
   type WriteRefusal,
   waitAtMost,
@@ -35,6 +37,11 @@ export interface MetricFacts {
   readonly totals: readonly CountedSpan[];
   readonly statuses: readonly StatusCount[];
   readonly backlog: Backlog;
+  /** One entry for every project. */
+  readonly waiting: readonly WaitingWork[];
+  readonly subscriptions: readonly Readonly<
+    Record<"project" | "topic" | "sink" | "kind", string>
+  >[];
   readonly workers: readonly WorkerView[];
   readonly feeds: readonly FeedView[];
   readonly inputs: readonly InputStatus[];
@@ -85,6 +92,8 @@ const LEASED_CALLS = `
 const SKIPPED_RUNS = `
   SELECT project, name AS schedule, reason, coalesce((skipped ->> reason)::float8, 0) AS count
   FROM sagascope.schedule, unnest($1::text[]) AS reason WHERE next_at IS NOT NULL ORDER BY 1, 2, 3`;
+const SUBSCRIPTIONS =
+  "SELECT DISTINCT project, topic, sink, kind FROM sagascope.subscription ORDER BY 1, 2, 3, 4";
 const LAST_EVALUATION = "SELECT evaluated_at AS at FROM sagascope.alert_watch";
 
 /** Half of Prometheus's default scrape timeout. */
@@ -113,6 +122,8 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
   return {
     writes: await waitAtMost(WRITE_TIMEOUT_MS, writes).catch(() => undefined),
     alertsEvaluatedAt: evaluation?.at ?? null,
+    waiting: await measureWaitingWork(sql),
+    subscriptions: await sql.query("list subscriptions", SUBSCRIPTIONS),
     due: await listDueWork(sql),
     skippedRuns: await sql.query("count skipped runs", SKIPPED_RUNS, [SKIP_REASONS]),
     statuses: await readRecentStatusCounts(sql.notifier ?? sql, sql),

@@ -11,6 +11,7 @@ import {
   seedEffect,
   seedEvent,
   seedLetter,
+  seedTimer,
   seedWorker,
 } from "../testing/seed-rows.ts";
 import { serveMetrics } from "./serve-metrics.ts";
@@ -118,6 +119,35 @@ describe("metrics", () => {
     text = await scrape();
     expect(valuesOf("sagascope_worker_up")).toEqual([0, 0]);
     expect(text).toContain('name="billing",state="no-worker"} 1');
+  });
+
+  it("count the work that waits for a worker, and report 0 for an idle project", async () => {
+    const { prisma } = database;
+    const [past, future] = [new Date(0), new Date(Date.now() + 3_600_000)];
+    const idle = { project: "idle", topic: "in", sink: "pay", kind: "queue" };
+    await prisma.subscription.create({ data: { ...idle, type: "t" } });
+    const eventSeq = await seedEvent(prisma, { id: "retried", type: "t", subject: "r" });
+    await seedDelivery(prisma, { sink: "pay", subject: "r", eventSeq, dueAt: future });
+    const calls = {
+      due: {},
+      large: { queue: "large" },
+      abandoned: { leasedUntil: past },
+      retrying: { dueAt: future },
+      limited: { queue: "pay/charge" },
+      finished: { status: "done" },
+    };
+    for (const [subject, row] of Object.entries(calls))
+      await seedEffect(prisma, { machineId: "pay", subject, src: "charge", ...row });
+    for (const [subject, dueAt] of Object.entries({ past, future }))
+      await seedTimer(prisma, { machineId: "pay", subject, label: "after.1", state: "a", dueAt });
+    text = await (await get(await tokenFor("metrics"))).text();
+    // One delivery, three calls and one timer.
+    expect(valuesOf("sagascope_work_waiting").filter(Boolean)).toEqual([5]);
+    expect(text).toContain('sagascope_work_waiting{project="idle"} 0');
+    expect(text).toContain('sagascope_calls_leased{project="idle"} 0');
+    expect(text).toContain(
+      'sagascope_deliveries_waiting{project="idle",topic="in",sink="pay",kind="queue"} 0',
+    );
   });
 
   it("require a token with the metrics scope", async () => {
