@@ -29,7 +29,7 @@ export interface BrokerDriver {
   /** See `Broker.checkTopic`. */
   readonly checkTopic?: (topic: string) => Promise<void>;
   /** See `Broker.findWarnings`. */
-  readonly findWarnings?: () => Promise<readonly SetupWarning[]>;
+  readonly findWarnings?: (topic?: string) => Promise<readonly SetupWarning[]>;
   /** See `Broker.checkPermissions`. */
   readonly checkPermissions?: (topic: string) => Promise<readonly string[]>;
   readonly existing?: ExistingDriver;

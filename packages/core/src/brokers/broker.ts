@@ -81,8 +81,8 @@ export interface Broker {
    * `subscribe` and `publish` do not use.
    */
   findNamesake?(topic: string): Promise<BrokerAddress | undefined>;
-  /** Find faults in the broker's setup that cause no error, for a worker's log and `doctor`. Changes nothing. */
-  findWarnings?(): Promise<readonly SetupWarning[]>;
+  /** Find faults in the broker's setup that cause no error, for a worker's log and `doctor`. Changes nothing. With `topic`, also in that topic's setup. */
+  findWarnings?(topic?: string): Promise<readonly SetupWarning[]>;
   /** The number of a topic's envelopes that are buffered and not yet dispatched. */
   held(topic: string): number;
   /**
@@ -228,6 +228,8 @@ export interface Endpoint {
    * @throws {BrokerAddressMissingError} if the address does not exist
    */
   check(): Promise<void>;
+  /** As {@link Broker.findWarnings}, for this address. */
+  findWarnings?(): Promise<readonly SetupWarning[]>;
   /** The names used on the server, for AsyncAPI bindings. */
   readonly layout?: TopicLayout;
 }

@@ -123,6 +123,7 @@ export function createBroker(
       return {
         ...output(),
         check: () => output().check(),
+        findWarnings: async () => (await output().findWarnings?.()) ?? [],
         async publish(envelope, encode, { deduplicationId } = {}) {
           const message = addressedMessage(envelope, encode, maxBytes);
           await watchPublish(() => output().publish({ ...message, deduplicationId }));
@@ -195,7 +196,7 @@ export function createBroker(
       : { checkTopic: async (topic: string) => driver.checkTopic?.(topic) }),
     ...(driver.findWarnings === undefined
       ? {}
-      : { findWarnings: async () => (await driver.findWarnings?.()) ?? [] }),
+      : { findWarnings: async (topic?: string) => (await driver.findWarnings?.(topic)) ?? [] }),
     ...(driver.checkPermissions === undefined
       ? {}
       : { checkPermissions: async (topic: string) => driver.checkPermissions?.(topic) ?? [] }),

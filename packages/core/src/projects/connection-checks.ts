@@ -1,4 +1,4 @@
-import type { Broker } from "../brokers/broker.ts";
+import type { Broker, Endpoint } from "../brokers/broker.ts";
 import { addressName } from "../brokers/broker-address.ts";
 import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
 import { isAddressMissing } from "../brokers/errors.ts";
@@ -109,7 +109,7 @@ function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {
     return {
       what: `intake from ${addressName(from)}`,
       mustExist: true,
-      run: () => input.check().then(() => ({ found: `exists; the intake ${input.effect}` })),
+      run: () => checkEndpoint(input, `exists; the intake ${input.effect}`),
       checkPermissions: input.checkPermissions?.bind(input),
     };
   });
@@ -121,9 +121,15 @@ function relayChecks({ relays = [] }: Checked): ConnectionCheck[] {
     const { broker, to = topic, existing } = publish;
     if (existing === undefined) return [namesakeCheck(`relay '${name}'`, broker, to)];
     const what = `relay '${name}' to ${addressName(existing.address)}`;
-    const run = () => existing.output.check().then(() => ({ found: "exists" }));
+    const run = () => checkEndpoint(existing.output, "exists");
     return [{ what, mustExist: true, run }];
   });
+}
+
+async function checkEndpoint(endpoint: Endpoint, found: string): Promise<CheckResult> {
+  await endpoint.check();
+  const warnings = (await endpoint.findWarnings?.()) ?? [];
+  return warnings.length === 0 ? { found } : { found, warnings };
 }
 
 /**
@@ -136,7 +142,7 @@ function namesakeCheck(what: string, broker: Broker, topic: string): ConnectionC
     mustExist: false,
     async run() {
       await broker.checkTopic?.(topic);
-      const warnings = (await broker.findWarnings?.()) ?? [];
+      const warnings = (await broker.findWarnings?.(topic)) ?? [];
       if (warnings.length > 0) return { found: `uses broker ${broker.name}`, warnings };
       const namesake = await broker.findNamesake?.(topic);
       if (namesake === undefined) return undefined;

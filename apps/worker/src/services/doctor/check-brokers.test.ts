@@ -166,6 +166,21 @@ describe("checkBrokers", () => {
     expect(JSON.stringify(findings)).not.toContain(PASSWORD);
   });
 
+  it("reports a topic's setup warnings, and still checks its permissions", async () => {
+    const code = `
+      import { memoryBroker } from ${JSON.stringify(core)};
+      const findWarnings = async (topic = "orders") => [{ found: topic + " has one replica", advice: "add two" }];
+      const input = { effect: "reads", check: async () => {}, findWarnings, checkPermissions: async () => ["lacks Read"] };
+      const broker = { ...memoryBroker(), input: () => input, findWarnings };
+      export default { name: "shop", machines: [], routes: [], topics: ["in"], intakes: [{ broker, from: "in" }, { broker, from: { topic: "orders" }, topic: "in" }] };`;
+    const [, ...findings] = await checkBrokers(projectFile(code), LIMITS);
+    expect(findings.filter(({ state }) => state === "warning").map(({ found }) => found)).toEqual([
+      "in has one replica",
+      "orders has one replica",
+      "lacks Read",
+    ]);
+  });
+
   it("warns of each permission that an intake lacks", async () => {
     const code = `
       import { memoryBroker } from ${JSON.stringify(core)};

@@ -117,14 +117,16 @@ async function examineIntake(
   findings: readonly Finding[],
   { answerMs }: BrokerCheckLimits,
 ): Promise<readonly Finding[]> {
-  if (checkPermissions === undefined || findings.some(({ state }) => state !== "ok"))
+  const [first, ...warnings] = findings;
+  if (checkPermissions === undefined || (first !== undefined && first.state !== "ok"))
     return findings;
   try {
     const problems = await within(checkPermissions(), ADVICE_ROUND_TRIPS * answerMs);
     if (problems === TIMED_OUT)
       return [...findings, uncheckedPermissions(what, "no answer in time")];
     return [
-      ...findings.map(({ found }) => ok(what, `${found}; permissions were checked`)),
+      ...(first ? [ok(what, `${first.found}; permissions were checked`)] : []),
+      ...warnings,
       ...problems.map((found) => warning(what, found, "check the account's permissions")),
     ];
   } catch (error) {

@@ -10,6 +10,7 @@ import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
 import { checkKafkaReading } from "./kafka-permissions.ts";
+import { findReplicaWarnings } from "./kafka-replicas.ts";
 import { ignoredProperties } from "./kafka-settings.ts";
 import { type KafkaShare, kafkaShare } from "./kafka-share.ts";
 import { parseKafkaUrl } from "./kafka-url.ts";
@@ -71,12 +72,17 @@ function kafkaDriver(
   const nameOf = (topic: string) =>
     options.prefix === undefined ? topic : `${options.prefix}.${topic}`;
   const groupOf = (topic: string) => `${group}.${nameOf(topic)}`;
+  const warningsOf = (topic: string) => findReplicaWarnings(kafka, nameOf(topic), options.replicas);
   const topics = createTopicCache(async (topic) => {
     if (options.createsTopics === false) return;
     const { partitions: num_partitions, replicas: replication_factor = -1 } = options;
-    await use((producer) =>
+    const isNew = await use((producer) =>
       producer.createTopic({ topic: nameOf(topic), num_partitions, replication_factor }),
     );
+    // The server has chosen the replication factor, possibly after the worker's check at startup.
+    if (isNew && options.replicas === undefined)
+      for (const { found, advice } of await warningsOf(topic))
+        process.emitWarning(`${found}: ${advice}`);
   });
 
   const readingOf = (
@@ -94,7 +100,7 @@ function kafkaDriver(
           ensure: () => topics.ensure(topic),
           onMissing: () => topics.forget(topic),
         }),
-      existing: kafkaExisting(kafka, share),
+      existing: kafkaExisting(kafka, options.replicas, share),
       checkPermissions: (topic) =>
         checkKafkaReading(kafka, from(topic), options.createsTopics !== false),
     };
@@ -141,6 +147,7 @@ function kafkaDriver(
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
+    findWarnings: async (topic) => (topic === undefined ? [] : warningsOf(topic)),
     ping: () => use((producer) => producer.ping()),
     close: kafka.close,
   };

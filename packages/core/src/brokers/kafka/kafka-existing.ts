@@ -5,13 +5,18 @@ import { createTopicCache } from "../topic-cache.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { checkKafkaReading } from "./kafka-permissions.ts";
+import { findReplicaWarnings } from "./kafka-replicas.ts";
 import type { KafkaShare } from "./kafka-share.ts";
 
 /**
  * The driver for existing topics. Each topic is looked up before its first use, because a server may auto-create any
  * topic that a request names.
  */
-export function kafkaExisting(kafka: KafkaConnection, share?: KafkaShare): ExistingDriver {
+export function kafkaExisting(
+  kafka: KafkaConnection,
+  replicas: number | undefined,
+  share?: KafkaShare,
+): ExistingDriver {
   const check = async (topic: string) => void (await kafka.partitionsOf(topic));
   const found = createTopicCache(check);
   return {
@@ -26,6 +31,7 @@ export function kafkaExisting(kafka: KafkaConnection, share?: KafkaShare): Exist
           const partitions = await kafka.partitionsOf(topic);
           await share?.checkPartitions(topic, partitions);
         },
+        findWarnings: () => findReplicaWarnings(kafka, topic, replicas),
         checkPermissions: () => checkKafkaReading(kafka, { topic, group }),
         open: (inflow) =>
           kafka.consume(inflow, {
@@ -43,6 +49,7 @@ export function kafkaExisting(kafka: KafkaConnection, share?: KafkaShare): Exist
       return {
         layout: { protocol: "kafka", addresses: [topic] },
         check: () => check(topic),
+        findWarnings: () => findReplicaWarnings(kafka, topic, replicas),
         async publish(message) {
           await found.ensure(topic);
           const headers = withContentType(message).map(([name, value]) => ({ [name]: value }));

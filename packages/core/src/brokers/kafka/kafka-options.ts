@@ -19,7 +19,7 @@ export interface KafkaOptions extends BrokerOptions {
   readonly group?: string;
   /** Partitions of created topics; default 16. */
   readonly partitions?: number;
-  /** Replication factor of created topics; default the server's. */
+  /** Replication factor of created topics; default the server's. A topic with one replica causes a warning unless this is 1. */
   readonly replicas?: number;
   /**
    * Rebalance protocol: `consumer` (server-side, Kafka 4.0 or later) or the default `classic`. Must be the same for all

@@ -12,6 +12,8 @@ function fakeKafka(
   answers: {
     readonly create?: KafkaError;
     readonly has?: boolean;
+    /** The replicas of the topic `orders`. */
+    readonly replicas?: readonly number[];
     readonly report?: KafkaError;
     readonly ping?: KafkaError;
   } = {},
@@ -30,7 +32,10 @@ function fakeKafka(
     ) => {
       asked.push(about);
       const partitions = answers.has === true ? [{}] : [];
-      answer(answers.ping ?? null, { topics: [{ name: about.topic, partitions }] });
+      const listed = { name: "orders", partitions: [{ replicas: answers.replicas }] };
+      answer(answers.ping ?? null, {
+        topics: [answers.replicas ? listed : { name: about.topic, partitions }],
+      });
     };
     on(event: string, hear: (...report: Report) => void) {
       if (event === "delivery-report") this.report = hear;
@@ -86,6 +91,27 @@ it("warns once if the Kafka client was built without zstd", async () => {
   for (const broker of [brokerOn(client), brokerOn(client)]) await broker.ping?.();
   expect(warn.mock.calls).toEqual([[expect.stringContaining("install libzstd-dev")]]);
 });
+
+it.each([
+  [[1], {}, 1],
+  [[1, 2, 3], {}, 0],
+  [[1], { replicas: 1 }, 0],
+])(
+  "a Kafka topic on the nodes %j with the options %j gets %i warnings",
+  async (replicas, options, count) => {
+    const warn = vi
+      .spyOn(process, "emitWarning")
+      .mockClear()
+      .mockImplementation(() => {});
+    const broker = brokerOn(fakeKafka({ replicas }).client, options);
+    await broker.createTopics(["orders"]);
+    expect(warn).toHaveBeenCalledTimes(count);
+    expect(await broker.findWarnings?.("orders")).toHaveLength(count);
+    expect(await broker.input?.({ topic: "orders" }, "shop").findWarnings?.()).toHaveLength(count);
+    expect(await broker.output?.({ topic: "orders" }).findWarnings?.()).toHaveLength(count);
+    expect(await broker.findWarnings?.("missing")).toEqual([]);
+  },
+);
 
 describe("Kafka publish", () => {
   it("uses the envelope's subject as the record key and its JSON text as the record value [BRK-30]", async () => {

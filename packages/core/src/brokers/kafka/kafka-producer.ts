@@ -18,13 +18,17 @@ export interface ProducerSession extends Pick<LoginWatch, "explain"> {
   produce(topic: string, record: KafkaRecord): Promise<void>;
   /** A topic's number of partitions; 0 if it does not exist. Lists all topics, because asking for one may create it. */
   countPartitions(topic: string): Promise<number>;
+  /** The fewest replicas of any of a topic's partitions; undefined if it does not exist. Never creates the topic. */
+  countReplicas(topic: string): Promise<number | undefined>;
   /** Whether a topic exists. This also updates the client, which otherwise remembers a missing topic for minutes. */
   refreshTopic(topic: string): Promise<boolean>;
   /**
    * Create a topic unless it exists. If the server denies or does not support the request, the call still succeeds if
    * the topic exists.
+   *
+   * @returns whether this call created it
    */
-  createTopic(topic: NewTopic): Promise<void>;
+  createTopic(topic: NewTopic): Promise<boolean>;
   /** Request cluster metadata without naming a topic, which could auto-create it. */
   ping(): Promise<void>;
   close(): Promise<void>;
@@ -105,16 +109,19 @@ export async function openProducer(
         }
       }),
     countPartitions: async (topic) => partitionsIn(await askMetadata({ allTopics: true }), topic),
+    countReplicas: async (topic) => replicasIn(await askMetadata({ allTopics: true }), topic),
     refreshTopic,
     async createTopic(topic) {
       const session = openAdmin(client, nodes.addTo(adminSettings), timeoutMs);
       try {
         await session.request((admin, done) => admin.createTopic(topic, timeoutMs, done));
+        return true;
       } catch (error) {
-        if (hasCode(error, CODES.topicExists)) return;
+        if (hasCode(error, CODES.topicExists)) return false;
         const { unsupported, topicForbidden, clusterForbidden } = CODES;
         const mayBeThere = hasCode(error, unsupported, topicForbidden, clusterForbidden);
         if (!mayBeThere || !(await refreshTopic(topic.topic))) throw error;
+        return false;
       } finally {
         await session.close();
       }
@@ -150,6 +157,15 @@ function unconfirmed(offset: number | undefined): KafkaError | undefined {
 
 function partitionsIn({ topics }: KafkaMetadata, topic: string): number {
   return topics.find(({ name }) => name === topic)?.partitions.length ?? 0;
+}
+
+function replicasIn({ topics }: KafkaMetadata, topic: string): number | undefined {
+  const partitions = topics.find(({ name }) => name === topic)?.partitions ?? [];
+  // A user's stand-in for the client need not report replicas.
+  const counts = (partitions as readonly ({ readonly replicas?: readonly number[] } | undefined)[])
+    .map((partition) => partition?.replicas?.length ?? 0)
+    .filter((count) => count > 0);
+  return counts.length === 0 ? undefined : Math.min(...counts);
 }
 
 /** An empty buffer that has memory behind it. The client sends `Buffer.alloc(0)` as null, which deletes a compacted key. */

@@ -111,6 +111,17 @@ describe.skipIf(isKafkaMissing())(`publishing to Kafka${KAFKA_SKIP}`, () => {
     expect(await keysIn(kafka, topic)).toEqual(["order-1"]);
   });
 
+  it("warns of a topic with one replica, and does not create a missing one to find out", async () => {
+    const [kafka, topic, missing] = [await sharedKafka(), newTopic(), newTopic()];
+    const broker = open(kafka.url);
+    await broker.publish(topic, envelopeOf("order-1", 0));
+    expect(await broker.findWarnings?.(topic)).toMatchObject([
+      { found: expect.stringContaining(`topic '${topic}' has one replica`) },
+    ]);
+    expect(await broker.findWarnings?.(missing)).toEqual([]);
+    expect(await kafka.partitionsOf(missing)).toEqual([]);
+  });
+
   it("does not bring back a deleted existing topic, and recreates its own with all partitions", async () => {
     const [kafka, existing, own] = [await sharedKafka(), newTopic(), newTopic()];
     await kafka.createTopic(existing);
