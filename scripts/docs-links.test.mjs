@@ -26,11 +26,10 @@ it("Markdown pages shipped in the npm package link only to files in the package"
   expect(dead).toEqual([]);
 });
 
-it("docs/README.md lists every page under docs/, except those that only keep a released URL", () => {
+it("docs/README.md lists every page under docs/", () => {
   const listed = ["README.md", ...linksIn(read("docs/README.md"))].map((link) => `docs/${link}`);
   expect(PAGES).toContain("docs/tutorial.md");
-  const hasMoved = (page) => /^# .+\n\nThis page has moved to \[.+\n$/.test(read(page));
-  const pages = PAGES.filter((page) => page.startsWith("docs/") && !hasMoved(page));
+  const pages = PAGES.filter((page) => page.startsWith("docs/"));
   expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });
 

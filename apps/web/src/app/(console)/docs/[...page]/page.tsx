@@ -1,7 +1,8 @@
 import type { Metadata } from "next";
-import { notFound } from "next/navigation";
+import { notFound, permanentRedirect } from "next/navigation";
 import { Page } from "@/features/shell/page.tsx";
 import { paths } from "@/lib/paths.ts";
+import { MOVED_PAGES } from "@/server/manual/moved-pages.ts";
 import { readManualPage } from "@/server/manual/read-manual-page.ts";
 import "./manual.css";
 
@@ -11,7 +12,10 @@ export const metadata: Metadata = { title: "Documentation" };
 export default async function Docs(props: {
   readonly params: Promise<{ readonly page: readonly string[] }>;
 }) {
-  const page = await readManualPage((await props.params).page.join("/"));
+  const name = (await props.params).page.join("/");
+  const movedTo = MOVED_PAGES.get(name);
+  if (movedTo !== undefined) permanentRedirect(paths.docs(movedTo));
+  const page = await readManualPage(name);
   if (!page) notFound();
   return (
     <Page crumbs={[{ label: "Documentation", href: paths.docs() }, { label: page.title }]}>
