@@ -76,10 +76,13 @@ export async function followTutorial(
     letterPage(page),
     asyncapiPage(page),
   ];
-  const editSaga = async () => {
+  const applyDiff = () => {
     const diff = next(`diff title="${SAGA}"`);
     const without = (lines: RegExp) => diff.replaceAll(lines, "").replaceAll(/^./gm, "");
     folder.edit(SAGA, without(/^\+.*\n/gm), without(/^-.*\n/gm));
+  };
+  const editSaga = async () => {
+    applyDiff();
     await dev.waitFor(/reloaded after a change to sagas.booking\.ts/);
   };
 
@@ -127,6 +130,16 @@ export async function followTutorial(
     expect(await folder.run(next())).toMatch(new RegExp(`completed.*${REASON}`, "s"));
   });
 
+  const charging = /charging booking\/booking-4\/charge\/1\n/;
+  await test.step("crash the worker during a charge, and start a new one", async () => {
+    await editSaga();
+    expect(await folder.run(withToken(next()))).toBe("booking-4 202");
+    await dev.waitFor(charging);
+    await dev.waitFor(/the worker exited/);
+    applyDiff();
+  });
+
+  // These two steps run while the dead worker's lease expires.
   await test.step("open the AsyncAPI page and the official viewer", async () => {
     await frame.place("AsyncAPI").click();
     await asyncapi.machine("booking").click();
@@ -142,6 +155,14 @@ export async function followTutorial(
       "keys",
     );
     await expect(asyncapi.title).toHaveText("Keys");
+  });
+
+  await test.step("the new worker repeats the charge with its key, and completes the booking", async () => {
+    await dev.waitFor(charging);
+    const diagnose = next();
+    await expect(async () => {
+      expect(await folder.run(diagnose)).toMatch(/^completed/);
+    }).toPass({ timeout: 60_000 });
   });
 
   await page.close();
