@@ -5,7 +5,7 @@ import tests from "./playwright.config.ts";
 export default defineConfig({
   ...tests,
   testDir: "screenshots",
-  workers: 1, // the specs share one local stack
+  workers: 1,
   timeout: 600_000,
   projects: [{ name: "screenshots" }],
 });

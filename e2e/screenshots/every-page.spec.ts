@@ -33,7 +33,7 @@ const USUAL = { latencyMinMs: 400, latencyMaxMs: 1_200 };
 const PAGES = {
   instances: "/instances",
   "instance-order": "/instances/order/order-43",
-  subject: "/subjects/order-48",
+  "subject-stuck": "/subjects/order-48",
   "subject-completed": "/subjects/order-43",
   "failed-sagas": "/failed-sagas",
   retrying: "/retrying",
@@ -164,7 +164,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await letters.open();
   await letters.link("order-48").click();
   await expect(letter.verdict).toContainText("Would be retried");
-  await take("dead-letter");
+  await take("dead-letter-dry-run");
   await world.release("card");
   await letter.reason.fill("the card company is back");
   await letter.replay.click();
@@ -177,7 +177,7 @@ test("takes a screenshot of every page in the light and dark themes", async ({
   await asyncapi.operation("payment.captured").click();
   await expect(asyncapi.messageTitle).toHaveText("payment.captured");
   await expect(asyncapi.valid).toBeVisible();
-  await take("asyncapi");
+  await take("asyncapi-machine");
 
   await page.goto("/");
   await shell.untilReady();

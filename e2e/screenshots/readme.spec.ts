@@ -1,0 +1,57 @@
+import path from "node:path";
+import { ADMIN } from "../fixtures/people.ts";
+import { expect, test } from "../fixtures/test.ts";
+import { ROOT } from "../fixtures/test-stack.ts";
+
+test("takes the README's pictures of order 42, whose payment is stuck as in the demo", async ({
+  page,
+  account,
+  shell,
+  choreography,
+  letters,
+  letter,
+  asyncapi,
+  testStack,
+  till,
+  world,
+}) => {
+  const take = async (name: string) => {
+    await expect(shell.theme).toHaveAttribute("data-theme", "light");
+    await expect(shell.loading).toHaveCount(0);
+    await page.screenshot({ path: path.join(ROOT, "docs/images", `${name}.light.png`) });
+  };
+  await page.emulateMedia({ colorScheme: "light", reducedMotion: "reduce" });
+  await page.goto(testStack.welcomeUrl);
+  await account.createAdmin(ADMIN);
+  await expect(shell.person).toBeVisible();
+
+  // A completed order gives the map its traffic, and the contract its example.
+  await world.calm();
+  await till.placeOrder("order-40");
+  await page.goto("/choreography?subject=order-40");
+  await expect(choreography.path("order-40")).toContainText("payment.captured");
+  await world.change({ card: { down: true } });
+  await till.placeOrder("order-42");
+  await letters.open();
+  await letters.link("order-42").click({ timeout: 60_000 });
+  await expect(letter.verdict).toContainText("Would be retried");
+  await take("dead-letter");
+
+  await page.goto("/subjects/order-42");
+  await shell.untilReady();
+  await expect(page.getByText("card answered 503").first()).toBeVisible();
+  await take("subject");
+
+  await asyncapi.open("payment");
+  await asyncapi.operation("payment.captured").click();
+  await expect(asyncapi.messageTitle).toHaveText("payment.captured");
+  await expect(asyncapi.valid).toBeVisible();
+  await take("asyncapi");
+
+  // Smaller, so that its labels stay legible on the README's first screen.
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("/choreography?subject=order-42");
+  await expect(choreography.path("order-42")).toContainText("order.placed");
+  await expect(choreography.place("machine", "payment")).toBeVisible();
+  await take("order-map");
+});
