@@ -63,6 +63,10 @@ describe("a Prisma model as an outbox table [EXA-13]", () => {
   outboxStorageContract({ holds: "json", makeStorage: async () => underTest });
 });
 
+it("the model's columns cause no warning", async () => {
+  expect(await prismaOutbox(prisma).findWarnings?.()).toEqual([]);
+});
+
 describe("placeOrder", () => {
   it("publishes an order's messages only if the order commits [OBX-29] [EXA-09] [EXA-13]", async () => {
     await placeOrder(prisma, { id: 1, customer: "ada" });

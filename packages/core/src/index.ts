@@ -249,7 +249,23 @@ export type {
   OutboxWakeUps,
   Receipt,
 } from "./outbox/outbox-storage.ts";
-export { F_QUEUE, F_QUEUE_LATER, F_TIMERS, T_RELAY, X_RELAY } from "./outbox/presets.ts";
+export {
+  DROP_ON_FAILURE_QUEUE,
+  /** @deprecated Use `DROP_ON_FAILURE_QUEUE`. */
+  DROP_ON_FAILURE_QUEUE as F_QUEUE,
+  KEEP_EXISTING_TIMERS,
+  /** @deprecated Use `KEEP_EXISTING_TIMERS`. */
+  KEEP_EXISTING_TIMERS as F_TIMERS,
+  ORDERED_RETRY_RELAY,
+  /** @deprecated Use `ORDERED_RETRY_RELAY`. */
+  ORDERED_RETRY_RELAY as T_RELAY,
+  RETRY_THEN_DROP_QUEUE,
+  /** @deprecated Use `RETRY_THEN_DROP_QUEUE`. */
+  RETRY_THEN_DROP_QUEUE as F_QUEUE_LATER,
+  STOP_ON_FAILURE_RELAY,
+  /** @deprecated Use `STOP_ON_FAILURE_RELAY`. */
+  STOP_ON_FAILURE_RELAY as X_RELAY,
+} from "./outbox/presets.ts";
 export {
   forwardResult,
   type MessageHandler,

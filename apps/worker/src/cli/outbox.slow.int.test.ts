@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { createEnvelope, createMessage, defineProject } from "@sagascope/core";
 import {
   DEFAULT_OUTBOX_TABLE,
@@ -9,7 +10,7 @@ import {
   registerProject,
 } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { runInProcess } from "./testing/run-in-process.ts";
 
 let database: TestDatabase;
@@ -81,6 +82,25 @@ describe("sagascope outbox letters", () => {
     });
     expect(out).not.toContain("hunter2");
     expect((await sagascope("outbox", "letters")).out).toContain("rejected");
+  });
+
+  it("reads the table of the Prisma example, in a database without Sagascope's tables", async () => {
+    const shop = await createTestDatabase({ migrated: false });
+    onTestFinished(() => shop.drop());
+    const example = "../../../../examples/outbox-prisma/migrations/1_init/migration.sql";
+    await shop.pool.query(readFileSync(new URL(example, import.meta.url), "utf8"));
+    await shop.pool.query(`
+      INSERT INTO "OutboxMessage" (topic, "orderKey", payload, headers, status, "lastError")
+      VALUES ('mail', 'ada', '{}', '{"sagascope-message-id": "m-1"}', 'dead', 'Error: bounced')`);
+    const list = (...more: readonly string[]) =>
+      runInProcess(shop.url, ["outbox", "dead-letters", "--table", "OutboxMessage", ...more]);
+    const row = /^1 +mail +ada .* m-1 +Error: bounced$/m;
+    expect((await list()).out).toMatch(row);
+
+    await shop.pool.query('ALTER TABLE "OutboxMessage" ADD "idempotencyKey" text');
+    expect((await list()).remarks).toContain("lacks the column key");
+    expect((await list("--columns", "key=orderKey")).out).toMatch(row);
+    expect(await list("--columns", "orderKey")).toMatchObject({ code: 2 });
   });
 
   it("rejects a table that does not exist or has an invalid name, and rejects --dead-letter-table without --table", async () => {

@@ -20,7 +20,7 @@ export class RowUnreadableError extends SagascopeError {
   }
 }
 
-/** A handler rejected a message, so it is not retried. */
+/** Throw this from a queue's handler or a table relay's `publish` to reject a message, so that it is not retried. */
 export class MessageRejectedError extends SagascopeError {
   readonly code = "MESSAGE_REJECTED";
   readonly fault = "message";

@@ -7,6 +7,7 @@ import { createPullSource } from "../brokers/pull-source.ts";
 import type { Message } from "../envelope/messages/message.ts";
 import { newId } from "../kernel/ids.ts";
 import { RowUnreadableError } from "./errors.ts";
+import { messageIdOf } from "./message-id.ts";
 import type { ClaimedRow, OutboxStorage } from "./outbox-storage.ts";
 import { errorText } from "./work/error-text.ts";
 
@@ -107,7 +108,7 @@ function toArrival(
     headers: stringHeaders(row.headers),
     details: () => ({
       rawHeaders: Object.entries(row.headers ?? {}),
-      properties: { id: row.id, key: row.key },
+      properties: { id: messageIdOf(row), key: row.key },
     }),
     redeliveries,
     async ack() {

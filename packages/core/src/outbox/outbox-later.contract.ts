@@ -8,7 +8,7 @@ import {
   textsOf,
 } from "../testing/fixtures/outbox-contract-bench.ts";
 import type { OutgoingTimer } from "./outgoing.ts";
-import { F_QUEUE, F_TIMERS } from "./presets.ts";
+import { DROP_ON_FAILURE_QUEUE, KEEP_EXISTING_TIMERS } from "./presets.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -45,7 +45,7 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       "can be claimed with a topic filter once it is due, in %s order [OBX-35]",
       async (order) => {
         await under.add({ ...contractMessage("later"), delayMs: HOUR_MS });
-        const request = { order, topics: ["orders"], limit: F_QUEUE.fetchBatchSize };
+        const request = { order, topics: ["orders"], limit: DROP_ON_FAILURE_QUEUE.fetchBatchSize };
         expect(await claim(request)).toEqual([]);
         await under.passTime(HOUR_MS);
         expect(textsOf(await claim(request))).toEqual(["later"]);
@@ -78,13 +78,15 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
     });
 
     it("is not replaced while pending or in flight when the faststream-outbox preset is used [INB-21]", async () => {
-      await under.setTimers([timer("first", { delayMs: 0 })], F_TIMERS);
-      expect(await under.setTimers([timer("again")], F_TIMERS)).toEqual([]);
+      await under.setTimers([timer("first", { delayMs: 0 })], KEEP_EXISTING_TIMERS);
+      expect(await under.setTimers([timer("again")], KEEP_EXISTING_TIMERS)).toEqual([]);
       const rows = await claim();
       expect(textsOf(rows)).toEqual(["first"]);
-      expect(await under.setTimers([timer("in flight")], F_TIMERS)).toEqual([]);
+      expect(await under.setTimers([timer("in flight")], KEEP_EXISTING_TIMERS)).toEqual([]);
       expect(await under.storage().complete(rows)).toBe(1);
-      expect(await under.setTimers([timer("anew", { delayMs: 0 })], F_TIMERS)).toHaveLength(1);
+      expect(
+        await under.setTimers([timer("anew", { delayMs: 0 })], KEEP_EXISTING_TIMERS),
+      ).toHaveLength(1);
       expect(await texts()).toEqual(["anew"]);
     });
 

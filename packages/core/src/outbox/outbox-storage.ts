@@ -140,7 +140,13 @@ export interface OutboxStorage {
    */
   purge(olderThanMs: number): Promise<number>;
   /** Find faults in the table's layout that cause no error. Relays and queues log them once. */
-  findWarnings?(): Promise<readonly SetupWarning[]>;
+  findWarnings?(): Promise<readonly OutboxWarning[]>;
+}
+
+/** A fault in an outbox table's layout. */
+export interface OutboxWarning extends SetupWarning {
+  /** Whether the table has messages that the fault keeps from being delivered. Its relays and queues are then unhealthy. */
+  readonly stopsDelivery?: boolean;
 }
 
 /** Notifications that messages may be available. They may be lost or spurious; polling is the fallback. */

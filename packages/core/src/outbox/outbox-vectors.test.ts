@@ -4,7 +4,12 @@ import { readGolden } from "../testing/fixtures/golden.ts";
 import { relayBench } from "../testing/fixtures/relay-bench.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import type { Receipt } from "./outbox-storage.ts";
-import { F_QUEUE, F_QUEUE_LATER, T_RELAY, X_RELAY } from "./presets.ts";
+import {
+  DROP_ON_FAILURE_QUEUE,
+  ORDERED_RETRY_RELAY,
+  RETRY_THEN_DROP_QUEUE,
+  STOP_ON_FAILURE_RELAY,
+} from "./presets.ts";
 import { queueSettingsOf } from "./queue/queue-settings.ts";
 import { relaySettingsOf } from "./relay/relay-settings.ts";
 
@@ -42,8 +47,8 @@ function player() {
           owner,
           limit,
           leaseMs: lease_s * 1_000,
-          order: X_RELAY.order,
-          reclaimsOwn: X_RELAY.reclaimsOwn,
+          order: STOP_ON_FAILURE_RELAY.order,
+          reclaimsOwn: STOP_ON_FAILURE_RELAY.reclaimsOwn,
         });
         for (const { id, token } of rows) holders.set(Number(id), { id, token, owner });
         return rows.map(({ id }) => Number(id));
@@ -76,7 +81,7 @@ describe("an outbox table", () => {
     add(Array.from({ length: 10 }, (_n, at) => at));
     const a = { owner: "A", limit: 4, leaseMs: 30_000, order: "loose" } as const;
     const held = await outbox.storage.claim(a);
-    const b = relay({ ...X_RELAY, owner: "B" });
+    const b = relay({ ...STOP_ON_FAILURE_RELAY, owner: "B" });
     expect((await b.runOnce()).published).toBe(6);
     expect(await outbox.storage.handBack(held, 0)).toBe(4);
     expect((await b.runOnce()).published).toBe(4);
@@ -86,12 +91,18 @@ describe("an outbox table", () => {
 
 describe("outbox settings presets", () => {
   it("pass settings validation unchanged", () => {
-    for (const preset of [X_RELAY, T_RELAY]) expect(relaySettingsOf(preset)).toEqual(preset);
-    for (const preset of [F_QUEUE, F_QUEUE_LATER]) expect(queueSettingsOf(preset)).toEqual(preset);
+    for (const preset of [STOP_ON_FAILURE_RELAY, ORDERED_RETRY_RELAY])
+      expect(relaySettingsOf(preset)).toEqual(preset);
+    for (const preset of [DROP_ON_FAILURE_QUEUE, RETRY_THEN_DROP_QUEUE])
+      expect(queueSettingsOf(preset)).toEqual(preset);
   });
 
   it("match xstate-statemachine's defaults: batches of 100 messages and a 30-second lease [CFG-02]", () => {
-    expect(X_RELAY).toMatchObject({ batchSize: 100, leaseMs: 30_000, onFailure: "stop" });
+    expect(STOP_ON_FAILURE_RELAY).toMatchObject({
+      batchSize: 100,
+      leaseMs: 30_000,
+      onFailure: "stop",
+    });
   });
 
   it("match the defaults of the txoutbox library [CFG-08] [RTY-11]", () => {
@@ -99,19 +110,19 @@ describe("outbox settings presets", () => {
       readonly config_defaults: Readonly<Record<string, number>>;
     }>("txoutbox_vectors");
     expect({
-      batch_size: T_RELAY.batchSize,
-      lease_s: T_RELAY.leaseMs / 1_000,
-      concurrency: T_RELAY.concurrency,
-      max_attempts: T_RELAY.attemptsMax,
-      publish_timeout_s: T_RELAY.publishTimeoutMs / 1_000,
-      poll_min_s: T_RELAY.poll.minMs / 1_000,
-      poll_max_s: T_RELAY.poll.maxMs / 1_000,
-      poll_factor: T_RELAY.poll.factor,
-      storage_error_delay_s: T_RELAY.storageErrorDelayMs / 1_000,
+      batch_size: ORDERED_RETRY_RELAY.batchSize,
+      lease_s: ORDERED_RETRY_RELAY.leaseMs / 1_000,
+      concurrency: ORDERED_RETRY_RELAY.concurrency,
+      max_attempts: ORDERED_RETRY_RELAY.attemptsMax,
+      publish_timeout_s: ORDERED_RETRY_RELAY.publishTimeoutMs / 1_000,
+      poll_min_s: ORDERED_RETRY_RELAY.poll.minMs / 1_000,
+      poll_max_s: ORDERED_RETRY_RELAY.poll.maxMs / 1_000,
+      poll_factor: ORDERED_RETRY_RELAY.poll.factor,
+      storage_error_delay_s: ORDERED_RETRY_RELAY.storageErrorDelayMs / 1_000,
       worst_case_round_s: theirs.worst_case_round_s,
     }).toEqual(theirs);
     const delays = Array.from({ length: 50 }, () =>
-      T_RELAY.retry({ attempts: 1, error: undefined, failingForMs: 0 }),
+      ORDERED_RETRY_RELAY.retry({ attempts: 1, error: undefined, failingForMs: 0 }),
     );
     expect(Math.min(...delays.map(Number))).toBeGreaterThanOrEqual(750);
     expect(Math.max(...delays.map(Number))).toBeLessThanOrEqual(1_250);
@@ -122,19 +133,22 @@ describe("outbox settings presets", () => {
       readonly subscriber_defaults_010: Readonly<Record<string, unknown>>;
     }>("faststream_vectors");
     expect({
-      max_workers: F_QUEUE.concurrency,
-      fetch_batch_size: F_QUEUE.fetchBatchSize,
-      min_fetch_interval_s: F_QUEUE.poll.minMs / 1_000,
-      max_fetch_interval_s: F_QUEUE.poll.maxMs / 1_000,
-      release_stuck_timeout_s: F_QUEUE.leaseMs / 1_000,
+      max_workers: DROP_ON_FAILURE_QUEUE.concurrency,
+      fetch_batch_size: DROP_ON_FAILURE_QUEUE.fetchBatchSize,
+      min_fetch_interval_s: DROP_ON_FAILURE_QUEUE.poll.minMs / 1_000,
+      max_fetch_interval_s: DROP_ON_FAILURE_QUEUE.poll.maxMs / 1_000,
+      release_stuck_timeout_s: DROP_ON_FAILURE_QUEUE.leaseMs / 1_000,
       release_stuck_interval_s: "timeout/2", // no release step is needed, since leases expire on their own
-      max_deliveries: Number.isFinite(F_QUEUE.deliveriesMax) ? F_QUEUE.deliveriesMax : null,
-      retry_strategy: F_QUEUE.retry({ attempts: 1, error: 0, failingForMs: 0 }) ?? null,
-      graceful_timeout_s: F_QUEUE.gracefulMs / 1_000,
-      ack_policy: F_QUEUE.ackPolicy.toUpperCase(),
+      max_deliveries: Number.isFinite(DROP_ON_FAILURE_QUEUE.deliveriesMax)
+        ? DROP_ON_FAILURE_QUEUE.deliveriesMax
+        : null,
+      retry_strategy:
+        DROP_ON_FAILURE_QUEUE.retry({ attempts: 1, error: 0, failingForMs: 0 }) ?? null,
+      graceful_timeout_s: DROP_ON_FAILURE_QUEUE.gracefulMs / 1_000,
+      ack_policy: DROP_ON_FAILURE_QUEUE.ackPolicy.toUpperCase(),
     }).toEqual(theirs);
     const later = (attempts: number) =>
-      F_QUEUE_LATER.retry({ attempts, error: 0, failingForMs: 0 });
+      RETRY_THEN_DROP_QUEUE.retry({ attempts, error: 0, failingForMs: 0 });
     expect(later(1)).toBeLessThanOrEqual(1_200);
     expect(later(9)).toBeGreaterThanOrEqual(256_000);
     expect(later(10)).toBeUndefined();

@@ -10,7 +10,9 @@ export interface OutgoingTime {
 }
 
 /** The stored fields of a message; `createMessage` builds them from an application's object. */
-export type OutgoingMessage = Pick<Message, "topic" | "key" | "payload" | "headers"> & OutgoingTime;
+export type OutgoingMessage = Pick<Message, "topic" | "key" | "payload" | "headers"> &
+  Partial<Pick<Message, "id">> &
+  OutgoingTime;
 
 /** A message with a name that is unique on its topic, by which it can be replaced or cancelled. */
 export type OutgoingTimer = OutgoingMessage & { readonly timerId: string };

@@ -7,7 +7,7 @@ import { exponentialRetry, noRetry } from "./retry/retry-strategies.ts";
  * Relay settings compatible with xstate-statemachine: a message that the destination rejects stays pending, uses no
  * attempt, and ends the current batch.
  */
-export const X_RELAY: RelaySettings = {
+export const STOP_ON_FAILURE_RELAY: RelaySettings = {
   batchSize: 100,
   concurrency: 1,
   order: "loose",
@@ -25,7 +25,7 @@ export const X_RELAY: RelaySettings = {
 };
 
 /** Relay settings compatible with txoutbox. */
-export const T_RELAY: RelaySettings = {
+export const ORDERED_RETRY_RELAY: RelaySettings = {
   batchSize: 50,
   concurrency: 10,
   order: "strict",
@@ -49,7 +49,7 @@ export const T_RELAY: RelaySettings = {
 };
 
 /** Queue settings compatible with faststream-outbox 0.1.0: a message whose handler fails is dropped. */
-export const F_QUEUE: QueueSettings = {
+export const DROP_ON_FAILURE_QUEUE: QueueSettings = {
   concurrency: 1,
   fetchBatchSize: 10,
   order: "loose",
@@ -66,8 +66,8 @@ export const F_QUEUE: QueueSettings = {
 };
 
 /** Queue settings compatible with later versions of faststream-outbox. */
-export const F_QUEUE_LATER: QueueSettings = {
-  ...F_QUEUE,
+export const RETRY_THEN_DROP_QUEUE: QueueSettings = {
+  ...DROP_ON_FAILURE_QUEUE,
   leaseMs: 60_000,
   retry: exponentialRetry({
     initialMs: 1_000,
@@ -82,4 +82,4 @@ export const F_QUEUE_LATER: QueueSettings = {
  * Timer settings compatible with later versions of faststream-outbox: a timer is not written while one with its name is
  * pending or in flight.
  */
-export const F_TIMERS: TimerOptions = { whereSet: "keep" };
+export const KEEP_EXISTING_TIMERS: TimerOptions = { whereSet: "keep" };

@@ -3,6 +3,7 @@ import { createMessage, type Message } from "../envelope/messages/message.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { isBytes } from "../kernel/realm.ts";
 import { RowUnreadableError } from "./errors.ts";
+import { ID_HEADER, messageIdOf } from "./message-id.ts";
 import type { ClaimedRow } from "./outbox-storage.ts";
 
 /**
@@ -11,11 +12,11 @@ import type { ClaimedRow } from "./outbox-storage.ts";
  * @throws {EnvelopeCorruptError | RowUnreadableError} naming the invalid field
  */
 export function readClaimed(row: ClaimedRow): Message {
-  const { id, topic, key, payload, deliveries: attempts, createdAt } = row;
+  const { topic, key, payload, deliveries: attempts, createdAt } = row;
   if (row.defect !== undefined) throw new RowUnreadableError(row.defect);
   if (!isBytes(payload)) throw new EnvelopeCorruptError("payload", "must be bytes");
-  return createMessage({
-    id,
+  const id = messageIdOf(row);
+  const fields = {
     topic,
     body: payload,
     attempts,
@@ -23,11 +24,16 @@ export function readClaimed(row: ClaimedRow): Message {
     correlationId: id,
     ...(key === null ? {} : { key }),
     headers: readHeaders(row.headers),
-  });
+  };
+  // The id counts as generated, so that a copy which the consumer publishes is a new message, and not a duplicate.
+  return createMessage(fields, () => id);
 }
 
 function readHeaders(headers: unknown): Readonly<Record<string, string>> {
   if (headers === null || headers === undefined) return {};
   if (!isJsonObject(headers)) throw new EnvelopeCorruptError("headers", "must be an object");
-  return headers as Readonly<Record<string, string>>; // `createMessage` validates each value
+  // A consumer that passed the id header on would give other messages this one's id.
+  const { [ID_HEADER]: id, ...others } = headers;
+  const visible = typeof id === "string" ? others : headers;
+  return visible as Readonly<Record<string, string>>; // `createMessage` validates each value
 }

@@ -2,7 +2,7 @@ import type { OutboxLetterView } from "@sagascope/core/postgres";
 import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";
-import { flag, rowLimit, text } from "../options.ts";
+import { commaList, flag, rowLimit, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 const LIST_LIMIT = 100;
@@ -10,12 +10,11 @@ const LIST_LIMIT = 100;
 export const outboxLetters = defineCommand({
   aliases: ["outbox letters"],
   summary: "List the dead letters of table relays and queues, newest first.",
-  usage: "[--table NAME [--dead-letter-table NAME]] [--resolved] [--limit N]",
+  usage: "[--table NAME [--dead-letter-table NAME] [--columns LIST]] [--resolved] [--limit N]",
   options: {
-    table: text(
-      "outbox table with the columns of outboxTableSql (default: sagascope.outbox_message)",
-    ),
+    table: text("the outbox table (default: sagascope.outbox_message)"),
     "dead-letter-table": text("that table's dead-letter table, if it has a separate one"),
+    columns: commaList("that table's own column names, such as key=customer,status=state"),
     resolved: flag("include resolved dead letters"),
     limit: rowLimit(LIST_LIMIT),
   },
@@ -25,28 +24,47 @@ export const outboxLetters = defineCommand({
     if (table === undefined && deadLetterTable !== undefined) {
       throw new UsageError("--dead-letter-table requires --table");
     }
-    const outbox =
-      table === undefined
-        ? postgres.DEFAULT_OUTBOX_TABLE
-        : postgres.defineOutboxTable({ table, deadLetterTable });
+    if (table === undefined && options.columns !== undefined) {
+      throw new UsageError("--columns requires --table");
+    }
+    const { discoverOutboxTable } = await import("@sagascope/core/internal");
+    const builtIn = postgres.DEFAULT_OUTBOX_TABLE;
+    const columns = columnsOf(options.columns ?? [], Object.keys(builtIn.columns));
     const letters = await withDatabase(invocation, async (sql) => {
-      await postgres.requireOutboxTable(sql, outbox);
+      if (table === undefined) await postgres.requireOutboxTable(sql, builtIn);
+      const outbox =
+        table === undefined
+          ? builtIn
+          : await discoverOutboxTable(sql, { table, deadLetterTable, columns });
       return postgres.listDeadLetters(sql, outbox, { limit, withResolved: options.resolved });
     });
     invocation.output.result({ count: letters.length, letters }, rowsText(letters));
   },
 });
 
+/** @throws {UsageError} unless each pair is `ROLE=COLUMN` */
+function columnsOf(pairs: readonly string[], roles: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    pairs.map((pair) => {
+      const [, role = "", name = ""] = /^(\w+)=(.+)$/.exec(pair.trim()) ?? [];
+      if (roles.includes(role)) return [role, name];
+      const rule = `must list NAME=COLUMN, where NAME is one of ${roles.join(", ")}`;
+      throw new UsageError(`--columns ${rule}, got '${pair}'`);
+    }),
+  );
+}
+
 function rowsText(letters: readonly OutboxLetterView[]): string {
   return tableText(
-    ["ID", "TOPIC", "KEY", "ATTEMPTS", "REASON", "WRITTEN AT", "ERROR"],
-    letters.map(({ id, topic, key, attempts, reason, createdAt, error }) => [
+    ["ID", "TOPIC", "KEY", "ATTEMPTS", "REASON", "WRITTEN AT", "MESSAGE ID", "ERROR"],
+    letters.map(({ id, messageId = id, topic, key, attempts, reason, createdAt, error }) => [
       id,
       topic,
       key ?? "",
       String(attempts),
       reason ?? "",
       createdAt.toISOString(),
+      messageId,
       error ?? "",
     ]),
     "no dead letters",

@@ -9,6 +9,8 @@ import { encodeBody } from "./encode-body.ts";
 export const CONTENT_TYPE_HEADER = "content-type";
 /** The header that holds a message's correlation id. Every message has it. */
 const CORRELATION_HEADER = "correlation_id";
+/** The property in which a message records an id that its creator did not choose. Spreading a message copies it. */
+const GENERATED_ID = Symbol.for("sagascope.generatedId");
 
 /** A queue or broker message: a byte payload, string headers and an ordering key. */
 export interface Message {
@@ -46,7 +48,10 @@ export interface NewMessage {
   readonly key?: string;
   /** Headers to add, which override the generated ones. Names are case-insensitive. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** The message's id; a new one by default. */
+  /**
+   * The id that consumers receive, also after a retry or replay. Without one, an outbox table assigns the id that
+   * `publishMessages` returns.
+   */
   readonly id?: string;
   /** The message's correlation id; a new one by default. */
   readonly correlationId?: string;
@@ -72,6 +77,7 @@ export function createMessage(fields: NewMessage, mintId: MintId = newId): Messa
   }
   return {
     id,
+    ...(fields.id === undefined && { [GENERATED_ID]: id }),
     topic,
     ...(key === undefined ? {} : { key }),
     payload,
@@ -98,6 +104,14 @@ export function createMessages(
   mintId: MintId = newId,
 ): readonly Message[] {
   return bodies.map((body) => createMessage({ ...shared, body }, mintId));
+}
+
+/** The id that a message's creator chose; undefined if it has none, or a generated one. */
+export function chosenIdOf(message: {
+  readonly id?: string;
+  readonly [GENERATED_ID]?: string;
+}): string | undefined {
+  return message.id === message[GENERATED_ID] ? undefined : String(message.id ?? "") || undefined;
 }
 
 function addHeader(headers: Record<string, string>, name: string, value: string | undefined): void {

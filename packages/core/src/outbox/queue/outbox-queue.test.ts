@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
 import { NotAQueueOperationError } from "../errors.ts";
-import { F_QUEUE } from "../presets.ts";
+import { DROP_ON_FAILURE_QUEUE } from "../presets.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 import type { QueueDelivery } from "./handle-message.ts";
 
@@ -86,7 +86,7 @@ describe("an outbox queue", () => {
     expect(outbox.letters()).toMatchObject([{ reason: "max_attempts", error: "Error: bad" }]);
 
     add(["gone"], { topic: "f" });
-    one.subscribe(["f"], bad, F_QUEUE);
+    one.subscribe(["f"], bad, DROP_ON_FAILURE_QUEUE);
     await one.drain();
     expect(outbox.letters()).toHaveLength(1);
     expect(outbox.rows().filter(({ status }) => status === "pending")).toEqual([]);
@@ -114,7 +114,7 @@ describe("an outbox queue", () => {
     const one = queue();
     const calls: unknown[] = [];
     const handler = ({ body }: QueueDelivery<unknown>) => void calls.push(body);
-    one.subscribe(["orders"], handler, { ...F_QUEUE, deliveriesMax: 2 });
+    one.subscribe(["orders"], handler, { ...DROP_ON_FAILURE_QUEUE, deliveriesMax: 2 });
     await one.drain();
     expect(calls).toEqual([]);
     expect(outbox.rows()).toMatchObject([{ status: "delivered" }]);

@@ -9,6 +9,7 @@ import type { RelayHooks } from "../relay/relay-hooks.ts";
 import type { WithRetryPolicy } from "../retry/retry-strategies.ts";
 import { defaultOwner } from "../work/default-owner.ts";
 import { createRunSerially } from "../work/run-serially.ts";
+import { watchStorage } from "../work/watch-storage.ts";
 import type { MessageHandler } from "./handle-message.ts";
 import { type QueueSettings, queueSettingsOf } from "./queue-settings.ts";
 import { createQueueSubscriber, type QueueSubscriber } from "./queue-subscriber.ts";
@@ -43,8 +44,8 @@ export interface OutboxQueue {
    */
   stop(deadlineMs?: number): Promise<void>;
   /**
-   * Whether the queue is healthy. False if the store does not answer, or a subscriber stopped unexpectedly, failed its
-   * last claim, or had a settlement rejected within two leases.
+   * Whether the queue is healthy. False if the store does not answer or has messages that its layout keeps from being
+   * delivered, or if a subscriber stopped unexpectedly, failed its last claim, or had a settlement rejected within two leases.
    */
   ping(): Promise<boolean>;
   /** @throws {NotAQueueOperationError} always: an outbox table does not support request/reply */
@@ -95,7 +96,8 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
   const { logger = silentLogger, timers = systemTimers, owner = defaultOwner() } = options;
   const { nowMs = () => performance.now() } = options;
   requireStorage(storage);
-  queueSettingsOf(defaults);
+  const { leaseMs } = queueSettingsOf(defaults);
+  const watched = watchStorage(storage, { leaseMs, nowMs, logger });
   const all: Subscription[] = [];
   const inTurn = createRunSerially();
   let isStarted = false;
@@ -157,10 +159,7 @@ export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
     },
     async ping() {
       if (all.some(({ subscriber }) => !subscriber.isHealthy())) return false;
-      return storage.stats().then(
-        () => true,
-        () => false,
-      );
+      return watched.canDeliver();
     },
     request() {
       throw new NotAQueueOperationError("request", "publish, and subscribe to the answer's topic");

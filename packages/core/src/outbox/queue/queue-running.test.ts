@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError, StoreUnavailableError } from "../../kernel/errors.ts";
 import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
-import { F_QUEUE, F_QUEUE_LATER } from "../presets.ts";
+import { DROP_ON_FAILURE_QUEUE, RETRY_THEN_DROP_QUEUE } from "../presets.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 import { forwardResult, type QueueDelivery } from "./handle-message.ts";
 import { type QueueSettings, queueSettingsOf } from "./queue-settings.ts";
@@ -210,7 +210,7 @@ describe("a running outbox queue", () => {
   });
 
   it("can be configured with presets that match faststream-outbox's defaults [CFG-06] [CFG-07]", () => {
-    expect(queueSettingsOf(F_QUEUE)).toMatchObject({
+    expect(queueSettingsOf(DROP_ON_FAILURE_QUEUE)).toMatchObject({
       concurrency: 1,
       fetchBatchSize: 10,
       leaseMs: 300_000,
@@ -218,6 +218,6 @@ describe("a running outbox queue", () => {
       poll: { minMs: 1_000, maxMs: 10_000 },
       onPoison: "drop",
     });
-    expect(F_QUEUE_LATER).toMatchObject({ leaseMs: 60_000, flushSize: 1 });
+    expect(RETRY_THEN_DROP_QUEUE).toMatchObject({ leaseMs: 60_000, flushSize: 1 });
   });
 });

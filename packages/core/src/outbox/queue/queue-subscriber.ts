@@ -1,6 +1,7 @@
 import type { Timers } from "../../kernel/clock.ts";
 import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
 import type { Logger } from "../../kernel/logger.ts";
+import { outsideTrace } from "../../kernel/tracing.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
 import { createHookCaller, type RelayHooks } from "../relay/relay-hooks.ts";
@@ -11,7 +12,7 @@ import { createPause } from "../work/pause.ts";
 import type { RunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { createSharedAbortController } from "../work/shared-abort-controller.ts";
-import { planClaim } from "../work/suspects.ts";
+import { planClaim, withoutAlone } from "../work/suspects.ts";
 import { watchStorage } from "../work/watch-storage.ts";
 import { type MessageRunContext, toRuns, workRun } from "../work/work-run.ts";
 import { handleMessage, type MessageHandler } from "./handle-message.ts";
@@ -145,14 +146,10 @@ export function createQueueSubscriber<Body>(
     const waitMs = poll.after(rows.length, limit);
     if (rows.length === 0) return { found: 0, waitMs };
     const plan = planClaim(order === "strict" ? toRuns(rows) : rows.map((row) => [row]));
-    const { together, alone } = plan;
-    // A suspected poison message cannot run alone yet, because other messages may be in flight. Release it, so that
-    // `tryAlone` claims it later.
-    const back =
-      alone === undefined ? plan.back : [...plan.back, { kind: "untried", row: alone } as const];
+    const { together, back, reclaimCount } = withoutAlone(plan); // `tryAlone` claims the suspects again
     back.forEach(line.add);
     if (back.length > 0) await line.flush();
-    toComeBack = plan.reclaimCount + (alone === undefined ? 0 : 1);
+    toComeBack = reclaimCount;
     waiting.push(...together);
     pump();
     return { found: rows.length - back.length, waitMs };
@@ -205,7 +202,7 @@ export function createQueueSubscriber<Body>(
       const loop = async () => {
         while (!isStopping) await pollOnce();
       };
-      running ??= loop().catch((error: unknown) => {
+      running ??= outsideTrace(loop).catch((error: unknown) => {
         isAlive = false;
         logger.error("a subscriber stopped after an unexpected error", { owner, topics, error });
       });

@@ -4,7 +4,7 @@ import { InvalidConfigError, StoreUnavailableError } from "../../kernel/errors.t
 import { readGolden } from "../../testing/fixtures/golden.ts";
 import { until } from "../../testing/fixtures/queue-bench.ts";
 import { relayBench } from "../../testing/fixtures/relay-bench.ts";
-import { T_RELAY } from "../presets.ts";
+import { ORDERED_RETRY_RELAY } from "../presets.ts";
 import { stopOnSignals } from "../stop-on-signals.ts";
 import type { RelayRound } from "./relay-hooks.ts";
 import type { PublishMessage } from "./relay-round.ts";
@@ -255,8 +255,8 @@ describe("a running relay", () => {
     expect(worstCaseRoundMs(settings)).toBe((warns.worst_case_round_s ?? 0) * 1_000);
     expect(lines).toMatchObject([{ level: "warn" }]);
 
-    relay(T_RELAY);
-    expect(worstCaseRoundMs(T_RELAY)).toBe((fine.worst_case_round_s ?? 0) * 1_000);
+    relay(ORDERED_RETRY_RELAY);
+    expect(worstCaseRoundMs(ORDERED_RETRY_RELAY)).toBe((fine.worst_case_round_s ?? 0) * 1_000);
     expect(lines).toHaveLength(1);
   });
 });

@@ -1,5 +1,6 @@
 import { systemTimers, type Timers } from "../../kernel/clock.ts";
 import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import { outsideTrace } from "../../kernel/tracing.ts";
 import { requireFunction, requireStorage } from "../check-dependencies.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
 import type { OutboxStorage, OutboxWakeUps } from "../outbox-storage.ts";
@@ -9,6 +10,7 @@ import { defaultOwner } from "../work/default-owner.ts";
 import { createPause } from "../work/pause.ts";
 import { createSharedAbortController } from "../work/shared-abort-controller.ts";
 import { watchStorage } from "../work/watch-storage.ts";
+import { createExtraRounds, type ExtraRounds } from "./extra-rounds.ts";
 import type { RelayRound } from "./relay-hooks.ts";
 import { createHookCaller, type RelayHooks } from "./relay-hooks.ts";
 import { createRelayRounds, type PublishMessage } from "./relay-round.ts";
@@ -22,10 +24,13 @@ import {
 /** Forwards messages from an outbox table to a broker or function. Several relays may share one table. */
 export interface OutboxRelay {
   readonly owner: string;
-  /** Run rounds until stopped. A round claims one batch of messages, publishes it and settles it. */
+  /**
+   * Run rounds until stopped. A round claims one batch of messages, publishes it and settles it. While it uses less than
+   * `concurrency`, further rounds publish other keys.
+   */
   start(): void;
   /**
-   * Stop after the current round. At the deadline the round is aborted: messages that the destination accepted are
+   * Stop after the rounds in flight. At the deadline they are aborted: messages that the destination accepted are
    * settled and the rest are released. If called again, the shortest deadline applies.
    *
    * @param deadlineMs - by default there is no deadline
@@ -43,7 +48,7 @@ export interface OutboxRelay {
   drain(): Promise<number>;
   /**
    * Whether the relay is healthy. False if its loop stopped unexpectedly, the store does not answer, its last claim
-   * failed, or the store has rejected a settlement within two leases.
+   * failed, the store has rejected a settlement within two leases, or its layout keeps messages from being delivered.
    */
   isHealthy(): Promise<boolean>;
 }
@@ -97,11 +102,27 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
     logger,
     teller,
     nowMs,
+    onSlotsChanged: () => extraRounds.recheck(),
+    onCaughtUp: () => extraRounds.postpone(),
   });
   const poll = createAdaptivePoll(settings.poll);
   const idle = createPause(timers);
   const errorBackoff = createPause(timers); // only a stop ends this wait, since a notification does not fix the failure
   const giveUp = createSharedAbortController();
+  const logFailure = (error: unknown) => logger.error("a relay's round failed", { owner, error });
+  const pollNow = (): void => {
+    poll.reset();
+    idle.wake();
+  };
+  const extraRounds: ExtraRounds = createExtraRounds({
+    rounds,
+    settings,
+    signal: giveUp.signal,
+    timers,
+    nowMs,
+    onFinished: pollNow,
+    onError: logFailure,
+  });
   let isStopping = false;
   let running: Promise<void> | undefined;
   let hasCrashed = false;
@@ -112,33 +133,37 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
       const waitMs = poll.after(claimed, settings.batchSize);
       if (waitMs > 0 && !isStopping) await idle.wait(waitMs);
     } catch (error) {
-      logger.error("a relay's round failed", { owner, error });
+      logFailure(error);
       if (!isStopping) await errorBackoff.wait(settings.storageErrorDelayMs);
     }
   };
   const loop = async (): Promise<void> => {
     const listening = await listen(wakeUps, wake, { owner, logger, settings });
+    const extra = extraRounds.run();
     try {
       while (!isStopping) await runRound();
     } finally {
+      extraRounds.stop();
+      await extra;
       await listening?.close();
     }
   };
   const wake = (): void => {
-    poll.reset();
-    idle.wake();
+    pollNow();
+    extraRounds.wake();
   };
 
   return {
     owner,
     start() {
-      running ??= loop().catch((error: unknown) => {
+      running ??= outsideTrace(loop).catch((error: unknown) => {
         hasCrashed = true;
         logger.error("a relay stopped after an unexpected error", { owner, error });
       });
     },
     async stop(deadlineMs) {
       isStopping = true;
+      extraRounds.stop();
       idle.wake();
       errorBackoff.wake();
       const end = () => {
@@ -161,10 +186,7 @@ export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Bo
     },
     async isHealthy() {
       if (hasCrashed || storage.isFailing()) return false;
-      return storage.stats(settings.topics).then(
-        () => true,
-        () => false,
-      );
+      return storage.canDeliver(settings.topics);
     },
   };
 }

@@ -6,12 +6,13 @@ import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow, OutboxStorage } from "../outbox-storage.ts";
-import { inParallel } from "../work/in-parallel.ts";
 import { createLeaseWatch } from "../work/lease-watch.ts";
 import { failureFields, type Outcome } from "../work/outcome.ts";
+import { createRunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
-import { type ClaimPlan, planClaim } from "../work/suspects.ts";
+import { type ClaimPlan, planClaim, withoutAlone } from "../work/suspects.ts";
 import { type MessageRunContext, toRuns, type Verdict, workRun } from "../work/work-run.ts";
+import { createPublishSlots } from "./publish-slots.ts";
 import type { createHookCaller, RelayRound } from "./relay-hooks.ts";
 import type { RelaySettings } from "./relay-settings.ts";
 
@@ -37,9 +38,13 @@ export interface RelayRoundOptions<Body> {
   readonly timers: Timers;
   readonly nowMs: () => number;
   readonly logger: Logger;
+  /** Called when `hasIdleSlots` changes. */
+  readonly onSlotsChanged: () => void;
+  /** Called when the claim of `run` returned less than a batch. */
+  readonly onCaughtUp: () => void;
 }
 
-/** Runs a relay's rounds, one at a time. A round processes one batch of messages. */
+/** Runs a relay's rounds, which share its concurrency. A round processes one batch of messages. */
 export interface RelayRounds {
   /**
    * Claim a batch, publish it and settle it.
@@ -49,6 +54,16 @@ export interface RelayRounds {
    * @throws the store's error from the claim; with `onFailure: "stop"` also the destination's error
    */
   run(signal: AbortSignal): Promise<RelayRound>;
+  /**
+   * Claim a batch while other rounds are in flight, and start to publish it. Suspected poison messages are left to `run`.
+   *
+   * @throws the store's error from the claim
+   */
+  startExtra(
+    signal: AbortSignal,
+  ): Promise<{ readonly claimed: number; readonly finished: Promise<void> }>;
+  /** Whether the rounds in flight use less than the relay's concurrency. */
+  hasIdleSlots(): boolean;
 }
 
 const EMPTY_ROUND: RelayRound = {
@@ -78,6 +93,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
 
   const claim = async (limit: number): Promise<readonly ClaimedRow[]> => {
     const { visibilityDelayMs, reclaimsOwn } = settings;
+    if (unsettled.length > 0) await flush(); // releases the keys that rounds in flight have finished
     const askedAtMs = nowMs();
     const rows = await storage.claim({
       owner,
@@ -93,74 +109,107 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     return rows;
   };
 
-  const work = async (
-    rows: readonly ClaimedRow[],
-    roundOutcomes: RoundOutcomes,
-    crew: MessageRunContext<Body>,
-  ): Promise<ClaimPlan> => {
-    const plan = planClaim(toRuns(rows));
+  const slots = createPublishSlots(concurrency, options.onSlotsChanged);
+  const inTurn = createRunSerially();
+  /** Outcomes to write at the next flush, of any round. */
+  const unsettled: Outcome[] = [];
+  const flush = (): Promise<void> =>
+    inTurn(async () => {
+      const due = unsettled.splice(0);
+      await settle(due);
+      watch.remove(due.map(({ row }) => row));
+    });
+
+  const work = async (rows: readonly ClaimedRow[], plan: ClaimPlan, round: Round<Body>) => {
+    const { back, together, alone } = plan;
+    const { crew } = round;
     try {
-      plan.back.forEach(roundOutcomes.note);
-      await roundOutcomes.flush();
-      watch.remove(plan.back.map(({ row }) => row));
-      await inParallel(plan.together, concurrency, (run) => workRun(run, crew));
-      if (plan.alone !== undefined) await workRun([plan.alone], crew);
+      back.forEach(crew.onOutcome);
+      if (back.length > 0) await flush();
+      await Promise.all(together.map((run) => slots.run(() => workRun(run, crew))));
+      if (alone !== undefined)
+        await slots.runAlone(() => flush().then(() => workRun([alone], crew)));
     } finally {
-      await roundOutcomes.flush();
+      await flush();
       watch.remove(rows);
     }
-    return plan;
+  };
+
+  const beginRound = (signal: AbortSignal, startedAtMs: number): Round<Body> => {
+    const outcomes = createRoundOutcomes(options);
+    return {
+      crew: {
+        policy: { ...policyOf(settings), isOutage },
+        decode: options.decode,
+        nowMs,
+        isHeld: watch.isHeld,
+        isStopping: () => signal.aborted || outcomes.stoppedBy() !== undefined,
+        offer: (message, body) => {
+          teller.call("onOffered", message);
+          return offer(options, { ...message, body }, signal, outcomes.fail);
+        },
+        onOutcome: (outcome) => {
+          if (outcome.kind === "delivered") destination.worked();
+          else if (outcome.kind === "retry" && isOutage(outcome.error))
+            destination.failed(outcome.error);
+          unsettled.push(outcome);
+          outcomes.note(outcome);
+        },
+      },
+      end(claimed) {
+        const counts = outcomes.round(claimed);
+        report(counts, nowMs() - startedAtMs, options);
+        const stopped = outcomes.stoppedBy();
+        if (stopped !== undefined) throw stopped.error;
+        return counts;
+      },
+    };
   };
 
   return {
     async run(signal) {
       const startedAtMs = nowMs();
       const rows = await claim(batchSize);
+      if (rows.length < batchSize) options.onCaughtUp();
       if (rows.length === 0) return EMPTY_ROUND;
-      const roundOutcomes = createRoundOutcomes(options, settle);
-      const crew: MessageRunContext<Body> = {
-        policy: { ...policyOf(settings), isOutage },
-        decode: options.decode,
-        nowMs,
-        isHeld: watch.isHeld,
-        isStopping: () => signal.aborted || roundOutcomes.stoppedBy() !== undefined,
-        offer: (message, body) => {
-          teller.call("onOffered", message);
-          return offer(options, { ...message, body }, signal, roundOutcomes.fail);
-        },
-        onOutcome: (outcome) => {
-          if (outcome.kind === "delivered") destination.worked();
-          else if (outcome.kind === "retry" && isOutage(outcome.error))
-            destination.failed(outcome.error);
-          roundOutcomes.note(outcome);
-        },
-      };
-      const { back, reclaimCount } = await work(rows, roundOutcomes, crew);
-      let claimed = rows.length - back.length;
-      for (let left = reclaimCount; left > 0 && !crew.isStopping(); left -= 1) {
+      const round = beginRound(signal, startedAtMs);
+      const plan = planClaim(toRuns(rows));
+      await work(rows, plan, round);
+      let claimed = rows.length - plan.back.length;
+      for (let left = plan.reclaimCount; left > 0 && !round.crew.isStopping(); left -= 1) {
         const one = await claim(1);
         if (one.length === 0) break;
-        await work(one, roundOutcomes, crew);
+        await work(one, planClaim([one]), round);
         claimed += 1;
       }
-      const round = roundOutcomes.round(claimed);
-      report(round, nowMs() - startedAtMs, options);
-      const stopped = roundOutcomes.stoppedBy();
-      if (stopped !== undefined) throw stopped.error;
-      return round;
+      return round.end(claimed);
     },
+    async startExtra(signal) {
+      const startedAtMs = nowMs();
+      const rows = await claim(batchSize);
+      if (rows.length === 0) return { claimed: 0, finished: Promise.resolve() };
+      const round = beginRound(signal, startedAtMs);
+      const plan = withoutAlone(planClaim(toRuns(rows)));
+      const claimed = rows.length - plan.back.length;
+      const finished = work(rows, plan, round);
+      if (claimed > 0) return { claimed, finished: finished.then(() => void round.end(claimed)) };
+      await finished;
+      return { claimed, finished };
+    },
+    hasIdleSlots: slots.isPartlyIdle,
   };
 }
 
-type RoundOutcomes = ReturnType<typeof createRoundOutcomes>;
+/** A round in progress. */
+interface Round<Body> {
+  readonly crew: MessageRunContext<Body>;
+  /** Report the round. @throws the destination's error, with `onFailure: "stop"` */
+  end(claimed: number): RelayRound;
+}
 
-/** Collects and settles the outcomes of a round. */
-function createRoundOutcomes<Body>(
-  { teller, logger }: RelayRoundOptions<Body>,
-  settle: (outcomes: readonly Outcome[]) => Promise<void>,
-) {
+/** Collects and reports the outcomes of a round. */
+function createRoundOutcomes<Body>({ teller, logger }: RelayRoundOptions<Body>) {
   const all: Outcome[] = [];
-  let settled = 0;
   let stopped: { readonly error: unknown } | undefined;
   const count = (kind: Outcome["kind"]) => all.filter((outcome) => outcome.kind === kind).length;
   return {
@@ -173,11 +222,6 @@ function createRoundOutcomes<Body>(
       stopped ??= { error };
     },
     stoppedBy: () => stopped,
-    async flush(): Promise<void> {
-      const due = all.slice(settled);
-      settled = all.length;
-      await settle(due);
-    },
     round(claimed: number): RelayRound {
       const [retried, deadLettered] = [count("retry"), count("dead") + count("dropped")];
       return {

@@ -1,5 +1,7 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
+import { isNonRetryable, retryAfterMsOf } from "../../kernel/retry-errors.ts";
+import { MessageRejectedError } from "../errors.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
 import type { Outcome } from "./outcome.ts";
@@ -40,10 +42,12 @@ export interface Failure {
 
 /**
  * Decide a failed message's outcome. An outage is retried and never counted as an attempt. If the retry strategy itself
- * throws, the message is retried.
+ * throws, the message is retried. An error may rule out a retry, or replace the delay that the strategy chose.
  */
 export function decideFailure(row: ClaimedRow, failure: Failure, policy: FailurePolicy): Outcome {
-  const { error, permanentReason, failingForMs } = failure;
+  const { error, failingForMs } = failure;
+  const isRejection = error instanceof MessageRejectedError || isNonRetryable(error);
+  const permanentReason = failure.permanentReason ?? (isRejection ? "rejected" : undefined);
   if (permanentReason !== undefined) {
     return applyPoisonPolicy(
       row,
@@ -59,13 +63,20 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
+  const askedMs = retryAfterMsOf(error, new Date());
+  // Where no attempt limit ends the retries, an error may only lengthen the delay.
+  const atLeast = (ms: number) => Math.max(ms, askedMs ?? 0);
   if (isInfrastructureError(error) || policy.isOutage?.(error)) {
-    return { kind: "retry", row, delayMs: delayMs ?? longestWaitMs, error, counts: false };
+    return { kind: "retry", row, delayMs: atLeast(delayMs ?? longestWaitMs), error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {
-    return { kind: "retry", row, delayMs, error, counts: true };
+    return { kind: "retry", row, delayMs: askedMs ?? delayMs, error, counts: true };
   }
-  return applyPoisonPolicy(row, { reason: "max_attempts", error, counts: true }, policy);
+  return applyPoisonPolicy(
+    row,
+    { reason: "max_attempts", error, counts: true },
+    { ...policy, longestWaitMs: atLeast(longestWaitMs) },
+  );
 }
 
 function checkDelay(delayMs: number | undefined): number | undefined {

@@ -51,7 +51,8 @@ export function createLeaseWatch(options: LeaseWatchOptions): LeaseWatch {
 
   const renew = async (): Promise<void> => {
     const askedAtMs = nowMs();
-    const rows = [...heldUntilMs.keys()];
+    // If a lease expired and this consumer claimed the message again, only the later claim is renewed.
+    const rows = [...new Map([...heldUntilMs.keys()].map((row) => [row.id, row])).values()];
     if (rows.length === 0) return;
     try {
       const kept = new Set((await storage.renew(rows, leaseMs)).map(({ id }) => id));

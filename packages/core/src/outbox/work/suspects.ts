@@ -50,6 +50,18 @@ export function planClaim(runs: readonly (readonly ClaimedRow[])[]): ClaimPlan {
   };
 }
 
+/** The plan for a consumer that has other messages in flight, and so must release the one that would run alone. */
+export function withoutAlone(plan: ClaimPlan): ClaimPlan {
+  const { alone: row, back, reclaimCount } = plan;
+  if (row === undefined) return plan;
+  return {
+    ...plan,
+    alone: undefined,
+    back: [...back, { kind: "untried", row }],
+    reclaimCount: reclaimCount + 1,
+  };
+}
+
 /** The number of earlier claims that were never settled, presumably because of a crash. */
 function crashCount({ deliveries, attempts }: ClaimedRow): number {
   return deliveries - attempts - 1;

@@ -1,6 +1,7 @@
-import type { Message } from "../../../envelope/messages/message.ts";
+import { chosenIdOf, type Message } from "../../../envelope/messages/message.ts";
 import { type Clock, systemClock } from "../../../kernel/clock.ts";
 import { newId } from "../../../kernel/ids.ts";
+import { storedHeadersOf } from "../../../outbox/message-id.ts";
 import type {
   ClaimedRow,
   ClaimRequest,
@@ -49,6 +50,7 @@ export interface MemoryOutbox {
 /** The input for a new row. Headers may be any value, as in a table that other applications write to. */
 export type NewRow = Pick<Message, "topic" | "payload"> &
   OutgoingTime & {
+    readonly id?: string;
     readonly key?: string;
     readonly headers?: unknown;
   };
@@ -219,7 +221,8 @@ export function createMemoryOutbox(options: MemoryOutboxOptions = {}): MemoryOut
       const written = planTimers(timers, options).filter((timer) => {
         const there = timerOf(timer.topic, timer.timerId);
         if (there !== undefined && options.whereSet === "keep") return false;
-        write(timer, there?.id);
+        if (there === undefined) write(timer);
+        else write({ ...timer, id: chosenIdOf(timer) ?? String(++lastId) }, there.id);
         return true;
       });
       return written.map(({ topic, timerId }) => ({ topic, timerId }));
@@ -248,7 +251,7 @@ function newRow(
     topic,
     key,
     payload,
-    headers,
+    headers: storedHeadersOf({ ...message, headers }),
     status: "pending",
     ...(timerId === undefined ? {} : { timerId }),
     createdAtMs: dueAtMs,

@@ -1,58 +1,78 @@
-import type { SetupWarning } from "../../../../kernel/setup-warning.ts";
+import type { OutboxWarning } from "../../../../outbox/outbox-storage.ts";
 import type { Sql } from "../../sql.ts";
+import { findTypeWarnings } from "./column-warnings.ts";
 import { unquoted } from "./identifiers.ts";
 import { idOrder, type MessageOrder, sequenceOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
+import { readColumns, type TableColumn } from "./table-columns.ts";
 
-/** A column counts as a sequence number only if the database fills it, because an application may use the name itself. */
-const LAYOUT = `
-  SELECT to_regclass($1) IS NOT NULL AS "isThere",
-         EXISTS (SELECT 1 FROM pg_attribute a LEFT JOIN pg_attrdef d ON (d.adrelid, d.adnum) = (a.attrelid, a.attnum)
-                 WHERE a.attrelid = to_regclass($1) AND a.attname = $2::text AND a.attnotnull
-                   AND a.atttypid IN ('bigint'::regtype, 'integer'::regtype)
-                   AND (a.attidentity <> '' OR pg_get_expr(d.adbin, d.adrelid) LIKE 'nextval(%')) AS "hasSequence",
-         EXISTS (SELECT 1 FROM pg_attribute
-                 WHERE attrelid = to_regclass($1) AND attname = $3::text AND NOT attnotnull) AS "isStatusNullable"`;
-
-interface Layout {
-  readonly isThere: boolean;
-  readonly hasSequence: boolean;
-  readonly isStatusNullable: boolean;
-}
-
-async function readLayout(sql: Sql, { table, columns }: OutboxTable): Promise<Layout | undefined> {
-  const values = [table, unquoted(columns.sequence ?? ""), unquoted(columns.status)];
-  const [layout] = await sql.query<Layout>("inspect outbox table", LAYOUT, values);
-  return layout?.isThere ? layout : undefined;
-}
+/** A constant default, as PostgreSQL prints it: `'pending'::text`. */
+const CONSTANT = /^'([^']*)'::[^']*$/;
 
 /** The order that a table's columns allow; undefined if that cannot be known, because the table does not exist. */
 export async function findOrder(sql: Sql, outbox: OutboxTable): Promise<MessageOrder | undefined> {
   const bySequence = sequenceOrder(outbox);
   if (bySequence === undefined) return idOrder(outbox);
-  const layout = await readLayout(sql, outbox);
-  return layout && (layout.hasSequence ? bySequence : idOrder(outbox));
+  const columns = await readColumns(sql, [outbox.table]);
+  if (columns.length === 0) return undefined;
+  return hasSequence(outbox, columns) ? bySequence : idOrder(outbox);
 }
 
-/** Find the columns of a table that can reorder or hide messages without an error. */
+/** Find the columns of a table that can reorder, delay or hide messages, or fail the statements on them. */
 export async function findLayoutWarnings(
   sql: Sql,
   outbox: OutboxTable,
-): Promise<readonly SetupWarning[]> {
-  const layout = await readLayout(sql, outbox);
-  const { name, idType, columns } = outbox;
-  const warnings: SetupWarning[] = [];
-  if (layout?.hasSequence === false && sequenceOrder(outbox) !== undefined) {
+): Promise<readonly OutboxWarning[]> {
+  const { name, table, deadLetterTable, idType, columns: c } = outbox;
+  const all = await readColumns(sql, [table, deadLetterTable]);
+  const columns = all.filter((column) => column.table === table);
+  if (columns.length === 0) return [];
+  const warnings: OutboxWarning[] = [];
+  if (sequenceOrder(outbox) !== undefined && !hasSequence(outbox, columns)) {
     warnings.push({
       found: `table ${name} is ordered by its ${idType} ids, so a key's order depends on the writers' clocks, or is random`,
-      advice: `add the identity column ${columns.sequence} and its indexes as the outbox guide shows, or name an existing one in columns.sequence`,
+      advice: `add the identity column ${c.sequence} and its indexes as the outbox guide shows, or name an existing one in columns.sequence`,
     });
   }
-  if (layout?.isStatusNullable) {
+  const status = columns.find((column) => column.name === unquoted(c.status));
+  if (status !== undefined && !status.isInView)
+    warnings.push(...(await findStatusWarnings(sql, outbox, status)));
+  return [...warnings, ...findTypeWarnings(outbox, all)];
+}
+
+/** A column counts as a sequence number only if the database fills it, because an application may use the name itself. */
+function hasSequence(outbox: OutboxTable, columns: readonly TableColumn[]): boolean {
+  const column = columns.find(({ name }) => name === unquoted(outbox.columns.sequence ?? ""));
+  if (column === undefined || column.isNullable) return false;
+  const isFilled = column.isIdentity || column.default?.startsWith("nextval(") === true;
+  return isFilled && ["bigint", "integer"].includes(column.type);
+}
+
+/** `publishMessages` leaves the status to the column's default, and only `pending` rows are claimed. */
+async function findStatusWarnings(
+  sql: Sql,
+  { name, table, columns: c }: OutboxTable,
+  status: TableColumn,
+): Promise<readonly OutboxWarning[]> {
+  const warnings: OutboxWarning[] = [];
+  if (status.isNullable) {
     warnings.push({
-      found: `table ${name} allows NULL in ${columns.status}, and such a row is never delivered or counted`,
+      found: `table ${name} allows NULL in ${c.status}, and such a row is never delivered or counted`,
       advice: "make the column NOT NULL DEFAULT 'pending'",
     });
   }
+  const initial = status.default === null ? null : CONSTANT.exec(status.default)?.[1];
+  if (initial === undefined || initial === "pending") return warnings;
+  const isInitial = initial === null ? `${c.status} IS NULL` : `${c.status}::text = '${initial}'`;
+  const stranded = await sql.query(
+    "find undeliverable messages",
+    `SELECT 1 AS found FROM ${table} WHERE ${isInitial} LIMIT 1`,
+  );
+  const has = initial === null ? "no default" : `the default '${initial}'`;
+  warnings.push({
+    found: `column ${c.status} of table ${table} has ${has}, and only rows with the status 'pending' are delivered`,
+    advice: `run ALTER TABLE ${table} ALTER ${c.status} SET DEFAULT 'pending'; UPDATE ${table} SET ${c.status} = 'pending' WHERE ${isInitial}`,
+    stopsDelivery: stranded.length > 0,
+  });
   return warnings;
 }

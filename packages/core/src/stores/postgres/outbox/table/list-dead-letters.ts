@@ -3,12 +3,14 @@ import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-import { pastTime } from "./row-values.ts";
+import { idInHeaders, pastTime } from "./row-values.ts";
 
 /** A dead-lettered message, without its body. */
 export interface OutboxLetterView {
-  /** The message's id, for `requeueDeadLetters` and `resolveDeadLetters`. */
+  /** The row's id, for `requeueDeadLetters` and `resolveDeadLetters`. */
   readonly id: string;
+  /** The id that consumers receive. It differs from `id` if the publisher chose it, or after a replay. */
+  readonly messageId?: string;
   readonly topic: string;
   readonly key: string | null;
   readonly attempts: number;
@@ -45,7 +47,8 @@ export async function listDeadLetters(
   const resolvedAt = isOwn ? "resolved_at" : c.settledAt;
   const rows = await sql.query<OutboxLetterView>(
     "list dead letters of a table",
-    `SELECT ${c.id}::text AS id, coalesce(${c.topic}, '') AS topic, ${c.key} AS key, ${c.attempts} AS attempts,
+    `SELECT ${c.id}::text AS id, coalesce(${idInHeaders(c.headers)}, ${c.id}::text) AS "messageId",
+            coalesce(${c.topic}, '') AS topic, ${c.key} AS key, ${c.attempts} AS attempts,
             ${c.deliveries} AS deliveries, ${isOwn ? "reason" : "NULL"} AS reason, ${c.lastError} AS error,
             ${pastTime(c.createdAt)} AS "createdAt", ${isOwn ? "died_at" : "NULL::timestamptz"} AS "diedAt",
             ${resolvedAt} AS "resolvedAt"

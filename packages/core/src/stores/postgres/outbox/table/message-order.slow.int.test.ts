@@ -134,7 +134,9 @@ describe("a table with uuid ids and no sequence number", () => {
       "../../../../../../../docs/how-to/transactional-outbox.md",
       import.meta.url,
     );
-    await database.pool.query(/```sql\n(.*?)```/s.exec(readFileSync(guide, "utf8"))?.[1] ?? "");
+    await database.pool.query(
+      /```sql\n(ALTER TABLE .*?)```/s.exec(readFileSync(guide, "utf8"))?.[1] ?? "",
+    );
     await write(table, randomId, NUMBERS.slice(15));
     expect(await relayAll(table)).toEqual({ numbers: NUMBERS, warnings: [] });
   });

@@ -10,14 +10,15 @@ import { textHeaders, textOf, withMarker } from "../../../../brokers/raw-headers
 import type { HeaderValue } from "../../../../envelope/messages/raw-message.ts";
 import { isJsonObject } from "../../../../kernel/json.ts";
 import { sleep } from "../../../../kernel/wait.ts";
+import { ID_HEADER, messageIdOf } from "../../../../outbox/message-id.ts";
 import type { Sql, TransactionalSql } from "../../sql.ts";
 import { findLayoutWarnings } from "./inspect-layout.ts";
 import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { publishMessages } from "./publish-messages.ts";
-import { requireOutboxTable } from "./require-outbox-table.ts";
+import { requireOutboxColumns } from "./require-outbox-table.ts";
 import { fittingRows, payloadOrEmpty, ROW_BYTES_MAX, rowBytes } from "./row-values.ts";
-import { resolveDeadLetters } from "./settle-dead-letters.ts";
+import { resolveLetterRows } from "./settle-dead-letters.ts";
 
 const KIND = "outbox";
 const BATCH_MAX = 50;
@@ -25,7 +26,7 @@ const POLL_MS = 1_000;
 
 /**
  * The dead letters of an outbox table, as a dead-letter source. Importing marks a row as resolved. A replay deletes the
- * row and writes the message again, with a new id, in one transaction.
+ * row and writes the message again, with the same message id, in one transaction.
  *
  * @param sql - bound to the application's database; the caller keeps ownership of the pool
  */
@@ -38,7 +39,7 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
     name: outbox.name,
     importEffect: "marks the table's dead letters as resolved",
     async inspect() {
-      await requireOutboxTable(sql, outbox);
+      await requireOutboxColumns(sql, outbox);
       const [row] = await sql.query<{ n: number }>("count outbox dead letters", statements.count);
       return { messages: row?.n };
     },
@@ -47,7 +48,13 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
     async planReplay(stored, topic, marker) {
       const id = String(stored.properties.id);
       const key = typeof stored.properties.key === "string" ? stored.properties.key : undefined;
-      const message = { ...withMarker(stored, marker), properties: { topic, key } };
+      const rawHeaders = stored.rawHeaders.some(([name]) => name === ID_HEADER)
+        ? stored.rawHeaders
+        : [...stored.rawHeaders, [ID_HEADER, id] as const];
+      const message = {
+        ...withMarker({ ...stored, rawHeaders }, marker),
+        properties: { topic, key },
+      };
       const headers = Object.fromEntries(message.rawHeaders) as Record<string, string>;
       return {
         destination: `topic '${topic}' of table ${outbox.name}`,
@@ -133,7 +140,7 @@ function createReader(sql: Sql, outbox: OutboxTable, statement: string): DeadLet
     },
     async ack() {
       const ids = rows.map(({ rowId }) => rowId);
-      await resolveDeadLetters(sql, outbox, ids);
+      await resolveLetterRows(sql, outbox, ids);
     },
     close: async () => undefined,
   };
@@ -155,7 +162,7 @@ function failedMessageOf(row: Row, table: string): FailedMessage {
     error: text === null ? unrecordedError(table) : { name, message: text },
     attempts,
     type: headers.ce_type ?? topic,
-    messageId: textOf(headers.ce_id ?? id),
+    messageId: textOf(headers.ce_id ?? messageIdOf({ id, headers })),
     correlationId: headers.correlation_id,
     message: {
       body: Buffer.from(row.payload, "base64"),

@@ -1,4 +1,5 @@
 import { newId } from "../../../../kernel/ids.ts";
+import { storedHeadersOf } from "../../../../outbox/message-id.ts";
 import { checkOutgoing, type OutgoingMessage } from "../../../../outbox/outgoing.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
@@ -11,7 +12,8 @@ import type { OutboxTable } from "./outbox-table.ts";
  * Listening consumers are notified on commit, once per topic. Delayed messages are found by polling when they are due.
  *
  * @param target - the caller's open transaction, or `fromPg(pool)` to write outside one
- * @returns their ids, in order; an empty list sends no statement
+ * @returns the ids of their rows, in order, which consumers receive for messages that were given no `id`; an empty list
+ *   sends no statement
  * @throws {InvalidConfigError} if a delay or time is invalid, or is combined with a key
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
@@ -37,7 +39,7 @@ export function columnsOf(messages: readonly OutgoingMessage[]): readonly unknow
   return [
     messages.map(({ topic }) => topic),
     messages.map(({ payload }) => Buffer.from(payload).toString("base64")),
-    messages.map(({ headers }) => JSON.stringify(headers)),
+    messages.map((message) => JSON.stringify(storedHeadersOf(message))),
     messages.map(({ delayMs }) => delayMs ?? null),
     messages.map(({ deliverAt }) => deliverAt?.toISOString() ?? null),
   ];
@@ -46,10 +48,10 @@ export function columnsOf(messages: readonly OutgoingMessage[]): readonly unknow
 /** The due time of a message `m`. A delay counts from the write, not from the start of its transaction. */
 export const DUE = `coalesce(m.at::timestamptz, clock_timestamp() + ${ms("coalesce(m.delay, 0)")})`;
 
-/** SQL that notifies listeners once per topic in `added`, except for messages due later. */
+/** SQL that notifies listeners once per topic in `added`, except for messages due later. A `timestamptz(3)` column may round the current time up. */
 export function notifyTopicsSql(channel: string): string {
   return `SELECT count(pg_notify(${channel}::text, topic)) AS count
-    FROM (SELECT DISTINCT topic FROM added WHERE due <= clock_timestamp()) t`;
+    FROM (SELECT DISTINCT topic FROM added WHERE due <= clock_timestamp() + interval '1 ms') t`;
 }
 
 /** Whether Sagascope generates the ids. The database generates only serial numbers. */

@@ -2,23 +2,15 @@ import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import { unquoted } from "./identifiers.ts";
+import { findLayoutWarnings } from "./inspect-layout.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-
-const COLUMNS = `
-  SELECT to_regclass($1) IS NOT NULL AS "isThere",
-         ARRAY(SELECT attname::text FROM pg_attribute
-               WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped) AS columns`;
-
-interface Found {
-  readonly isThere: boolean;
-  readonly columns: readonly string[];
-}
+import { readColumns } from "./table-columns.ts";
 
 const LETTER_COLUMNS = ["reason", "died_at", "resolved_at"];
 
 /**
- * Check at startup that an outbox table and its dead-letter table have the required columns. Changes nothing, and
- * ignores extra columns.
+ * Check at startup that an outbox table and its dead-letter table have the required columns. A column with an unsuitable
+ * type or default causes a process warning that names the fix. Changes nothing, and ignores extra columns.
  *
  * @throws {InvalidConfigError} naming every missing column, and the migration that adds it
  */
@@ -27,6 +19,13 @@ export async function requireOutboxTable(
   outbox: OutboxTable,
 ): Promise<void> {
   const sql = toSql(target);
+  await requireOutboxColumns(sql, outbox);
+  for (const { found, advice } of await findLayoutWarnings(sql, outbox))
+    process.emitWarning(`${found}; ${advice}`);
+}
+
+/** Like {@link requireOutboxTable}, for a caller that reports the warnings itself. */
+export async function requireOutboxColumns(sql: Sql, outbox: OutboxTable): Promise<void> {
   const { timerId: _forTimersOnly, sequence: _optional, ...c } = outbox.columns;
   await requireColumns(sql, "table", outbox.table, Object.values(c));
   if (outbox.deadLetterTable === undefined) return;
@@ -44,18 +43,18 @@ async function requireColumns(
   table: string,
   columns: readonly string[],
 ): Promise<void> {
-  const [found] = await sql.query<Found>("inspect outbox table", COLUMNS, [table]);
+  const found = await readColumns(sql, [table]);
   const remedy = "run the migration that outboxTableSql prints";
-  if (found?.isThere !== true) {
+  if (found.length === 0) {
     throw new InvalidConfigError(setting, `${table} does not exist: ${remedy}`);
   }
-  const there = new Set(found.columns);
+  const there = new Set(found.map(({ name }) => name));
   const missing = columns.map(unquoted).filter((column) => !there.has(column));
   if (missing.length === 0) return;
   const those =
     missing.length === 1 ? `the column ${missing[0]}` : `the columns ${missing.join(", ")}`;
   throw new InvalidConfigError(
     setting,
-    `${table} lacks ${those}: ${remedy}, or add the missing columns`,
+    `${table} lacks ${those}: ${remedy}, add the missing columns, or map your own names in 'columns'`,
   );
 }

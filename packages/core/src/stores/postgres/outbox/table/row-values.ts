@@ -2,6 +2,8 @@
  * SQL for a row's values. Any program may write to a mapped table, and one value that fails a statement would stop all
  * the rows that it handles.
  */
+import { ID_HEADER } from "../../../../outbox/message-id.ts";
+import { unquoted } from "./identifiers.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 /** The size of the rows that one statement returns. A larger row is returned alone. */
@@ -26,6 +28,25 @@ export function fittingRows(from: string, order: string): string {
 /** The payload of row `o`; for NULL, an empty one that the column's type accepts. */
 export function payloadOrEmpty({ columns: c, payloadType }: OutboxTable): string {
   return `coalesce(o.${c.payload}, ${payloadType.startsWith("json") ? "'null'" : "''"})`;
+}
+
+/** The message id in a row's headers; NULL if they hold none. */
+export function idInHeaders(headers: string): string {
+  return `(to_jsonb(${headers}) ->> '${ID_HEADER}')`;
+}
+
+/** The headers with `id` as the message id, unless they already hold one, or are corrupt. */
+export function headersWithId(headers: string, id: string): string {
+  const given = `coalesce(nullif(${headers}::jsonb, 'null'), '{}')`;
+  return `CASE WHEN jsonb_typeof(${given}) = 'object'
+    THEN jsonb_build_object('${ID_HEADER}', ${id}::text) || ${given} ELSE ${given} END`;
+}
+
+/** An error's text, truncated to the length of the table's error column if that is a `varchar(n)`. */
+export function fittingError(text: string, table: string, { columns }: OutboxTable): string {
+  return `left(${text}, coalesce((
+    SELECT atttypmod - 4 FROM pg_attribute
+    WHERE attrelid = '${table}'::regclass AND attname = '${unquoted(columns.lastError)}' AND atttypmod > 4), ${INTEGER_MAX}))`;
 }
 
 /** A counter, with room to add one. */

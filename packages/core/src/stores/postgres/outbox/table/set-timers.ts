@@ -4,6 +4,7 @@ import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { columnsOf, DUE, hasGeneratedIds, notifyTopicsSql } from "./publish-messages.ts";
+import { headersWithId } from "./row-values.ts";
 
 interface SetRow {
   readonly topic: string;
@@ -73,19 +74,21 @@ export async function cancelTimers(
 
 /**
  * The upsert statement. A timer is replaced in place and its token cleared, so a consumer that claimed the old timer
- * cannot settle the new one.
+ * cannot settle the new one. It takes the id of the row that was not inserted as its message id, because a consumer
+ * would otherwise discard it as a duplicate of the old timer.
  */
 function statementOf(outbox: OutboxTable, { whereSet = "replace" }: TimerOptions): string {
   const { table, columns: c, idType, payload, notifyChannel } = outbox;
   const minted = hasGeneratedIds(outbox);
   const given = `unnest($1::text[], $2::text[], $3::text[], $4::float8[], $5::text[], $6::text[]${minted ? ", $7::text[]" : ""})`;
-  const taken = [c.payload, c.headers, c.availableAt, c.createdAt];
+  const taken = [c.payload, c.availableAt, c.createdAt];
   const renewed = `${taken.map((column) => `${column} = excluded.${column}`).join(", ")},
+      ${c.headers} = ${headersWithId(`excluded.${c.headers}`, `excluded.${c.id}`)},
       ${c.token} = NULL, ${c.owner} = NULL, ${c.attempts} = 0, ${c.deliveries} = 0, ${c.firstFailedAt} = NULL, ${c.lastError} = NULL`;
   return `
     WITH added AS (
-      INSERT INTO ${table} (${minted ? `${c.id}, ` : ""}${c.topic}, ${taken.join(", ")}, ${c.timerId})
-      SELECT ${minted ? `m.id::${idType}, ` : ""}m.topic, ${payload.write("decode(m.payload, 'base64')")}, m.headers::jsonb, d.due, d.due, m.timer_id
+      INSERT INTO ${table} (${minted ? `${c.id}, ` : ""}${c.topic}, ${c.headers}, ${taken.join(", ")}, ${c.timerId})
+      SELECT ${minted ? `m.id::${idType}, ` : ""}m.topic, m.headers::jsonb, ${payload.write("decode(m.payload, 'base64')")}, d.due, d.due, m.timer_id
       FROM ${given} WITH ORDINALITY AS m (topic, payload, headers, delay, at, timer_id${minted ? ", id" : ""}, n)
       CROSS JOIN LATERAL (SELECT ${DUE} AS due OFFSET 0) d
       ORDER BY m.n

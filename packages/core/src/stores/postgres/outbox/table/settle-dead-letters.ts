@@ -1,14 +1,16 @@
 import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
+import { findLetterRows } from "./find-letter-rows.ts";
 import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { hasGeneratedIds } from "./publish-messages.ts";
+import { headersWithId } from "./row-values.ts";
 
 /**
- * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key.
+ * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key. Each keeps its message id.
  *
- * @param ids - message ids; any that is not a dead letter is ignored
+ * @param ids - row ids, or else message ids; any that is not a dead letter is ignored
  * @returns the number requeued
  */
 export async function requeueDeadLetters(
@@ -17,11 +19,12 @@ export async function requeueDeadLetters(
   ids: readonly string[],
 ): Promise<number> {
   const sql = toSql(target);
-  if (ids.length === 0) return 0;
+  const rowIds = await findLetterRows(sql, outbox, ids);
+  if (rowIds.length === 0) return 0;
   const rows = await sql.query(
     "requeue dead letters",
     requeueStatement(outbox),
-    hasGeneratedIds(outbox) ? [ids, ids.map(() => newId())] : [ids],
+    hasGeneratedIds(outbox) ? [rowIds, rowIds.map(() => newId())] : [rowIds],
   );
   return rows.length;
 }
@@ -29,7 +32,7 @@ export async function requeueDeadLetters(
 /**
  * Mark dead letters as resolved. They are kept, but no longer counted.
  *
- * @param ids - message ids; any that is not an open dead letter is ignored
+ * @param ids - row ids, or else message ids; any that is not an open dead letter is ignored
  * @returns the number resolved
  */
 export async function resolveDeadLetters(
@@ -38,6 +41,15 @@ export async function resolveDeadLetters(
   ids: readonly string[],
 ): Promise<number> {
   const sql = toSql(target);
+  return resolveLetterRows(sql, outbox, await findLetterRows(sql, outbox, ids));
+}
+
+/** Like {@link resolveDeadLetters}, for row ids only. */
+export async function resolveLetterRows(
+  sql: Sql,
+  outbox: OutboxTable,
+  ids: readonly string[],
+): Promise<number> {
   if (ids.length === 0) return 0;
   const { table, deadLetterTable, columns: c, idType } = outbox;
   const text =
@@ -50,7 +62,7 @@ export async function resolveDeadLetters(
 }
 
 /**
- * The statement that requeues dead letters. Each message gets a new id, because its old id would sort before the
+ * The statement that requeues dead letters. Each message gets a new row id, because its old one would sort before the
  * messages written since.
  */
 function requeueStatement(outbox: OutboxTable): string {
@@ -59,13 +71,14 @@ function requeueStatement(outbox: OutboxTable): string {
   const [idColumn, idValue] = hasGeneratedIds(outbox)
     ? [`${c.id}, `, `($2::text[])[(row_number() OVER (ORDER BY ${order}))::int]::${idType}, `]
     : ["", ""];
-  const kept = [c.topic, c.key, c.payload, c.headers];
+  const kept = [c.topic, c.key, c.payload];
   const from = deadLetterTable ?? table;
   const isDead = deadLetterTable === undefined ? ` AND ${c.status} = 'dead'` : "";
   return `
     WITH gone AS (
-      DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${c.createdAt}, ${kept.join(", ")}
+      DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${c.createdAt}, ${c.headers}, ${kept.join(", ")}
     )
-    INSERT INTO ${table} (${idColumn}${kept.join(", ")})
-    SELECT ${idValue}${kept.join(", ")} FROM gone ORDER BY ${order} RETURNING 1 AS done`;
+    INSERT INTO ${table} (${idColumn}${kept.join(", ")}, ${c.headers})
+    SELECT ${idValue}${kept.join(", ")}, ${headersWithId(c.headers, c.id)}
+    FROM gone ORDER BY ${order} RETURNING 1 AS done`;
 }

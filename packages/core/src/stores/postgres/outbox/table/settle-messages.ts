@@ -1,6 +1,6 @@
 import { ms } from "./claim-conditions.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-import { pastTime, payloadOrEmpty } from "./row-values.ts";
+import { fittingError, pastTime, payloadOrEmpty } from "./row-values.ts";
 
 /** Matches messages still held under the given tokens. $1: ids, $2: the same as text, $3: one token per id. */
 const held = ({ columns: c, idType }: OutboxTable) =>
@@ -39,7 +39,7 @@ export function settlementsOf(outbox: OutboxTable): Settlements {
       FROM ${RECEIPTS} WHERE ${held(outbox)} RETURNING 1 AS done`,
     retry: `
       UPDATE ${table} o
-      SET ${due("r.delay")}, ${c.lastError} = r.error, ${c.attempts} = o.${c.attempts} + r.counts::int,
+      SET ${due("r.delay")}, ${c.lastError} = ${fittingError("r.error", table, outbox)}, ${c.attempts} = o.${c.attempts} + r.counts::int,
           ${c.deliveries} = o.${c.deliveries} - (NOT r.counts)::int,
           ${c.firstFailedAt} = coalesce(o.${c.firstFailedAt}, clock_timestamp()), ${clearLease(outbox)}
       FROM unnest($2::text[], $3::text[], $4::float8[], $5::text[], $6::boolean[]) AS r (id, token, delay, error, counts)
@@ -62,7 +62,7 @@ export function deadLetterStatement(outbox: OutboxTable): string {
   if (deadLetterTable === undefined) {
     return `
       UPDATE ${table} o
-      SET ${c.status} = 'dead', ${c.lastError} = r.error, ${c.attempts} = o.${c.attempts} + r.counts::int,
+      SET ${c.status} = 'dead', ${c.lastError} = ${fittingError("r.error", table, outbox)}, ${c.attempts} = o.${c.attempts} + r.counts::int,
           ${c.settledAt} = ${resolvedAt}, ${clearLease(outbox)}
       FROM ${given} WHERE ${held(outbox)} RETURNING 1 AS done`;
   }
@@ -81,7 +81,7 @@ export function deadLetterStatement(outbox: OutboxTable): string {
     WITH gone AS (
       DELETE FROM ${table} o USING ${given} WHERE ${held(outbox)}
       RETURNING ${kept.map((column, at) => `${values[at]} AS ${column}`).join(", ")}, o.${c.attempts} + r.counts::int AS tried,
-                r.error AS why, r.reason, ${resolvedAt} AS resolved_at
+                ${fittingError("r.error", deadLetterTable, outbox)} AS why, r.reason, ${resolvedAt} AS resolved_at
     )
     INSERT INTO ${deadLetterTable} (${kept.join(", ")}, ${c.attempts}, ${c.lastError}, reason, resolved_at)
     SELECT ${kept.join(", ")}, tried, why, reason, resolved_at FROM gone RETURNING 1 AS done`;
