@@ -1,8 +1,9 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { parseChart } from "@sagascope/core";
 import { structureHashOf } from "@sagascope/core/internal";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "./main.ts";
 
 const SAMPLES = path.join(import.meta.dirname, "testing/charts");
@@ -107,5 +108,29 @@ describe("sagascope chart check", () => {
       "initial",
     ]);
     expect(stderr.at(-1)).toMatch(/^sagascope: heater-broken\.json: chart 'heater' is invalid: /);
+  });
+
+  it("gives the line of every problem, or of the object that lacks a key", async () => {
+    const { stderr } = await check("heater-broken.json");
+    const lines = stderr.slice(0, -1).map((line) => Number(/\(line (\d+)\)$/.exec(line)?.[1]));
+    expect(lines).toEqual([7, 8, 10, 13, 13, 14, 14, 16, 3]);
+  });
+
+  it.each([
+    ['{\n  "id": "a",\n  "tags": ["x",]\n}', "line 3, column 16"],
+    ['{\r\n  "id": "a"\r\n  "initial": "b"\r\n}', "line 3, column 3"],
+    ['{\n  "id": "a",\n', "line 3, column 1"],
+    ['{ "id": "a" }\n}', "line 2, column 1"],
+    ["{\n  id: 'a'\n}", "line 2, column 3"],
+  ])("gives the place of the syntax error in %j", async (text, place) => {
+    const folder = mkdtempSync(path.join(tmpdir(), "sagascope-chart-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = path.join(folder, "chart.json");
+    writeFileSync(file, text);
+    const { code, stderr } = await check(file);
+    expect([code, stderr]).toEqual([
+      1,
+      [`sagascope: ${file}: is not JSON: syntax error at ${place}`],
+    ]);
   });
 });

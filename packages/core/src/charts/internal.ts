@@ -1,6 +1,7 @@
 // `@sagascope/core/internal/charts`: the browser-safe chart functions that the console and the CLI need. This entry
 // point is not part of the npm package's public API.
 
+export { joinPath } from "./chart-problems.ts";
 export { chartWarningsOf } from "./chart-warnings.ts";
 export {
   type ChartGraph,

@@ -89,7 +89,7 @@ interface Definition<
 > extends Omit<MachineDefinition, "chart" | "logic" | "services"> {
   /** Only for the type checker: `{} as { context: …; events: … }`, with events written as a client sends them. */
   readonly types: { readonly context: Context; readonly events?: Event };
-  readonly logic: Omit<MachineLogic, "guards" | "actions" | "services" | "delays"> & {
+  readonly logic?: Omit<MachineLogic, "guards" | "actions" | "services" | "delays"> & {
     readonly guards?: Record<
       Guard,
       (args: NoInfer<Args<Context, Event>>, params: Untyped) => boolean
@@ -145,5 +145,5 @@ export function defineMachine<
   output: JsonValue | undefined;
 }> {
   const { types: _types, ...machine } = definition;
-  return machine as unknown as MachineDefinition;
+  return { ...machine, logic: machine.logic ?? {} } as unknown as MachineDefinition;
 }

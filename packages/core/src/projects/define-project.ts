@@ -20,7 +20,7 @@ import { versionsOf } from "./machine-versions.ts";
 import { letterTopic, requireName } from "./names.ts";
 import { requireObservers } from "./observers.ts";
 import type { ObserverDefinition, ProjectDefinition, TopicDefinition } from "./project.ts";
-import { type ProjectOptions, withDefaults } from "./project-defaults.ts";
+import { type MachineOptions, type ProjectOptions, withDefaults } from "./project-defaults.ts";
 import { requireCommandDelivery } from "./request-delivery.ts";
 import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
@@ -46,7 +46,7 @@ export interface Project extends ProjectDefinition {
  *
  * @throws {InvalidProjectError} naming the field, if a name is invalid, duplicated or refers to nothing
  */
-export function defineProject(options: ProjectOptions): Project {
+export function defineProject(options: ProjectOptions<MachineOptions>): Project {
   const definition = withDefaults({ ...options, ...checkedSources(options) });
   const { observers = [] } = definition;
   const topics = topicsOf(definition);

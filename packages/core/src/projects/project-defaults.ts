@@ -8,7 +8,15 @@ import { previousOf, versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition, Route, TopicDefinition } from "./project.ts";
 
 /** The argument of `defineProject`. Only the name is required. */
-export type ProjectOptions = Pick<ProjectDefinition, "name"> & Partial<ProjectDefinition>;
+export type ProjectOptions<Machine = MachineDefinition> = Pick<ProjectDefinition, "name"> &
+  Partial<Omit<ProjectDefinition, "machines">> & {
+    /** The sagas and machines that the project runs. A chart that names no code needs no `logic`. Default: none. */
+    readonly machines?: readonly Machine[];
+  };
+
+/** A machine as `defineProject` takes it. */
+export type MachineOptions = Omit<MachineDefinition, "logic" | "previous"> &
+  Partial<Pick<MachineDefinition, "logic">> & { readonly previous?: readonly MachineOptions[] };
 
 /**
  * Fill in topics and routes. A machine gets default routes if the project lists none or keeps them, or if it comes from `fromXState`
@@ -16,9 +24,10 @@ export type ProjectOptions = Pick<ProjectDefinition, "name"> & Partial<ProjectDe
  *
  * @throws {InvalidProjectError} if an entry of `machines` is not a machine definition
  */
-export function withDefaults(options: ProjectOptions): ProjectDefinition {
-  const { name, machines = [], routes: given, keepDefaultRoutes } = options;
-  for (const [index, machine] of machines.entries()) requireDefinition(index, Object(machine));
+export function withDefaults(options: ProjectOptions<MachineOptions>): ProjectDefinition {
+  const { name, machines: declared = [], routes: given, keepDefaultRoutes } = options;
+  for (const [index, machine] of declared.entries()) requireDefinition(index, Object(machine));
+  const machines = declared.map(withLogic);
   const isRouted = ({ chart }: MachineDefinition) =>
     given?.some(({ machine }) => machine === (chart as { readonly id?: unknown }).id);
   const inbound = `${name}.commands`;
@@ -44,6 +53,21 @@ export function withDefaults(options: ProjectOptions): ProjectDefinition {
     previousOf(machine).filter((one) => outboundTopicOf(one) !== outboundTopicOf(machine)),
   );
   return { ...options, machines, routes, topics: withOutboundTopics(listed, previous) };
+}
+
+/** Give each version without `logic` an empty one. Compiling its chart then reports any code that the chart names. */
+function withLogic(machine: MachineOptions): MachineDefinition {
+  if (hasLogic(machine)) return machine;
+  const { logic, previous, ...settings } = machine;
+  return {
+    ...settings,
+    logic: logic ?? {},
+    ...(previous && { previous: previous.map(withLogic) }),
+  };
+}
+
+function hasLogic(machine: MachineOptions): machine is MachineDefinition {
+  return Boolean(machine.logic) && (machine.previous ?? []).every(hasLogic);
 }
 
 function requireDefinition(index: number, given: Readonly<Record<string, unknown>>): void {

@@ -14,7 +14,9 @@ export const chartCheck = defineCommand({
     const { chartGraph, chartWarningsOf } = await import("@sagascope/core/internal/charts");
     const { readText } = await import("../read-text.ts");
     const { FILE: file } = args;
-    const source = parseFile(file, await readText(file, cwd, CHART_BYTES_MAX));
+    const { lineFinder, syntaxErrorPlace } = await import("../../services/documents/json-lines.ts");
+    const json = await readText(file, cwd, CHART_BYTES_MAX);
+    const source = parseFile(file, json, syntaxErrorPlace);
     try {
       const chart = parseChart(source);
       const states = chartGraph(chart)
@@ -34,18 +36,21 @@ export const chartCheck = defineCommand({
       output.result(warnings.length === 0 ? facts : { ...facts, warnings }, text);
     } catch (error) {
       if (!(error instanceof InvalidChartError)) throw error;
+      const lineOf = lineFinder(json);
       for (const { path, problem } of error.problems) {
-        output.note(path === "" ? problem : `${path}: ${problem}`);
+        output.note(path === "" ? problem : `${path}: ${problem} (line ${lineOf(path)})`);
       }
       throw new CommandFailedError(`${file}: ${error.message}`, { cause: error });
     }
   },
 });
 
-function parseFile(file: string, text: string): unknown {
+function parseFile(file: string, text: string, placeOfError: (text: string) => string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new CommandFailedError(`${file}: is not JSON: ${(cause as Error).message}`, { cause });
+    throw new CommandFailedError(`${file}: is not JSON: syntax error at ${placeOfError(text)}`, {
+      cause,
+    });
   }
 }

@@ -1,6 +1,7 @@
 import { type Chart, InvalidChartError, parseChart } from "@sagascope/core";
 import { UsageError } from "../../cli/errors.ts";
 import { readText } from "../../cli/read-text.ts";
+import { lineFinder, syntaxErrorPlace } from "./json-lines.ts";
 
 const CHART_BYTES_MAX = 4 * 1_048_576;
 
@@ -10,7 +11,8 @@ const CHART_BYTES_MAX = 4 * 1_048_576;
  * @throws {UsageError} if the file cannot be read or is not a machine
  */
 export async function loadMachine(file: string, cwd: string): Promise<Chart> {
-  const source = parse(file, await read(file, cwd));
+  const text = await read(file, cwd);
+  const source = parse(file, text);
   if (typeof source !== "object" || source === null || Array.isArray(source)) {
     throw new UsageError(
       `cannot load machine '${file}': it is not a machine, but ${kindOf(source)}`,
@@ -20,7 +22,10 @@ export async function loadMachine(file: string, cwd: string): Promise<Chart> {
     return parseChart(source);
   } catch (error) {
     if (!(error instanceof InvalidChartError)) throw error;
-    throw new UsageError(`cannot load machine '${file}': ${error.message}`, { cause: error });
+    const place = `first problem at line ${lineFinder(text)(error.path)}`;
+    throw new UsageError(`cannot load machine '${file}': ${error.message} (${place})`, {
+      cause: error,
+    });
   }
 }
 
@@ -37,7 +42,10 @@ function parse(file: string, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new UsageError(`cannot load machine '${file}': it is not JSON`, { cause });
+    throw new UsageError(
+      `cannot load machine '${file}': it is not JSON: syntax error at ${syntaxErrorPlace(text)}`,
+      { cause },
+    );
   }
 }
 

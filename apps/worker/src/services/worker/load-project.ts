@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Project } from "@sagascope/core";
@@ -28,6 +29,16 @@ function printWarning({ found, advice }: OtherVersion): void {
   process.stderr.write(`sagascope: warning: ${found}: ${advice}\n`);
 }
 
+/** Node's error about an imported JSON file, such as a chart, names the file but not the line. */
+async function withJsonLine(error: unknown): Promise<unknown> {
+  const file = error instanceof SyntaxError && /^(.+?\.json): /.exec(error.message)?.[1];
+  const text = file ? await readFile(file, "utf8").catch(() => undefined) : undefined;
+  if (text === undefined) return error;
+  const { syntaxErrorPlace } = await import("../documents/json-lines.ts");
+  const place = syntaxErrorPlace(text.replace(/^\uFEFF/, ""));
+  return new SyntaxError(`${file}: is not JSON: syntax error at ${place}`, { cause: error });
+}
+
 /**
  * Load the user's project from its `sagascope.config.ts`, on this engine.
  *
@@ -42,10 +53,14 @@ export async function loadProject(
     throw new UsageError("no project: set SAGASCOPE_PROJECT to a sagascope.config.ts");
   }
   if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has already registered its TypeScript loaders
-  const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href).catch((error) => {
-    // The resolution hook runs in another thread, so its error has only the code.
-    throw error?.code === "ENGINE_TOO_OLD" ? new EngineTooOldError(error.message) : error;
-  });
+  const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href).catch(
+    async (error) => {
+      // The resolution hook runs in another thread, so its error has only the code.
+      throw error?.code === "ENGINE_TOO_OLD"
+        ? new EngineTooOldError(error.message)
+        : await withJsonLine(error);
+    },
+  );
   for (const other of await listOtherVersions(file)) onOtherVersion(other);
   // In a CommonJS package, `export default` becomes `module.exports.default`, and `import()` wraps that in another
   // `default`.
