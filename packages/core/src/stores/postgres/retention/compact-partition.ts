@@ -1,5 +1,6 @@
 import type { Sql } from "../sql.ts";
 import { tableExists } from "./drop-partition.ts";
+import { isPublished } from "./is-published.ts";
 import { PARTITIONED, type Partitioned } from "./needed.ts";
 import { forgetSweeps } from "./sweep-progress.ts";
 
@@ -16,12 +17,12 @@ const COPY = "compacted";
 
 /**
  * Replace a partition with a copy of all its rows. An old partition gets no new rows, so the space of deleted ones
- * would otherwise never be used again.
+ * would otherwise never be used again. A published partition is left as it is.
  *
  * Readers and publishers wait only while the two are swapped. The copy's constraint spares the server a scan then.
  */
 export async function compactPartition(sql: Sql, what: Partitioned, name: string): Promise<void> {
-  if (!(await tableExists(sql, name))) return;
+  if (!(await tableExists(sql, name)) || (await isPublished(sql, what, name))) return;
   const parent = `sagascope.${PARTITIONED[what].table}`;
   const [leaf, copy] = [`sagascope.${name}`, `sagascope.${COPY}`];
   const run = (text: string) => sql.query("compact partition", text);

@@ -1,5 +1,6 @@
 import type { LowestFeedCursor } from "../feeds/lowest-feed-cursor.ts";
 import type { Sql } from "../sql.ts";
+import { isPublished } from "./is-published.ts";
 import type { OldPartition } from "./list-old-partitions.ts";
 import { lockFeeds } from "./lock-feeds.ts";
 import { judgedRows, type KeptFor, PARTITIONED, type Partitioned, totalOf } from "./needed.ts";
@@ -11,7 +12,7 @@ const NAME = /^[a-z0-9_]+$/;
 /** The result of trying to drop an expired partition. */
 export type DroppedPartition =
   | { readonly outcome: "dropped"; readonly rows: number; readonly keptFor: KeptFor }
-  /** Too many rows are still needed to move them. */
+  /** Rows are still needed that cannot be moved, because they are too many or are published. */
   | { readonly outcome: "in use" }
   | { readonly outcome: "held"; readonly heldBy: string }
   /** Another process has already dropped the partition. */
@@ -30,7 +31,7 @@ export async function dropPartition(
   sql: Sql,
   what: Partitioned,
   partition: Pick<OldPartition, "name" | "endsAt">,
-  movedMax: number,
+  keptMax: number,
 ): Promise<DroppedPartition> {
   const { table } = PARTITIONED[what];
   const { name } = partition;
@@ -39,6 +40,7 @@ export async function dropPartition(
   await sql.query("lock partition", `LOCK TABLE ONLY ${leaf} IN SHARE MODE`);
   const heldBy = holderOf(what, partition, what === "events" ? await lockFeeds(sql) : undefined);
   if (heldBy !== undefined) return { outcome: "held", heldBy };
+  const movedMax = (await isPublished(sql, what, name)) ? 0 : keptMax;
   const { keptFor, rowIds } = await findRetained(sql, what, name, movedMax + 1);
   const kept = totalOf(keptFor);
   if (kept > movedMax) return { outcome: "in use" };

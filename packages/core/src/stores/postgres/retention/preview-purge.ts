@@ -3,6 +3,7 @@ import { lowestFeedCursor } from "../feeds/lowest-feed-cursor.ts";
 import type { Sql } from "../sql.ts";
 import { cutoffsOf } from "./cutoffs-of.ts";
 import { holderOf } from "./drop-partition.ts";
+import { isPublished } from "./is-published.ts";
 import { listOldPartitions } from "./list-old-partitions.ts";
 import { KEPT_MAX } from "./purge.ts";
 import { countsOf, reportsOf, runSweep, type Swept } from "./run-sweep.ts";
@@ -36,7 +37,10 @@ export async function previewPurge(
       const sweep = partitionSweep(what, name);
       const swept = await count(sweep, before);
       const counts = countsOf(swept.deleted, swept.keptFor);
-      found.push(...(counts.kept > keptMax ? reportsOf(sweep, swept) : [{ ...report, ...counts }]));
+      const movedMax = (await isPublished(sql, what, name)) ? 0 : keptMax;
+      found.push(
+        ...(counts.kept > movedMax ? reportsOf(sweep, swept) : [{ ...report, ...counts }]),
+      );
     }
   }
   for (const sweep of SWEEPS) {

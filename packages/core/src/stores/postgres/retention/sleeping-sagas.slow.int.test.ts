@@ -1,5 +1,5 @@
 import type pg from "pg";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Purged } from "../../../ports/retention.ts";
 import { SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
@@ -180,4 +180,39 @@ describe("retention with more sleeping sagas than it can move", () => {
       client.release(true);
     }
   });
+});
+
+describe("retention under logical replication", () => {
+  it.each([false, true])(
+    "moves no row, because a subscriber would stop at its insert (via the root: %s)",
+    async (viaRoot) => {
+      await addSagas(50, 3 * KEPT_MAX + 30, 3);
+      await addSagas(40, 100, 10);
+      await pool.query(`DELETE FROM sagascope.history WHERE at < ${day(45)};
+        CREATE PUBLICATION copy FOR ALL TABLES WITH (publish_via_partition_root = ${viaRoot})`);
+      onTestFinished(async () => void (await pool.query("DROP PUBLICATION IF EXISTS copy")));
+      const readKept = async () =>
+        (
+          await pool.query(`SELECT tableoid, xmin, subject FROM sagascope.event WHERE subject LIKE 'asleep%'
+            UNION ALL SELECT tableoid, xmin, subject FROM sagascope.history WHERE subject LIKE 'asleep%' ORDER BY 1, 3`)
+        ).rows;
+      const kept = await readKept();
+
+      const preview = await previewPurge(sql(), POLICY, KEPT_MAX);
+      const purged = await purge(sql(), POLICY, undefined, KEPT_MAX);
+
+      expect(await readKept()).toEqual(kept);
+      expect(byName(purged)).toMatchObject([
+        { name: "event_old40", kind: "rows", rows: 90 },
+        { name: "event_old50", kind: "rows", rows: 2 * KEPT_MAX + 20 },
+        { name: "history_old40", kind: "rows", rows: 90 },
+        { name: "history_old50", kind: "partition", kept: 0 },
+      ]);
+      expect(byName(preview)).toEqual(byName(purged));
+
+      await pool.query("DROP PUBLICATION copy");
+      await purge(sql(), POLICY, undefined, KEPT_MAX);
+      expect(await count("history_default")).toBe(10);
+    },
+  );
 });
