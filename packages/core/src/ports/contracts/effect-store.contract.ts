@@ -272,6 +272,15 @@ export function effectStoreContract(options: EngineContractOptions): void {
       });
     });
 
+    it("keep several late results that contain NUL, lone surrogates and backslashes", async () => {
+      const { id } = await create();
+      const answers = ["a\0", "\ud83d", '\\u0000 \\\0 \\" \u0001 😀'].map((text) => ({
+        output: { [text]: text },
+      }));
+      for (const answer of answers) await bench().stores.effects.recordLateAnswer(id, answer);
+      expect((await state(id))?.late).toEqual({ ...answers[0], more: answers.slice(1) });
+    });
+
     it("are not cancelled if they are side-effect actions, have ended, or belong to another subject", async () => {
       const action = await create("mail#0", "action");
       const done = await create("a");

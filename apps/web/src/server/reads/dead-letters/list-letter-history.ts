@@ -82,8 +82,10 @@ function listCommands(prisma: PrismaClient, id: string): Promise<LetterCommandVi
 }
 
 function listAudit(prisma: PrismaClient, id: string): Promise<LetterAuditView[]> {
+  // The detail of an edit may have NUL, on which JSON operators fail, so replace Unicode escapes.
   return prisma.$queryRaw<LetterAuditView[]>`
-    SELECT seq::text, at, actor, action, reason, outcome, detail->>'commandId' AS "commandId"
+    SELECT seq::text, at, actor, action, reason, outcome,
+           replace(detail::text, ${"\\u"}, ${"\\/"})::json->>'commandId' AS "commandId"
     FROM sagascope.audit_entry a
     WHERE chain_target = ${`dead letter ${id}`}
     ORDER BY a.seq DESC

@@ -1,6 +1,7 @@
 import { storable } from "../../../dead-letters/message-view.ts";
 import type { Settlement } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
@@ -18,7 +19,7 @@ const FINISH_COMMANDS = overRows(
       `
   UPDATE sagascope.operator_command c
   SET status = s.status, result = s.result, finished_at = clock_timestamp(), claimed_until = NULL,
-      parameters = CASE WHEN c.parameters -> 'edit' IS NULL THEN c.parameters ELSE '{}'::json END
+      parameters = CASE WHEN ${escapedJson("c.parameters")} -> 'edit' IS NULL THEN c.parameters ELSE '{}'::json END
   FROM ${rows} s
   WHERE c.id = s.id AND c.status || '' = 'running'`,
       4,

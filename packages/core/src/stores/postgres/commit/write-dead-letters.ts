@@ -4,6 +4,7 @@ import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import { ANSWER_RESOLUTIONS, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { isOfEarlierLife } from "../instances/life-sql.ts";
 import { type Statement, type StatementValue, toArrayLiteral } from "../statement.ts";
 
@@ -111,7 +112,7 @@ const RESOLVE_LETTERS = `
       ${onSend("sent_at", "clock_timestamp()")},
       ${onSend("sent_occurrence", "coalesce(nullif(s.occurrences, 0), l.occurrences)")},
       ${onSend("sent_command_id", "s.command_id")},
-      ${onSend("sent_job_id", "(SELECT c.parameters ->> 'jobId' FROM sagascope.operator_command c WHERE c.id = s.command_id)")}
+      ${onSend("sent_job_id", `(SELECT ${escapedJson("c.parameters")} ->> 'jobId' FROM sagascope.operator_command c WHERE c.id = s.command_id)`)}
   FROM unnest($1::text[], $2::text[], $3::int[], $4::text[]) AS s (id, resolution, occurrences, command_id)
   WHERE l.id = s.id AND (${CLOSES} OR ${IS_REVISED} OR ${IS_SENT} OR ${IS_PUT_BACK})`;
 

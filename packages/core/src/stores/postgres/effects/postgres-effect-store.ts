@@ -1,6 +1,7 @@
 import { LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import { queueRangeOf } from "../../../projects/service-limits.ts";
+import { escapedJson, unescapedJson } from "../escaped-json.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { SqlPool } from "../sql.ts";
@@ -110,10 +111,12 @@ const RESCHEDULE_EFFECT = `
 const RECORD_LATE = `
   UPDATE sagascope.effect SET late = $1::json WHERE id = $2 AND status IN ('cancelled', 'failed', 'dead') AND late IS NULL`;
 
+const LATE = `${escapedJson("late")}::jsonb`;
+const WITH_FURTHER_ANSWER = `${LATE} || jsonb_build_object('more', coalesce(${LATE} -> 'more', '[]') || ${escapedJson("$1::json")}::jsonb)`;
+
 const RECORD_LATE_ANSWER = `
   UPDATE sagascope.effect
-  SET late = CASE WHEN late IS NULL THEN $1::json
-             ELSE (late::jsonb || jsonb_build_object('more', coalesce(late::jsonb -> 'more', '[]') || $1::jsonb))::json END
+  SET late = CASE WHEN late IS NULL THEN $1::json ELSE ${unescapedJson(WITH_FURTHER_ANSWER)} END
   WHERE id = $2`;
 
 const RELEASE_EFFECTS = `

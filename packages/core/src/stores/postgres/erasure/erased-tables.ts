@@ -1,5 +1,6 @@
 import type { ErasedKind } from "../../../operations/erasure/erasure.ts";
 import { ERASED } from "../../../operations/erasure/mentions.ts";
+import { escapedJson, unescapedJson } from "../escaped-json.ts";
 import { hadStarted, isInLife, isOwnEvent, isOwnLetter } from "../instances/life-sql.ts";
 import { mentions } from "./named-query.ts";
 
@@ -116,7 +117,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: "x.no = ANY (:selections)",
     // Clear the hash, so that the selection cannot be started again.
     set: `hash = '', filter = '{"value":"${ERASED}"}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
-          action = CASE WHEN purpose = 'send' THEN (replace(action::text, '\\u0000', '\\u0020')::jsonb - 'payload')::json ELSE action END`,
+          action = CASE WHEN purpose = 'send' THEN ${unescapedJson(`${escapedJson("action")}::jsonb - 'payload'`)} ELSE action END`,
   },
   { table: "letter_selection_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
   { table: "replay_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },

@@ -1,12 +1,13 @@
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import { reportsLateAnswer } from "../../../dead-letters/saga-errors.ts";
 import type { LateReport } from "../../../ports/records.ts";
+import { escapedJson } from "../escaped-json.ts";
 import type { Sql } from "../sql.ts";
 
 const OCCURRENCES = `
   SELECT o.number, o.errors, o.at > coalesce(s.cut_off_at, c.requested_at) AS "isNew"
   FROM sagascope.operator_command c
-    LEFT JOIN sagascope.replay_job j ON j.id = c.parameters ->> 'jobId'
+    LEFT JOIN sagascope.replay_job j ON j.id = ${escapedJson("c.parameters")} ->> 'jobId'
     LEFT JOIN sagascope.letter_selection s ON s.no = j.selection_no
     JOIN sagascope.dead_letter_occurrence o ON o.letter_id = $2
   WHERE c.id = $1 ORDER BY o.number DESC`;

@@ -5,6 +5,7 @@ import { findLetters } from "../dead-letters/find-letter.ts";
 import { isLastSendUnconfirmed } from "../dead-letters/last-send.ts";
 import { postgresImportedLetters } from "../dead-letters/postgres-imported-letters.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { findPast } from "../instances/read-ledger.ts";
 import { findNewEvidence } from "../replay-jobs/find-new-evidence.ts";
 import type { SqlPool } from "../sql.ts";
@@ -27,7 +28,7 @@ const RELEASE_COMMAND = `
 const FINISH_COMMAND = `
   UPDATE sagascope.operator_command
   SET status = $2, result = $3::json, finished_at = clock_timestamp(), claimed_until = NULL,
-      parameters = CASE WHEN parameters -> 'edit' IS NULL THEN parameters ELSE '{}'::json END
+      parameters = CASE WHEN ${escapedJson("parameters")} -> 'edit' IS NULL THEN parameters ELSE '{}'::json END
   WHERE id = $1 AND status = 'running'`;
 
 /** {@link CommandStore} for one worker, on PostgreSQL. */

@@ -1,5 +1,7 @@
 // SQL for what has become of an item's dead letter or instance. It reads only rows that every release writes.
+
 import { isBulkAction, type JobKind } from "../../../ports/replay-jobs.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { descendantsOf } from "../instances/family-sql.ts";
 import { hadStarted, isOwnStep } from "../instances/life-sql.ts";
 
@@ -34,7 +36,7 @@ const movedBy = (condition: string): string => `EXISTS (
   SELECT FROM sagascope.history h
   LEFT JOIN LATERAL (SELECT * FROM sagascope.operator_command WHERE id = h.cause_id OFFSET 0) o ON true
   WHERE ${isOwnStep("h", "n")} AND h.revision > i.revision AND h.cause_kind = 'command'
-    AND h.cause_id IS DISTINCT FROM i.command_id AND o.parameters ->> 'afterChild' IS NULL AND ${condition})`;
+    AND h.cause_id IS DISTINCT FROM i.command_id AND ${escapedJson("o.parameters")} ->> 'afterChild' IS NULL AND ${condition})`;
 
 /** The outcomes of a call after which its instance has moved on, for example to compensate. */
 const HAS_MOVED_ON = "i.outcome IN ('failed', 'cancelled', 'became_unknown')";
@@ -64,7 +66,7 @@ export function standingOf(kind: JobKind): string {
   return `CASE
     WHEN n.subject IS NULL THEN 'changed'
     WHEN ${HAS_MOVED_ON} AND n.revision <> i.revision THEN 'final'
-    WHEN ${movedBy("o.kind = s.purpose AND o.parameters ->> 'event' IS NOT DISTINCT FROM s.parameters ->> 'event'")}
+    WHEN ${movedBy(`o.kind = s.purpose AND ${escapedJson("o.parameters")} ->> 'event' IS NOT DISTINCT FROM ${escapedJson("s.parameters")} ->> 'event'`)}
       OR ${CALL_REPAIRS[kind] ?? "false"} THEN 'repaired'
     WHEN n.revision = i.revision OR i.outcome = 'failed_again' AND NOT ${movedBy("true")} THEN 'due'
     ELSE 'changed' END`;

@@ -136,7 +136,7 @@ it.each(["skip", "wait"])(
       (await listDueWork(sql))
         .filter(({ kind }) => kind === "schedule")
         .map(({ oldestSeconds }) => oldestSeconds / (365 * 86_400));
-    await declare({ overlap, missed: "latest" });
+    await declare({ overlap, missed: "latest", input: { note: "a\0b" } });
     await act("run");
     expect(await yearsDue()).toEqual([]);
     await missThree();
