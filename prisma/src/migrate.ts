@@ -1,6 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { openPool, REFERENCES_RELEASE, sqlStateOf } from "@sagascope/core/internal/migrations";
+import {
+  checkRelease,
+  type DatabasePassword,
+  openPool,
+  REFERENCES_RELEASE,
+  sqlStateOf,
+} from "@sagascope/core/internal/migrations";
 import type pg from "pg";
 import { MigrationError } from "./errors.ts";
 import {
@@ -13,8 +19,8 @@ import {
   transferExisting,
 } from "./ownership.ts";
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";
-import { planMigrations } from "./plan-migrations.ts";
-import { MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
+import { planMigrations, unknownMigrationsOf } from "./plan-migrations.ts";
+import { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
 import { checkRequiredRelease, OlderWorkersError, requireRelease } from "./require-release.ts";
 
 export { MigrationError } from "./errors.ts";
@@ -87,6 +93,7 @@ export interface MigrateOptions {
   readonly waitMs?: number;
   /** Called every few seconds while waiting. */
   readonly onWait?: (reason: string) => void;
+  readonly password?: DatabasePassword | undefined;
 }
 
 /**
@@ -95,12 +102,15 @@ export interface MigrateOptions {
  * one transaction with its row in `sagascope._prisma_migrations`, so a crash leaves either all of it or nothing. No
  * lock outlives a transaction, so the URL may point to a pooler.
  *
+ * A database that a newer release has migrated is left as it is, and `sagascope.oldest_release` decides whether this one may use it.
+ *
  * A database that this call creates has no older processes, so it requires the first release that reads references.
  *
  * If the role is a member of the schema's owner, Sagascope's objects that it owns or creates are given to that owner.
  *
  * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
  * @throws {MigrationError} if the database's migration history does not match the folder, or a migration fails
+ * @throws {ReleaseTooOldError} if the database requires a newer release
  * @throws {OlderWorkersError} after migrating, if `require` would stop a live worker
  */
 export async function migrate(
@@ -114,6 +124,7 @@ export async function migrate(
     max: 1,
     name: "sagascope-migrate",
     settings: SETTINGS,
+    password: options.password,
   });
   let client: pg.PoolClient | undefined;
   try {
@@ -138,6 +149,7 @@ async function applyAll(
     const isApplied = await underLock(client, file.name, options, () => apply(client, files, file));
     if (isApplied) applied.push(file.name);
   }
+  await checkRelease(client);
   const isNew =
     applied[0] === files[0]?.name && files.some(({ name }) => name === REFERENCES_MIGRATION);
   const release = options.require ?? (isNew ? REFERENCES_RELEASE : undefined);
@@ -180,6 +192,12 @@ async function findPrivilegeAdvice(client: pg.PoolClient): Promise<string | unde
 export async function listPendingMigrations(pool: pg.Pool): Promise<string[]> {
   const pending = planMigrations(await readMigrations(MIGRATIONS_DIR), await listApplied(pool));
   return pending.map(({ name }) => name);
+}
+
+/** The names of the migrations that a newer release has applied. Empty in a bundle, which cannot identify them. */
+export async function listNewerMigrations(pool: pg.Pool): Promise<string[]> {
+  if (!hasMigrationFiles()) return [];
+  return unknownMigrationsOf(await readMigrations(MIGRATIONS_DIR), await listApplied(pool));
 }
 
 async function listApplied(client: pg.Pool | pg.PoolClient): Promise<AppliedMigration[]> {

@@ -20,10 +20,10 @@ export interface AppliedMigration {
 }
 
 /**
- * The files that are still to be applied, in order.
+ * The files that are still to be applied, in order. The database may have further migrations from a newer release.
  *
- * @throws {MigrationError} if an applied migration failed earlier, was changed since, or is not among the files (the
- *   database belongs to a newer version)
+ * @throws {MigrationError} if an applied migration failed earlier or was changed since, or if a file would be applied
+ *   after a newer release's migration, whose functions it could overwrite
  */
 export function planMigrations(
   files: readonly MigrationFile[],
@@ -32,16 +32,30 @@ export function planMigrations(
   const byName = new Map(files.map((file) => [file.name, file]));
   for (const row of applied) checkApplied(row, byName.get(row.name));
   const done = new Set(applied.map((row) => row.name));
-  return files.filter((file) => !done.has(file.name));
+  const pending = files.filter((file) => !done.has(file.name));
+  const [next] = pending;
+  const [unknown] = unknownMigrationsOf(files, applied);
+  if (next === undefined || unknown === undefined) return pending;
+  throw new MigrationError(
+    unknown,
+    `is unknown here, and the database lacks '${next.name}': migrate it with a release that has both`,
+  );
+}
+
+/** The names of the applied migrations that are not among the files. */
+export function unknownMigrationsOf(
+  files: readonly MigrationFile[],
+  applied: readonly AppliedMigration[],
+): string[] {
+  const known = new Set(files.map(({ name }) => name));
+  return applied.map(({ name }) => name).filter((name) => !known.has(name));
 }
 
 function checkApplied(row: AppliedMigration, file: MigrationFile | undefined): void {
   if (row.finishedAt === undefined) {
     throw new MigrationError(row.name, "failed earlier: repair the database, then resolve it");
   }
-  if (file === undefined) {
-    throw new MigrationError(row.name, "is unknown here: the database belongs to a newer version");
-  }
+  if (file === undefined) return;
   // Also accept the checksum of the CRLF form: earlier releases did not normalise line endings, and Git on Windows
   // checks out CRLF.
   if (

@@ -44,7 +44,7 @@ server = createGuardedServer(
   (request, response) => {
     // Liveness has its own route because /api/health also fails when no worker is alive, and that is no reason to
     // restart the console.
-    if (request.url === "/livez") response.end("ok\n");
+    if (request.url === "/livez") answerLiveness(response);
     else if (!globalThis.sagascopeServeDirectly?.(request, response))
       void handle(request, response);
   },
@@ -52,6 +52,13 @@ server = createGuardedServer(
 );
 server.on("upgrade", (_request, socket) => socket.destroy()); // the console uses no WebSockets or other upgrades
 server.listen(Number(port), hostname);
+
+/** A restart helps if the database rejects the password, because it reads the settings again. */
+function answerLiveness(response) {
+  if (globalThis.sagascopeIsPasswordRejected?.())
+    response.writeHead(503).end("password-rejected\n");
+  else response.end("ok\n");
+}
 
 for (const signal of ["SIGTERM", "SIGINT"]) {
   process.on(signal, () => void stopServer(server).then(() => process.exit(0)));

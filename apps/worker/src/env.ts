@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
+import path from "node:path";
 import type { RetentionPolicy } from "@sagascope/core";
 import { readShare, type Share, shareProblem } from "@sagascope/core/internal/share";
+import { followUrlFile } from "@sagascope/core/internal/url-files";
 import { z } from "zod";
 import { UsageError } from "./cli/errors.ts";
 import { isPostgresUrl } from "./postgres-url.ts";
@@ -110,7 +112,7 @@ const schema = z.object({
   /** How long to keep finished operator commands, bulk jobs and frozen selections. */
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,
   /** OpenTelemetry's standard variable for the OTLP/HTTP endpoint. If unset, no spans are exported. */
-  OTEL_EXPORTER_OTLP_ENDPOINT: optionalText.refine(isHttpUrl, "must be an http:// or https:// URL"),
+  OTEL_EXPORTER_OTLP_ENDPOINT: optionalText,
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: optionalText,
   OTEL_EXPORTER_OTLP_PROTOCOL: optionalText,
   OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: optionalText,
@@ -148,7 +150,7 @@ export interface Env {
    * default to 7 days.
    */
   readonly retention: RetentionPolicy;
-  /** The trace collector's URL. */
+  /** The URL to which spans are sent. */
   readonly otlpEndpoint: string | undefined;
   readonly otlpProtocol?: string;
   readonly alertHosts: readonly string[];
@@ -192,12 +194,6 @@ export function parseEnv(
     throw new UsageError(`environment variable ${name}: ${issue?.message}${advice}`);
   }
   const { data } = parsed;
-  // Ignore an invalid value instead of failing: other programs share this variable, and gRPC exporters accept a bare
-  // host:port.
-  if (!isHttpUrl(data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT)) {
-    warn?.("ignoring OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, which is not an http:// or https:// URL");
-    data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT = undefined;
-  }
   return {
     databaseUrl: data.DATABASE_URL,
     directDatabaseUrl: data.SAGASCOPE_DIRECT_DATABASE_URL,
@@ -233,14 +229,32 @@ export function parseEnv(
       receipts: data.SAGASCOPE_KEEP_RECEIPTS,
       operations: data.SAGASCOPE_KEEP_OPERATIONS,
     }),
-    otlpEndpoint:
-      data.OTEL_SDK_DISABLED?.toLowerCase() === "true" || data.OTEL_TRACES_EXPORTER === "none"
-        ? undefined
-        : (data.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT ?? data.OTEL_EXPORTER_OTLP_ENDPOINT),
+    otlpEndpoint: findTracesUrl(data, warn),
     otlpProtocol: data.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL ?? data.OTEL_EXPORTER_OTLP_PROTOCOL,
     alertHosts: listOf(data.SAGASCOPE_ALERT_HOSTS),
     debug: data.SAGASCOPE_DEBUG !== undefined,
   };
+}
+
+/**
+ * Undefined if tracing is off. An endpoint that is not an HTTP URL is ignored instead of refused: other programs share these
+ * variables, and gRPC exporters accept a bare host:port.
+ */
+function findTracesUrl(
+  data: z.infer<typeof schema>,
+  warn: ((text: string) => void) | undefined,
+): string | undefined {
+  if (data.OTEL_SDK_DISABLED?.toLowerCase() === "true" || data.OTEL_TRACES_EXPORTER === "none")
+    return undefined;
+  const read = (name: `OTEL_EXPORTER_OTLP_${"TRACES_" | ""}ENDPOINT`): string | undefined => {
+    if (isHttpUrl(data[name])) return data[name];
+    warn?.(`ignoring ${name}, which is not an http:// or https:// URL`);
+    return undefined;
+  };
+  return (
+    read("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") ??
+    read("OTEL_EXPORTER_OTLP_ENDPOINT")?.replace(/\/?(?=[?#]|$)/, "/v1/traces")
+  );
 }
 
 function planLeases(leaseMs: number, heartbeatMs: number | undefined): WorkerLeases {
@@ -305,7 +319,9 @@ function withFiles(
     if (variables[name]) {
       throw new UsageError(`environment variables ${name} and ${name}_FILE are both set`);
     }
-    return [[name, readSecret(name, file)] as const];
+    const secret = readSecret(name, file);
+    if (name.endsWith("DATABASE_URL")) followUrlFile(secret, path.resolve(file));
+    return [[name, secret] as const];
   });
   return { ...variables, ...Object.fromEntries(read) };
 }

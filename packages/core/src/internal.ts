@@ -6,7 +6,7 @@ export { type DueWork, describeDueWork, isLateWork } from "./alerts/due-work.ts"
 export type { IncidentFacts } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
-export { type BrokerTopic, brokerTopicsOf, withBrokerTopics } from "./asyncapi/broker-topics.ts";
+export { brokerTopicsOf, withBrokerTopics } from "./asyncapi/broker-topics.ts";
 export {
   type ChangeClass,
   compareDocuments,
@@ -26,10 +26,17 @@ export {
   readForeignDocument,
 } from "./asyncapi/foreign-document.ts";
 export { withConsoleUrl, withoutBrokerHosts } from "./asyncapi/generated-servers.ts";
+export { fieldOf, locationOf } from "./asyncapi/instance-keys.ts";
+export { addressesOf, type MessageAddress } from "./asyncapi/message-addresses.ts";
 export { type MessageData, messageData } from "./asyncapi/message-data.ts";
 export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline.ts";
 export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
 export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
+export {
+  completeDocuments,
+  type ProjectDocument,
+  withOtherProjects,
+} from "./asyncapi/with-other-projects.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";

@@ -4,6 +4,7 @@ import {
   siblingTokensProblem,
   siblingUrlsProblem,
 } from "@sagascope/core/internal/siblings";
+import { followUrlFile } from "@sagascope/core/internal/url-files";
 import { z } from "zod";
 import { SECOND_FACTOR_RULES } from "./auth/second-factor-rule.ts";
 import { flag, groupRoles, sessionLength } from "./auth/sign-in-settings.ts";
@@ -176,7 +177,9 @@ function withFiles(source: Variables): Variables {
         `the console's environment is unusable: ${name} and ${name}_FILE are both set`,
       );
     }
-    return [[name, readSecret(name, file)] as const];
+    const secret = readSecret(name, file);
+    if (name.endsWith("DATABASE_URL")) followUrlFile(secret, file);
+    return [[name, secret] as const];
   });
   return { ...source, ...Object.fromEntries(read) };
 }

@@ -86,6 +86,33 @@ it("a running worker and client continue while their release is the oldest allow
   expect(await readRows()).toEqual(before);
 });
 
+it("after a newer release's migration, this one starts until the oldest allowed release is raised", async () => {
+  const { database, client, order, project, options, run, raise } = await setUp();
+  await run(`ALTER TABLE sagascope.effect ADD later_column text;
+    INSERT INTO sagascope._prisma_migrations (id, checksum, migration_name, finished_at)
+    VALUES ('next', 'next', '20990101000000_next_release', now())`);
+  const env = { DATABASE_URL: database.url };
+  const warn = vi.fn();
+  const logger = { ...silentLogger, warn };
+
+  expect(await runHere(env, ["migrate"])).toMatchObject({ code: 0 });
+  await (await startWorker(project, { ...options, logger })).stop();
+  await client.start(order, "o-1");
+  await runOnce(project, { ...options, migrate: false });
+  expect(await client.get(order, "o-1")).toMatchObject({ value: "completed" });
+  expect(warn.mock.calls.join()).not.toContain("schema differs");
+  expect(await checkDatabaseState(database.url)).toContainEqual(
+    expect.objectContaining({ state: "ok", found: expect.stringContaining("next_release") }),
+  );
+
+  await raise();
+  await expect(migrate(database.url)).rejects.toMatchObject(TOO_OLD);
+  await expect(startWorker(project, options)).rejects.toMatchObject(TOO_OLD);
+  const refused = await runHere(env, ["migrate"]);
+  expect(refused).toMatchObject({ stderr: TOO_OLD.message });
+  expect(refused.code).not.toBe(0);
+});
+
 it("a single run stops if its release is refused meanwhile", async () => {
   const { client, order, project, options, raise } = await setUp({
     charge: (): Promise<unknown> => raise().then(() => 1),

@@ -1,4 +1,5 @@
 import type { Envelope } from "../envelope/envelope.ts";
+import type { DatabasePassword } from "./database-password.ts";
 import type { InstanceKey } from "./engine-store.ts";
 import type { StepCommit } from "./step-commit.ts";
 
@@ -17,6 +18,7 @@ export type TakeStart = (key: InstanceKey, envelope: Envelope) => Promise<Handed
 export interface HandOver {
   readonly databaseUrl: string;
   readonly directDatabaseUrl?: string | undefined;
+  readonly password?: DatabasePassword | undefined;
   /** Set by each engine when it starts. An engine that has stopped declines. */
   takeStart?: TakeStart;
   /** Called after each commit of the worker's dispatcher. */

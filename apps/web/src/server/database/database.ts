@@ -1,4 +1,9 @@
-import { CONSOLE_POOL, openCheckedPool, whenReleaseIsRefused } from "@sagascope/core/internal";
+import {
+  CONSOLE_POOL,
+  isPasswordRejected,
+  openCheckedPool,
+  whenReleaseIsRefused,
+} from "@sagascope/core/internal";
 import type { AnswerPatience } from "@sagascope/core/postgres";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -18,12 +23,15 @@ const holder = globalThis as typeof globalThis & {
   sagascopeDatabase?: Database;
   /** Set by `serve/main.mjs`: logs the reason, stops the server and exits with 1. */
   sagascopeFail?: (reason: string) => void;
+  /** Called by `serve/main.mjs` for `/livez`. */
+  sagascopeIsPasswordRejected?: () => boolean;
 };
 
 /** This process's database; connects at the first query, never at import. */
 export function database(): Database {
   if (holder.sagascopeDatabase === undefined) {
     holder.sagascopeDatabase = openDatabase(env().DATABASE_URL);
+    holder.sagascopeIsPasswordRejected = () => isPasswordRejected(env().DATABASE_URL);
     const refused = whenReleaseIsRefused(holder.sagascopeDatabase.pool);
     refused.addEventListener("abort", () => holder.sagascopeFail?.(refused.reason.message));
   }

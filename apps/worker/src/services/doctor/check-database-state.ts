@@ -7,7 +7,12 @@ import {
   sampleSealed,
 } from "@sagascope/core/internal";
 import { fromPg, openPool } from "@sagascope/core/postgres";
-import { findInheritAdvice, listTransfers, transferAdvice } from "@sagascope/database/migrate";
+import {
+  findInheritAdvice,
+  listNewerMigrations,
+  listTransfers,
+  transferAdvice,
+} from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
 import { plural } from "../plural.ts";
@@ -195,11 +200,13 @@ async function checkTables(pool: pg.Pool): Promise<Finding> {
   if (missing.length > 0) {
     return problem("schema", `missing: ${named(missing)}`, "run 'sagascope migrate'");
   }
+  const newer = await listNewerMigrations(pool);
+  if (newer.length > 0) return ok("schema", `migrated by a newer release, up to '${newer.at(-1)}'`);
   if (differences.length > 0) {
     return warning(
       "schema",
       `differs from this version's migrations: ${named(differences)}`,
-      "if a newer version migrated the database, upgrade Sagascope; if the schema was changed manually, revert the change",
+      "if the schema was changed manually, revert the change",
     );
   }
   return ok("schema", "matches this version's migrations");

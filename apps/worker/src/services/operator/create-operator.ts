@@ -9,6 +9,7 @@ import {
 } from "@sagascope/core/internal";
 import { requireOwnSubject } from "@sagascope/core/internal/share";
 import {
+  type DatabasePassword,
   findInstance,
   findLetterView,
   fromPgPool,
@@ -39,9 +40,15 @@ const DRY_RUN = { dryRun: true, actor: "application" };
 export function createOperator(options: {
   /** The `pg` connection URL of the workers' database. Required. */
   readonly databaseUrl: string | undefined;
+  /** The database's password, or a function that returns it for each new connection. */
+  readonly password?: DatabasePassword | undefined;
 }): Operator {
   const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
-  const pool = openCheckedPool(databaseUrl, { max: 2, name: "sagascope-operator" });
+  const pool = openCheckedPool(databaseUrl, {
+    max: 2,
+    name: "sagascope-operator",
+    password: options.password,
+  });
   const sql = fromPgPool(pool);
   let closing: Promise<void> | undefined;
   return {

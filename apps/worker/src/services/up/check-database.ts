@@ -1,4 +1,4 @@
-import { ConfiguredClient } from "@sagascope/core/postgres";
+import { ConfiguredClient, type DatabasePassword } from "@sagascope/core/postgres";
 import { describeDatabase } from "../../postgres-url.ts";
 import { CannotStartError } from "./errors.ts";
 
@@ -9,13 +9,17 @@ const CONNECT_MS = 5_000;
  *
  * @throws {CannotStartError} if it is unreachable or older than PostgreSQL 15
  */
-export async function checkDatabase(databaseUrl: string): Promise<void> {
+export async function checkDatabase(
+  databaseUrl: string,
+  password?: DatabasePassword,
+): Promise<void> {
   let client: ConfiguredClient | undefined;
   try {
     // Construct the client inside the `try`: the constructor reads the certificate files that the URL names, and throws
     // if one is missing.
     client = new ConfiguredClient({
       connectionString: databaseUrl,
+      password,
       connectionTimeoutMillis: CONNECT_MS,
       query_timeout: CONNECT_MS,
     });

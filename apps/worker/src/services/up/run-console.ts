@@ -12,6 +12,7 @@ import { consoleProgram, findBuildProgram } from "./programs.ts";
 import { NEXT_ENV, type StackSettings, withoutSecretFileVariables } from "./stack-settings.ts";
 import { localUrl, type UpControl } from "./start-local-stack.ts";
 import { type LocalStack, supervise } from "./supervise.ts";
+import { urlFileVariables } from "./url-file-variables.ts";
 import { waitForHealth } from "./wait-for-health.ts";
 
 const START_MS = 60_000;
@@ -59,7 +60,10 @@ async function start(
   const logFile = dataFolderAt(settings.dataDir).logFile("build");
   await buildConsole({ root: ROOT, program: findBuildProgram(), env, logFile, signal, note });
   await stack.start("console", async () =>
-    startProcess({ ...consoleProgram({ port, host }, settings.cwd), env }),
+    startProcess({
+      ...consoleProgram({ port, host }, settings.cwd),
+      env: { ...env, ...urlFileVariables(settings.variables) },
+    }),
   );
   await waitForHealth(localUrl(host, port), { signal, timeoutMs: START_MS, path: "/livez" });
 

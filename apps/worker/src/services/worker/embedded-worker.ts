@@ -43,8 +43,8 @@ export interface RunOnceOptions extends WorkerOptions {
 export async function startWorker(project: Project, options: WorkerOptions): Promise<Worker> {
   const launch = readWorkerOptions("startWorker", project, options);
   const stopping = new AbortController();
-  const { databaseUrl, directDatabaseUrl } = launch.env;
-  const handOver: HandOver = { databaseUrl, directDatabaseUrl, listeners: new Set() };
+  const { databaseUrl, directDatabaseUrl, password } = launch.env;
+  const handOver: HandOver = { databaseUrl, directDatabaseUrl, password, listeners: new Set() };
   const worker = launchWorker({ ...launch, handOver, signal: stopping.signal });
   await worker.started;
   const ended = worker.stopped.catch((error: unknown) =>

@@ -54,3 +54,19 @@ it("startHealthServer names the port in its error if the port is in use", async 
     `cannot listen on health port ${port}`,
   );
 });
+
+it.each([
+  ["database-unavailable", 503, "password-rejected"],
+  ["ok", 200, "ok"],
+] as const)(
+  "with a rejected password and the status %s, /livez returns %i",
+  async (status, code, liveness) => {
+    const address = { port: 0, host: "127.0.0.1" };
+    const isRejected = () => true;
+    const own = await startHealthServer(address, () => status, undefined, undefined, isRejected);
+    const live = await fetch(`http://127.0.0.1:${own.port}/livez`);
+    const body = await live.json();
+    await own.close();
+    expect([live.status, body]).toEqual([code, { status: liveness }]);
+  },
+);

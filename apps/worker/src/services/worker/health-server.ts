@@ -20,7 +20,7 @@ export interface HealthServer {
 }
 
 /**
- * Serve `/livez` and `/readyz`. Liveness fails only for a stall, and not in an outage, which a restart does not fix.
+ * Serve `/livez` and `/readyz`. Liveness fails for a stall or a rejected password, and not in an outage, which a restart does not fix.
  * Sources and intakes are listed in the body of `/readyz` but never change its status code, because the worker still
  * does its other work.
  *
@@ -32,9 +32,13 @@ export async function startHealthServer(
   readStatus: () => WorkerStatus,
   readInputs: () => readonly InputHealth[] = () => [],
   isLive: () => boolean = () => true,
+  isPasswordRejected: () => boolean = () => false,
 ): Promise<HealthServer> {
   const server = createServer((request, response) => {
-    const [code, body] = answer(request.url?.split("?")[0], readStatus(), readInputs, isLive());
+    const status = readStatus();
+    const isLockedOut = status === "database-unavailable" && isPasswordRejected();
+    const liveness = isLockedOut ? "password-rejected" : isLive() ? "ok" : "stalled";
+    const [code, body] = answer(request.url?.split("?")[0], status, readInputs, liveness);
     response.writeHead(code, { "content-type": "application/json", "cache-control": "no-store" });
     response.end(JSON.stringify(body));
   });
@@ -60,9 +64,9 @@ function answer(
   path: string | undefined,
   status: WorkerStatus,
   readInputs: () => readonly InputHealth[],
-  isLive: boolean,
+  liveness: "ok" | "stalled" | "password-rejected",
 ): readonly [number, object] {
-  if (path === "/livez") return isLive ? [200, { status: "ok" }] : [503, { status: "stalled" }];
+  if (path === "/livez") return [liveness === "ok" ? 200 : 503, { status: liveness }];
   if (path !== "/readyz") return [404, { error: "not found; use /livez or /readyz" }];
   // The port is unauthenticated, so error messages are omitted.
   const inputs = readInputs().map(({ kind, name, state }) => ({ kind, name, state }));

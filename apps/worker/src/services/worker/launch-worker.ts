@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { type Broker, type MonitoredEngine, parseSealKeys, SagascopeError } from "@sagascope/core";
 import {
   brokersOf,
+  outsideTrace,
   projectOfShare,
   ReleaseTooOldError,
   sqlStateOf,
@@ -91,7 +92,7 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
     }
   };
 
-  const stopped = withWorkerContext(launch, runEngines).finally(() => {
+  const stopped = outsideTrace(() => withWorkerContext(launch, runEngines)).finally(() => {
     hasEnded = true;
   });
   const started = Promise.race([firstStart, stopped.then(() => false)]);
@@ -119,8 +120,8 @@ export async function withWorkerContext<Result>(
 ): Promise<Result> {
   const { project, env, logger } = launch;
   const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
-  await checkDatabase(env.databaseUrl);
-  if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl);
+  await checkDatabase(env.databaseUrl, env.password);
+  if (env.directDatabaseUrl !== undefined) await checkDatabase(env.directDatabaseUrl, env.password);
   if (keys === undefined) {
     logger.warn("no seal keys: original payloads of dead letters are not stored", {
       fix: "set SAGASCOPE_SEAL_KEYS",

@@ -1,17 +1,21 @@
 import { InvalidConfigError } from "@sagascope/core/errors";
+import type { DatabasePassword } from "@sagascope/core/postgres";
 import { migrate as applyMigrations, hasMigrationFiles } from "@sagascope/database/migrate";
 import { requirePostgresUrl } from "../../postgres-url.ts";
 import { checkDatabase } from "../up/check-database.ts";
 
 /**
  * Apply pending migrations. `sagascope migrate` calls this function. Several processes may call it at once.
+ * A database that a newer release has migrated is left as it is.
  *
  * @returns the names of the migrations that this call applied
- * @throws {SagascopeError} if the database cannot be reached, a migration fails, or the package is bundled
+ * @throws {SagascopeError} if the database cannot be reached, a migration fails, the database requires a newer release, or the package is bundled
  */
 export async function migrate(options: {
   /** The `pg` connection URL of a role that owns or may create the schema `sagascope`. Required. */
   readonly databaseUrl: string | undefined;
+  /** The database's password, or a function that returns it for each new connection. */
+  readonly password?: DatabasePassword | undefined;
   /** Called every few seconds while a migration waits for a lock. */
   readonly onWait?: ((reason: string) => void) | undefined;
   /**
@@ -28,9 +32,13 @@ export async function migrate(options: {
       "has no migration files in a bundle: mark 'sagascope' or '@sagascope/core' as external in the bundler",
     );
   }
-  await checkDatabase(databaseUrl);
-  const { onWait = () => {} } = options;
+  const { password, onWait = () => {} } = options;
+  await checkDatabase(databaseUrl, password);
   return {
-    applied: await applyMigrations(databaseUrl, undefined, { onWait, require: options.require }),
+    applied: await applyMigrations(databaseUrl, undefined, {
+      password,
+      onWait,
+      require: options.require,
+    }),
   };
 }

@@ -1,5 +1,6 @@
 import { type Logger, SagascopeError } from "@sagascope/core";
 import { openCheckedPool, releaseTooOldOf } from "@sagascope/core/internal";
+import type { DatabasePassword } from "@sagascope/core/postgres";
 import { hasMigrationFiles, listPendingMigrations, migrate } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
@@ -34,7 +35,7 @@ class DistributedTablesError extends SagascopeError {
 /**
  * Apply pending migrations, or check that there are none. Without the migration files, tables and columns are checked instead.
  *
- * @throws {NotMigratedError | MigrationError} if the schema is not this version's afterwards
+ * @throws {NotMigratedError | MigrationError} if the schema lacks some of this version's afterwards
  * @throws {ReleaseTooOldError} if the database requires a newer release
  * @throws {DistributedTablesError} if Citus distributes any of the tables
  */
@@ -42,14 +43,15 @@ export async function prepareSchema(
   databaseUrl: string,
   mayMigrate: boolean,
   logger: Logger,
+  password?: DatabasePassword,
 ): Promise<void> {
   const hasFiles = hasMigrationFiles();
-  const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-migrate" });
+  const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-migrate", password });
   try {
     await refuseDistributedTables(pool);
     if (mayMigrate && hasFiles) {
       const onWait = (reason: string) => logger.warn("waiting to migrate", { reason });
-      await migrate(databaseUrl, undefined, { onWait });
+      await migrate(databaseUrl, undefined, { onWait, password });
       await refuseDistributedTables(pool); // check again, because schema-based sharding distributes tables as they are created
       return;
     }

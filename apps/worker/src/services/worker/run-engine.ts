@@ -19,6 +19,7 @@ import {
 } from "@sagascope/core/internal";
 import {
   createServerPin,
+  type DatabasePassword,
   type EnginePools,
   fromPgPool,
   keepRegistered,
@@ -27,6 +28,7 @@ import {
   postgresFeedStores,
   type Registration,
 } from "@sagascope/core/postgres";
+import { listNewerMigrations } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type { Env } from "../../env.ts";
 import { engineLimitsFromEnv } from "./engine-limits.ts";
@@ -52,6 +54,7 @@ export type EngineSettings = Pick<
   | "alertHosts"
 > & {
   readonly databaseUrl: string;
+  readonly password?: DatabasePassword | undefined;
   /** Whether to apply pending migrations. If false, a pending migration is an error. */
   readonly migrate?: boolean;
 };
@@ -123,10 +126,11 @@ export async function withSession<Result>(
   use: (session: Session) => Promise<Result>,
 ): Promise<Result> {
   const { env, project, logger, signal, workerIds } = context;
-  await unlessAborted(signal, prepareSchema(directUrlOf(env), env.migrate ?? true, logger));
+  const { password, migrate = true } = env;
+  await unlessAborted(signal, prepareSchema(directUrlOf(env), migrate, logger, password));
   const pin = createServerPin();
   const onError = (error: Error) => logger.warn("an idle database connection broke", { error });
-  const pools = openEnginePools(env.databaseUrl, onError, { pin });
+  const pools = openEnginePools(env.databaseUrl, onError, { pin, password });
   const refused = whenReleaseIsRefused(pools.work, pools.relaxed, pools.feeds);
   const sql = fromPgPool(pools.work);
   const sweeps = setInterval(() => void sweepSessions(pools, logger), SESSION_SWEEP_MS);
@@ -168,7 +172,11 @@ async function prepare({ project, logger, workerIds }: WorkerContext, pools: Eng
     await retireWorker(fromPgPool(pools.work), project.name, workerId);
     workerIds.delete(workerId);
   }
+  const migrations = await listNewerMigrations(pools.work);
+  if (migrations.length > 0)
+    logger.info("a newer release has migrated the database, and allows this one", { migrations });
   for (const difference of await checkSchema(pools.work)) {
+    if (migrations.length > 0 && difference.kind !== "missing") continue;
     logger.warn("the database schema differs from the migrations", { ...difference });
   }
 }
@@ -184,6 +192,7 @@ function assemble(
   const stores = postgresEngineStores({
     pools,
     connectionString: directUrlOf(env),
+    password: env.password,
     project: project.name,
     workerId,
     leaseMs,

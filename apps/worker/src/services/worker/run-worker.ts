@@ -1,5 +1,5 @@
 import { jsonLogger, type Project, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { waitAtMost } from "@sagascope/core/internal";
+import { isPasswordRejected, waitAtMost } from "@sagascope/core/internal";
 import type { Env } from "../../env.ts";
 import { announceDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
@@ -36,10 +36,11 @@ export async function runWorker(
   const { healthPort: port, healthHost: host } = env;
   const inputs = () => worker?.inputs() ?? [];
   const isLive = () => worker?.isLive() ?? true;
+  const isRejected = () => isPasswordRejected(env.databaseUrl, env.directDatabaseUrl);
   const health =
     port === undefined
       ? undefined
-      : await startHealthServer({ port, host }, status, inputs, isLive);
+      : await startHealthServer({ port, host }, status, inputs, isLive, isRejected);
   try {
     const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
     const storage = { databaseUrl: env.databaseUrl, keys };

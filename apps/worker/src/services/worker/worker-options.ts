@@ -3,6 +3,7 @@ import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import { describeUnknownOptions, fieldsOf } from "@sagascope/core/internal";
 import { readShare, shareProblem } from "@sagascope/core/internal/share";
+import type { DatabasePassword } from "@sagascope/core/postgres";
 import { parseEnv } from "../../env.ts";
 import { requirePostgresUrl } from "../../postgres-url.ts";
 import { compileProject } from "./compile-project.ts";
@@ -21,6 +22,8 @@ export interface WorkerOptions {
   readonly databaseUrl: string | undefined;
   /** The same database without a pooler, for `LISTEN` and migrations. */
   readonly directDatabaseUrl?: string;
+  /** The database's password, or a function that returns it for each new connection. */
+  readonly password?: DatabasePassword | undefined;
   /** The keys that seal the originals of dead letters; default `SAGASCOPE_SEAL_KEYS`. */
   readonly sealKeys?: string;
   /**
@@ -42,6 +45,7 @@ export interface WorkerOptions {
 const OPTIONS = fieldsOf<WorkerOptions>({
   databaseUrl: true,
   directDatabaseUrl: true,
+  password: true,
   sealKeys: true,
   share: true,
   migrate: true,
@@ -64,7 +68,7 @@ export function readWorkerOptions(
   if (typeof project?.name !== "string" || !Array.isArray(project.machines)) {
     throw new InvalidConfigError("project", "must be the result of defineProject(…)");
   }
-  const { directDatabaseUrl, sealKeys, migrate, logger, env } = options ?? {};
+  const { directDatabaseUrl, password, sealKeys, migrate, logger, env } = options ?? {};
   const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
   if (directDatabaseUrl) requirePostgresUrl("directDatabaseUrl", directDatabaseUrl);
   const share = readShare(options?.share);
@@ -87,6 +91,7 @@ export function readWorkerOptions(
       ...settings,
       databaseUrl,
       directDatabaseUrl: directDatabaseUrl || undefined,
+      password,
       sealKeys: sealKeys || settings.sealKeys,
       share: share ?? settings.share,
       migrate,

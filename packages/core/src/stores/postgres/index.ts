@@ -9,6 +9,7 @@ export type {
   OutgoingTimer,
   TimerOptions,
 } from "../../outbox/outgoing.ts";
+export type { DatabasePassword } from "../../ports/database-password.ts";
 export {
   type LetterSelection,
   SELECTION_PURPOSES,

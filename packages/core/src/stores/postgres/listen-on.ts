@@ -1,4 +1,5 @@
 import type { Logger } from "../../kernel/logger.ts";
+import type { DatabasePassword } from "../../ports/database-password.ts";
 import { canListen } from "./connections/can-listen.ts";
 import { ConfiguredClient } from "./connections/configured-client.ts";
 
@@ -9,6 +10,7 @@ const PING_MS = 10_000;
 /** Options for a dedicated LISTEN connection that reconnects automatically. */
 export interface ListenOptions {
   readonly connectionString: string;
+  readonly password?: DatabasePassword | undefined;
   /** The channels to listen on. They must be valid unquoted identifiers, or already quoted. */
   readonly channels: readonly string[];
   onNotification(notification: { readonly channel: string; readonly payload?: string }): void;
@@ -34,7 +36,7 @@ export interface ListenOptions {
 export async function listenOn(options: ListenOptions): Promise<{ close(): Promise<void> }> {
   const { connectionString, channels, onListening, logger, reconnectMs = RECONNECT_MS } = options;
   const listen = channels.map((channel) => `LISTEN ${channel};`).join(" ");
-  const { pingMs = PING_MS, name = "sagascope wake-ups" } = options;
+  const { password, pingMs = PING_MS, name = "sagascope wake-ups" } = options;
   let closed = false;
   let client: ConfiguredClient | undefined;
   let timer: NodeJS.Timeout | undefined;
@@ -73,6 +75,7 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
   const open = async () => {
     const next = new ConfiguredClient({
       connectionString,
+      password,
       query_timeout: pingMs,
       application_name: name,
     });
@@ -80,7 +83,7 @@ export async function listenOn(options: ListenOptions): Promise<{ close(): Promi
     next.on("notification", options.onNotification);
     try {
       await next.connect();
-      if (!(await canListen(next, connectionString))) {
+      if (!(await canListen(next, connectionString, password))) {
         logger.warn(
           "cannot LISTEN through a pooler in transaction mode; polling instead. Set SAGASCOPE_DIRECT_DATABASE_URL for lower latency",
         );

@@ -1,4 +1,5 @@
 import type { Logger } from "../../kernel/logger.ts";
+import type { DatabasePassword } from "../../ports/database-password.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
 import type { EnginePools } from "./engine-pools.ts";
@@ -24,6 +25,8 @@ export interface PostgresEngineSettings {
   readonly pools: Pick<EnginePools, "work" | "relaxed">;
   /** The database URL for the dedicated LISTEN connection. */
   readonly connectionString: string;
+  /** The password for that connection, or a function that returns it. */
+  readonly password?: DatabasePassword | undefined;
   readonly project: string;
   /** An id that is unique to this process: a restarted worker has a new id. */
   readonly workerId: string;
@@ -91,6 +94,11 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
     },
     upkeep: postgresUpkeepStore(sql, project),
-    wakeUps: postgresWakeUps(settings.connectionString, project, settings.logger),
+    wakeUps: postgresWakeUps(
+      settings.connectionString,
+      project,
+      settings.logger,
+      settings.password,
+    ),
   };
 }

@@ -1,6 +1,8 @@
 import type { Socket } from "node:net";
 import pg from "pg";
+import type { DatabasePassword } from "../../ports/database-password.ts";
 import { ConfiguredClient } from "./connections/configured-client.ts";
+import { PasswordFunctionError } from "./connections/password.ts";
 
 /** The server is probed after a statement has had no response for this long. */
 const QUIET_MS = 10_000;
@@ -92,7 +94,7 @@ export function watchAnswers(
   };
   const probe = async (quiet: readonly (readonly [Client, ConnectionState])[]): Promise<void> => {
     isProbing = true;
-    const judge = await probeServer(connectionString, probeMs);
+    const judge = await probeServer(connectionString, pool.options.password, probeMs);
     isProbing = false;
     const nowMs = performance.now();
     for (const [client, seen] of quiet) {
@@ -120,12 +122,14 @@ function isQuiet(client: Client, seen: ConnectionState, nowMs: number, quietMs: 
 
 async function probeServer(
   connectionString: string,
+  password: DatabasePassword | undefined,
   probeMs: number,
 ): Promise<(client: Client) => Verdict> {
   let probe: ConfiguredClient | undefined;
   try {
     probe = new ConfiguredClient({
       connectionString,
+      password,
       connectionTimeoutMillis: probeMs,
       query_timeout: probeMs,
       application_name: "sagascope probe",
@@ -144,7 +148,8 @@ async function probeServer(
     };
   } catch (error) {
     // A server that refuses the probe, for example at its connection limit, may still be working.
-    return () => (error instanceof pg.DatabaseError ? "unknown" : "lost");
+    const isReachable = error instanceof pg.DatabaseError || error instanceof PasswordFunctionError;
+    return () => (isReachable ? "unknown" : "lost");
   } finally {
     probe?.end().catch(ignore);
   }

@@ -5,6 +5,7 @@ import { createStoreClient } from "../../../client/store-client.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import type { Share } from "../../../kernel/share.ts";
+import type { DatabasePassword } from "../../../ports/database-password.ts";
 import type { HandOver } from "../../../ports/hand-over.ts";
 import { openCheckedPool } from "../connections/open-pool.ts";
 import { PLANS_BY_KEY } from "../engine-pools.ts";
@@ -24,20 +25,27 @@ export interface DatabaseClientOptions {
    * second.
    */
   readonly directDatabaseUrl?: string;
+  /** The database's password, or a function that returns it for each new connection. */
+  readonly password?: DatabasePassword | undefined;
 }
 
 /** A {@link Client} with its own connections, which it opens when it first needs them. */
 export function createPostgresClient(
-  { databaseUrl, directDatabaseUrl }: DatabaseClientOptions,
+  { databaseUrl, directDatabaseUrl, password }: DatabaseClientOptions,
   handOver?: HandOver,
   listed?: Share,
 ): Client {
-  const pool = openCheckedPool(databaseUrl, { name: APPLICATION, max: 6, settings: PLANS_BY_KEY });
+  const pool = openCheckedPool(databaseUrl, {
+    name: APPLICATION,
+    max: 6,
+    settings: PLANS_BY_KEY,
+    password,
+  });
   let closing: Promise<void> | undefined;
   const store = postgresClientStore(fromPgPrepared(pool), listed);
   const client = createStoreClient(
     handOver ? handingStartsOver(store, () => (closing ? undefined : handOver.takeStart)) : store,
-    notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl), handOver),
+    notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl, password), handOver),
   );
   return { ...client, close: () => (closing ??= client.close().then(() => pool.end())) };
 }
@@ -62,10 +70,14 @@ export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
   return createStoreClient(store, notifiedSettling(store, subscribe));
 }
 
-function instanceChanges(connectionString: string): Subscribe {
+function instanceChanges(
+  connectionString: string,
+  password: DatabasePassword | undefined,
+): Subscribe {
   return (onChange) =>
     listenOn({
       connectionString,
+      password,
       channels: [CHANGE_CHANNEL],
       logger: silentLogger,
       name: APPLICATION,

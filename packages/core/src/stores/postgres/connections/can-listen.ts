@@ -1,3 +1,4 @@
+import type { DatabasePassword } from "../../../ports/database-password.ts";
 import { ConfiguredClient, hasSharedSession } from "./configured-client.ts";
 
 const ROUNDS = 3;
@@ -11,9 +12,10 @@ const ANSWER_MS = 5_000;
 export async function canListen(
   client: ConfiguredClient,
   connectionString: string,
+  password?: DatabasePassword,
 ): Promise<boolean> {
   if (!hasSharedSession(client.connection)) return true;
-  const other = new ConfiguredClient({ connectionString, query_timeout: ANSWER_MS });
+  const other = new ConfiguredClient({ connectionString, password, query_timeout: ANSWER_MS });
   await other.connect();
   try {
     const own = await backendPid(client);

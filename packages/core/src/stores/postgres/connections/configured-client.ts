@@ -1,10 +1,14 @@
 import { randomBytes } from "node:crypto";
 import pg from "pg";
+import type { DatabasePassword } from "../../../ports/database-password.ts";
 import { STEADY_CONNECTION } from "../steady-connection.ts";
 import { connectionAdvice } from "./connection-advice.ts";
+import { currentUrlOf } from "./current-url.ts";
 import { DEFAULT_TYPES } from "./default-types.ts";
 import { withDriverCheck } from "./driver-internals.ts";
+import { getPassword } from "./password.ts";
 import { prefixTransactions } from "./prefix-transactions.ts";
+import { recordLogin } from "./rejected-passwords.ts";
 import { CAN_CHECK_RELEASE, checkReleaseInTransactions } from "./release-check.ts";
 import { SERVER_IDENTITY, type ServerPin } from "./server-pin.ts";
 import { type SessionSettings, settingsSql } from "./session-settings.ts";
@@ -19,7 +23,8 @@ const URL_SETTINGS = ["statement_timeout", "lock_timeout", "idle_in_transaction_
  */
 const NAME_LENGTH_MAX = 50;
 
-export interface ClientOptions extends pg.ClientConfig {
+export interface ClientOptions extends Omit<pg.ClientConfig, "password"> {
+  readonly password?: DatabasePassword | undefined;
   /** Extends or overrides the base settings. */
   readonly settings?: SessionSettings;
   readonly pin?: ServerPin;
@@ -50,9 +55,26 @@ export class ConfiguredClient extends pg.Client {
   pooledName: string | undefined;
   readonly #options: ClientOptions;
   readonly #settings: Record<string, string>;
+  readonly #urlAdvice: string | undefined;
 
   constructor(options: ClientOptions = {}) {
-    super({ ...STEADY_CONNECTION, types: DEFAULT_TYPES, ...options });
+    const { connectionString, password } = options;
+    const current = connectionString === undefined ? undefined : currentUrlOf(connectionString);
+    super({
+      ...STEADY_CONNECTION,
+      types: DEFAULT_TYPES,
+      ...options,
+      connectionString: current?.url,
+      password: typeof password === "string" ? password : undefined,
+    });
+    this.#urlAdvice = current?.advice;
+    // The driver lets a URL override its `password` option, even if the URL has none.
+    if (typeof password === "function") {
+      const login = { host: this.host, port: this.port, user: this.user ?? "" };
+      Object.assign(this, { password: () => getPassword(password, login) });
+    } else if (password) {
+      this.password ||= password;
+    }
     this.binary = false; // overrides `pg.defaults.binary`
     this.#options = options;
     this.#settings = { ...options.settings };
@@ -86,13 +108,16 @@ export class ConfiguredClient extends pg.Client {
       () => this.connection.stream.destroy(new Error("timeout expired")),
       this.#options.connectionTimeoutMillis ?? STEADY_CONNECTION.connectionTimeoutMillis,
     );
+    const { connectionString = "" } = this.#options;
     try {
       await super.connect();
+      recordLogin(connectionString);
       await this.#configure();
       return this;
     } catch (error) {
       this.connection.stream.destroy();
-      const advice = connectionAdvice(error as Error);
+      recordLogin(connectionString, error as Error);
+      const advice = this.#urlAdvice ?? connectionAdvice(error as Error);
       if (advice !== undefined) (error as Error).message += `: ${advice}`;
       throw error;
     } finally {

@@ -1,4 +1,5 @@
 import pg from "pg";
+import type { DatabasePassword } from "../../../ports/database-password.ts";
 import { STEADY_CONNECTION } from "../steady-connection.ts";
 import { type AnswerPatience, watchAnswers } from "../watch-answers.ts";
 import { type ClientOptions, ConfiguredClient } from "./configured-client.ts";
@@ -11,6 +12,8 @@ export interface PoolOptions extends AnswerPatience, Pick<ClientOptions, "settin
   readonly connectMs?: number;
   /** The `application_name`, unless the URL has one. */
   readonly name?: string;
+  /** The password, or a function that returns it for each new connection. */
+  readonly password?: DatabasePassword | undefined;
 }
 
 /** The console's pool, which `sagascope doctor` opens too. No page may occupy the database for more than 10 s. */
@@ -32,9 +35,10 @@ export function openCheckedPool(connectionString: string, options: PoolOptions =
 }
 
 function open(connectionString: string, options: PoolOptions, checksRelease: boolean): pg.Pool {
-  const { max, settings, pin, name = "sagascope" } = options;
-  const config: pg.PoolConfig & ClientOptions = {
+  const { max, settings, pin, password, name = "sagascope" } = options;
+  const config: Omit<pg.PoolConfig, "password"> & ClientOptions = {
     connectionString,
+    password,
     max,
     settings,
     pin,
@@ -43,7 +47,7 @@ function open(connectionString: string, options: PoolOptions, checksRelease: boo
     application_name: name,
     connectionTimeoutMillis: options.connectMs ?? STEADY_CONNECTION.connectionTimeoutMillis,
   };
-  const pool = new pg.Pool(config);
+  const pool = new pg.Pool(config as pg.PoolConfig);
   // This event means that an idle connection broke; the next statement opens another. Remove the client that pg
   // attaches to the error, so that later listeners do not log it.
   pool.on("error", (error) => Reflect.deleteProperty(error, "client"));

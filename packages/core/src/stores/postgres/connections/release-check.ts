@@ -23,6 +23,17 @@ const PREPARED_NAME = "sagascope_release";
 /** Statements that read no data, and that PostgreSQL refuses after a query or that must work in a failed transaction. */
 const GOES_FIRST = /^\s*(BEGIN|SET TRANSACTION|ROLLBACK|VACUUM)\b/i;
 
+/**
+ * Check the release once, on a connection whose transactions do not.
+ *
+ * @throws {ReleaseTooOldError} if the database refuses this release
+ */
+export async function checkRelease(client: pg.PoolClient): Promise<void> {
+  await client.query(CHECK_ONCE_MIGRATED).catch((error: unknown) => {
+    throw releaseTooOldOf(error) ?? error;
+  });
+}
+
 /** Make every later transaction of a new connection fail, before it reads or writes, if the database refuses this release. */
 export async function checkReleaseInTransactions(
   client: pg.Client,

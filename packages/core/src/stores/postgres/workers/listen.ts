@@ -1,4 +1,5 @@
 import type { Logger } from "../../../kernel/logger.ts";
+import type { DatabasePassword } from "../../../ports/database-password.ts";
 import type { WakeReason, WakeUps } from "../../../ports/engine-stores.ts";
 import { listenOn } from "../listen-on.ts";
 import {
@@ -22,11 +23,13 @@ export function postgresWakeUps(
   connectionString: string,
   project: string,
   logger: Logger,
+  password?: DatabasePassword,
 ): WakeUps {
   return {
     listen: (onWake, onSession) =>
       listenOn({
         connectionString,
+        password,
         logger,
         channels: [...Object.keys(WAKE_REASONS), FEED_CHANNEL],
         onNotification({ channel, payload = "" }) {

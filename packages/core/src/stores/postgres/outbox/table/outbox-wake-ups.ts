@@ -1,12 +1,15 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { type Logger, silentLogger } from "../../../../kernel/logger.ts";
 import type { OutboxWakeUps } from "../../../../outbox/outbox-storage.ts";
+import type { DatabasePassword } from "../../../../ports/database-password.ts";
 import { listenOn } from "../../listen-on.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 
 export interface OutboxWakeUpOptions {
   /** The URL for a dedicated LISTEN connection, which must not go through a pooler in transaction mode. */
   readonly connectionString: string;
+  /** The password for that connection, or a function that returns it. */
+  readonly password?: DatabasePassword | undefined;
   /** Notify for these topics only; all by default. */
   readonly topics?: readonly string[];
   /**
@@ -43,6 +46,7 @@ export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions):
       const deferred = defer(onWake, visibilityDelayMs);
       const listening = await listenOn({
         connectionString,
+        password: options.password,
         channels: [`"${notifyChannel}"`],
         logger,
         reconnectMs,
