@@ -57,20 +57,21 @@ describe(".env", () => {
     expect(warn).toHaveBeenCalledWith(expect.stringContaining("cannot be read (ELOOP)"));
   });
 
-  it.each(["DATABASE_URL=mysql://app", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=collector:4317"])(
-    "does not make a command fail if it contains another program's setting %s",
-    async (line) => {
-      write(".env", line);
-      write(
-        "chart.json",
-        JSON.stringify({ id: "a", initial: "b", states: { b: { type: "final" } } }),
-      );
-      expect(await run("chart", "check", "chart.json")).toEqual({
-        code: 0,
-        output: expect.stringContaining(`ignoring ${line.split("=")[0]}`),
-      });
-    },
-  );
+  it.each([
+    "DATABASE_URL=mysql://app",
+    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=collector:4317",
+    "OTEL_EXPORTER_OTLP_ENDPOINT=collector:4317",
+  ])("does not make a command fail if it contains another program's setting %s", async (line) => {
+    write(".env", line);
+    write(
+      "chart.json",
+      JSON.stringify({ id: "a", initial: "b", states: { b: { type: "final" } } }),
+    );
+    expect(await run("chart", "check", "chart.json")).toEqual({
+      code: 0,
+      output: expect.stringContaining(`ignoring ${line.split("=")[0]}`),
+    });
+  });
 
   it("does not make a command use its DATABASE_URL when SAGASCOPE_CONSOLE is also set", async () => {
     write(".env", "DATABASE_URL=postgres://127.0.0.1:1/app\nSAGASCOPE_CONSOLE=http://127.0.0.1:1");

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { context, propagation, trace } from "@opentelemetry/api";
+import { context, diag, propagation, trace } from "@opentelemetry/api";
 import { createEnvelope, defineProject } from "@sagascope/core";
 import { createMemoryEngine } from "@sagascope/core/memory";
 import { afterEach, describe, expect, it, vi } from "vitest";
@@ -49,7 +49,7 @@ interface Export {
 }
 
 /** A loopback server that records the requests it receives. */
-async function startReceiver() {
+async function startReceiver({ status = 200, body = "{}" } = {}) {
   const requests: { path: string | undefined; headers: IncomingHttpHeaders; body: string }[] = [];
   const server = createServer(async (request, response) => {
     requests.push({
@@ -57,7 +57,10 @@ async function startReceiver() {
       headers: request.headers,
       body: await text(request),
     });
-    response.setHeader("content-type", "application/json").end("{}");
+    const type = request.headers["content-type"];
+    response
+      .writeHead(status, { "content-type": type })
+      .end(type === "application/json" ? body : "");
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -66,7 +69,7 @@ async function startReceiver() {
 
 afterEach(() => {
   vi.unstubAllEnvs();
-  for (const api of [trace, context, propagation]) api.disable();
+  for (const api of [trace, context, propagation, diag]) api.disable();
 });
 
 /** Export one span with these environment variables, and return the request that the collector receives. */
@@ -115,6 +118,38 @@ describe("the OTEL_* environment variables", () => {
     });
   });
 
+  it("use the general endpoint if the trace-specific one is in gRPC's form", async () => {
+    const { request } = await exportWith((url) => ({
+      OTEL_EXPORTER_OTLP_ENDPOINT: `${url}/otlp/`,
+      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "localhost:4317",
+    }));
+    expect(request?.path).toBe("/otlp/v1/traces");
+  });
+
+  it("turn export off with a warning if the endpoint is in gRPC's form, and silently if the SDK is disabled", () => {
+    const warn = vi.fn();
+    const variables = { OTEL_EXPORTER_OTLP_ENDPOINT: "localhost:4317" };
+    expect(parseEnv(variables, warn).otlpEndpoint).toBeUndefined();
+    expect(
+      parseEnv({ ...variables, OTEL_SDK_DISABLED: "true" }, warn).otlpEndpoint,
+    ).toBeUndefined();
+    expect(warn.mock.calls).toEqual([
+      [expect.stringContaining("ignoring OTEL_EXPORTER_OTLP_ENDPOINT")],
+    ]);
+  });
+
+  it.each([
+    ["OTEL_EXPORTER_OTLP_TIMEOUT", "10s"],
+    ["OTEL_EXPORTER_OTLP_COMPRESSION", "zstd"],
+    ["OTEL_EXPORTER_OTLP_CERTIFICATE", "missing.pem"],
+    ["OTEL_TRACES_SAMPLER", "xray"],
+    ["OTEL_BSP_SCHEDULE_DELAY", "soon"],
+  ])("log the invalid value %s=%s, and still export", async (name, value) => {
+    const { request, warn } = await exportWith(() => ({ [name]: value }));
+    expect(request?.path).toBe("/v1/traces");
+    expect(warn).toHaveBeenCalledWith("OpenTelemetry reports a problem", expect.anything());
+  });
+
   it.each([
     ["OTEL_SDK_DISABLED", "true"],
     ["OTEL_TRACES_EXPORTER", "none"],
@@ -126,15 +161,32 @@ describe("the OTEL_* environment variables", () => {
 
 describe("tracing", () => {
   it("loads and sends nothing if no collector is configured", async () => {
-    const stop = await startTracing(undefined);
+    const stop = await startTracing(undefined, { logger: { warn: vi.fn() } });
     expect(await stop()).toBeUndefined();
+  });
+
+  it.each([
+    ["refuses", { status: 401 }, { code: 401, reason: "Unauthorized", spans: 1 }],
+    [
+      "rejects spans of",
+      { body: '{"partialSuccess":{"rejectedSpans":1,"errorMessage":"too old"}}' },
+      { problem: expect.stringContaining("too old") },
+    ],
+  ])("logs once that the collector %s its exports", async (_how, response, fields) => {
+    const [receiver, warn] = [await startReceiver(response), vi.fn()];
+    vi.stubEnv("OTEL_BSP_MAX_EXPORT_BATCH_SIZE", "1");
+    const stop = await startTracing(receiver.url, { logger: { warn } });
+    for (const name of ["one", "two"]) trace.getTracer("test").startSpan(name).end();
+    await stop();
+    receiver.close();
+    expect(receiver.requests).toHaveLength(2);
+    expect(warn.mock.calls).toEqual([[expect.any(String), fields]]);
   });
 
   it("exports an envelope's spans as part of the trace that it arrived with, before shutting down", async () => {
     const receiver = await startReceiver();
-    vi.stubEnv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.url);
     vi.stubEnv("OTEL_SERVICE_NAME", "shop-worker");
-    const stop = await startTracing(receiver.url);
+    const stop = await startTracing(`${receiver.url}/v1/traces`, { logger: { warn: vi.fn() } });
     const engine = createMemoryEngine(project);
     const traceparent = `00-${TRACE}-${PARENT}-01`;
     const envelope = { type: "pay", source: "/till", subject: "o-1", extensions: { traceparent } };
