@@ -56,6 +56,7 @@ const PAGES = {
   "replay-jobs": "/replay-jobs",
   "asyncapi-index": "/asyncapi",
   "asyncapi-system": "/asyncapi/-/system/shop",
+  "asyncapi-type": "/asyncapi/-/type/payment.captured",
   "asyncapi-import": "/asyncapi/-/import/parcel-notes",
   "asyncapi-viewer": "/asyncapi/-/viewer/machine/order",
   settings: "/settings",

@@ -69,6 +69,7 @@ const ADDRESSES = [
   "/asyncapi/order",
   "/asyncapi/no-such-machine",
   "/asyncapi/-/system/shop",
+  "/asyncapi/-/type/payment.captured",
   "/asyncapi/-/import/parcel-notes",
   "/asyncapi/-/viewer/machine/order",
   "/replay-jobs",

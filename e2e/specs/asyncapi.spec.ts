@@ -53,5 +53,12 @@ test.describe("a machine's AsyncAPI page", () => {
     await elsewhere.goto(page.url());
     await expect(asyncapiOn(elsewhere).messageTitle).toHaveText("payment.captured");
     await expect(asyncapiOn(elsewhere).example).toContainText("order-430");
+
+    await page.goto("/search?q=payment.captured");
+    await page.getByRole("link", { name: /payment publishes it/ }).click();
+    await expect(asyncapi.messageTitle).toHaveText("payment.captured");
+    await expect(asyncapi.example).toContainText("order-430");
+    await expect(page.getByRole("region", { name: "Producers" })).toContainText("payment");
+    await expect(page.getByRole("region", { name: "Consumers" })).toContainText("order");
   });
 });

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { AlertsPage } from "@/features/alerts/alerts-page.tsx";
 import { ChannelsPage } from "@/features/alerts/channels-page.tsx";
+import { EventTypePage } from "@/features/asyncapi/event-type-page.tsx";
 import { AuditPage } from "@/features/audit/audit-page.tsx";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";
 import { LettersPage } from "@/features/dead-letters/letters-page.tsx";
@@ -35,6 +36,7 @@ const PAGES: readonly (readonly [string, ReactNode, RegExp])[] = [
   ["dead letters", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["causes", <LettersPage key="page" />, /^No (matching )?dead letters/],
   ["the dead letter", <LetterPage key="page" id="l-1" renderChart={() => null} />, /not found/],
+  ["the event type", <EventTypePage key="page" type="order.paid" />, /^No document describes/],
   ["replay jobs", <JobsPage key="page" />, /^No replay jobs/],
   ["the job", <JobPage key="page" id="j-1" />, /not found/],
 ];

@@ -38,6 +38,8 @@ export const paths = {
       kind === "machine" ? `/asyncapi/${segment(name)}` : `/asyncapi/-/${kind}/${segment(name)}`,
       query,
     ),
+  eventType: (type: string, query: Query = {}) =>
+    withQuery(`/asyncapi/-/type/${segment(type)}`, query),
   /** The page that shows a document in the official AsyncAPI viewer. */
   asyncapiViewer: (kind: "machine" | "system" | "import", name: string, query: Query = {}) =>
     withQuery(`/asyncapi/-/viewer/${kind}/${segment(name)}`, query),

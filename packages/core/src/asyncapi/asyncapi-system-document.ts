@@ -156,11 +156,17 @@ function messagesOf(
   const found = new Map<string, Message>();
   const sends = passages.filter(({ action }) => action === "send");
   const takes = passages.filter(({ action }) => action === "receive");
-  for (const message of [...sends, ...takes].flatMap(({ messages }) => [...messages.values()])) {
+  const sent = new Set(sends.flatMap(typesOf));
+  const all = [...sends, ...takes].flatMap((flow) =>
+    [...flow.messages.values()].map((message) => ({ flow, message })),
+  );
+  for (const { flow, message } of all) {
     const known = found.get(message.type);
     if (known === undefined) found.set(message.type, message);
-    else if (known.declared === undefined && message.declared !== undefined) {
-      found.set(message.type, { ...known, declared: message.declared });
+    else if (!(known.declared ?? known.accepted) && message.declared !== undefined) {
+      // A consumer's schema is no promise of the producer.
+      const role = sent.has(message.type) && flow.action === "receive" ? "accepted" : "declared";
+      found.set(message.type, { ...known, [role]: message.declared });
     }
   }
   for (const { name, types = [] } of observers) {

@@ -1,5 +1,7 @@
 import type { JsonObject } from "../kernel/json.ts";
+import { partOf } from "../schemas/resolve-schema.ts";
 import type { AsyncapiServer, BrokerEndpoint, DocumentOptions } from "./asyncapi-options.ts";
+import { GENERATED } from "./generated-servers.ts";
 
 type Action = BrokerEndpoint["action"];
 
@@ -37,7 +39,10 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
     name: "amqp",
     channel: (endpoint) => ({ ...amqpTarget(endpoint), bindingVersion: "0.3.0" }),
     operation: ({ action, routingKey }) => ({
-      ...(routingKey === undefined ? {} : { cc: [routingKey] }),
+      // `cc` has no parameters, so only a channel's address can state a key with placeholders.
+      ...(routingKey === undefined || /\{(type|subject)\}/.test(routingKey)
+        ? {}
+        : { cc: [routingKey] }),
       ...(action === "receive" ? { ack: true } : { deliveryMode: 2 }),
       bindingVersion: "0.3.0",
     }),
@@ -57,6 +62,31 @@ const PROTOCOLS: readonly ProtocolBindings[] = [
 /** The key of a server protocol's bindings: `amqp` for `amqps`. */
 export function bindingNameOf(protocol: string): string | undefined {
   return PROTOCOLS.find(({ protocols }) => protocols.includes(protocol.toLowerCase()))?.name;
+}
+
+/** The standard bindings of an endpoint's own channel and operations, each as `{ bindings }` or an empty object. */
+export function endpointBindings(endpoint: BrokerEndpoint): {
+  readonly channel: JsonObject;
+  readonly operation: JsonObject;
+} {
+  const protocol = PROTOCOLS.find(({ name }) => name === endpoint.protocol);
+  const named = (binding: JsonObject | undefined): JsonObject =>
+    binding === undefined ? {} : { bindings: { [endpoint.protocol]: binding } };
+  // The routing key is the channel's address, and `cc` would name further ones.
+  const { routingKey: _routingKey, ...unrouted } = endpoint;
+  return {
+    channel: named(protocol?.channel?.(endpoint)),
+    operation: named(protocol?.operation?.(unrouted)),
+  };
+}
+
+/** The names of an endpoint's servers in a document. A declared server represents every broker of its protocol. */
+export function serversOfEndpoint(document: JsonObject, endpoint: BrokerEndpoint): string[] {
+  if (endpoint.server !== undefined) return [endpoint.server];
+  return Object.entries(partOf(document.servers))
+    .filter(([, server]) => partOf(server)[GENERATED] === undefined)
+    .filter(([, server]) => bindingNameOf(String(partOf(server).protocol)) === endpoint.protocol)
+    .map(([name]) => name);
 }
 
 /** The bindings for the servers' protocols; empty unless `withBindings` is set. */

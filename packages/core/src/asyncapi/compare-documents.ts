@@ -1,11 +1,13 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { type Comparison, createComparison } from "../schemas/find-difference.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
+import { withoutBrokerChannels } from "./broker-channels.ts";
 import { compareMessages, pairMessages } from "./compare-messages.ts";
 import { type Contract, type ContractChannel, contractOf } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
-import { hasCurrentFormat, inFormerFormat } from "./document-format.ts";
+import { formatOf, hasCurrentFormat, inFirstFormat, inSecondFormat } from "./document-format.ts";
 import { pathOf } from "./document-path.ts";
+import { withoutProducerSchemas } from "./with-other-projects.ts";
 import { withTraits } from "./with-traits.ts";
 
 export type { ChangeClass, DocumentChange };
@@ -25,8 +27,9 @@ interface Sides extends Comparison {
  * leaves most schema changes unclassified.
  */
 export function compareDocuments(before: JsonObject, after: JsonObject): DocumentChange[] {
-  const [one, other] = comparableContracts(before, after);
-  const sides = { ...createComparison(before, after), one, other };
+  const documents = comparableDocuments(before, after);
+  const [one, other] = comparableContracts(...documents);
+  const sides = { ...createComparison(...documents), one, other };
   const messages = pairMessages(sides, one.messages, other.messages);
   const channels = messages.pairs
     .map(([was, is]) => [was.channel, is.channel] as const)
@@ -51,11 +54,22 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
   return [...distinct.values()].sort((a, b) => ORDER.indexOf(a.class) - ORDER.indexOf(b.class));
 }
 
+/** Without what is derived: broker channels repeat `x-endpoints`, and a producer's schema is compared in its own document. */
+function comparableDocuments(before: JsonObject, after: JsonObject): [JsonObject, JsonObject] {
+  const isCurrent = hasCurrentFormat(before) && hasCurrentFormat(after);
+  const reduce = (document: JsonObject): JsonObject => {
+    const isOurs = hasCurrentFormat(document);
+    const own = isOurs ? withoutProducerSchemas(withoutBrokerChannels(document)) : document;
+    return isCurrent ? own : inSecondFormat(own);
+  };
+  return [reduce(before), reduce(after)];
+}
+
 function comparableContracts(before: JsonObject, after: JsonObject): readonly [Contract, Contract] {
   const [one, other] = [contractOf(before), contractOf(after)];
-  if (hasCurrentFormat(before) === hasCurrentFormat(after)) return [one, other];
-  const former = hasCurrentFormat(after) ? one : other;
-  return [inFormerFormat(one, former), inFormerFormat(other, former)];
+  if (formatOf(before) === formatOf(after)) return [one, other];
+  const former = formatOf(before) === 1 ? one : other;
+  return [inFirstFormat(one, former), inFirstFormat(other, former)];
 }
 
 /** The number of changes in each class. */

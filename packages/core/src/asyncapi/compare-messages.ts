@@ -4,6 +4,7 @@ import { compareSchemas } from "../schemas/compare-schemas.ts";
 import type { Comparison } from "../schemas/find-difference.ts";
 import type { ContractMessage, ContractOperation } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
+import { fieldOf, type MessageKey } from "./instance-keys.ts";
 import { without } from "./with-traits.ts";
 
 /**
@@ -114,12 +115,30 @@ function* compareMessage(
   yield* compareFields(comparison, type, fields, {
     contentType: ["breaking", "has a different content type"],
   });
+  yield* compareKeys(before, after);
   for (const part of SCHEMAS) {
     const changes = compareSchemas(comparison, before.fields[part], after.fields[part]);
     for (const { path, effect, what, before: was, after: is } of changes) {
       const at = part === "payload" ? path : [part, path].filter(Boolean).join(".");
       yield { ...change(CLASS_BY_EFFECT[direction][effect], type, what, was, is), path: at };
     }
+  }
+}
+
+function* compareKeys(before: ContractMessage, after: ContractMessage): Generator<DocumentChange> {
+  const fieldsOf = ({ location, fallback }: MessageKey) =>
+    [location, fallback ?? []].flat().map(fieldOf).join(", or else ");
+  for (const is of after.keys) {
+    const { machine } = is;
+    const was = before.keys.find((one) => one.machine === machine && one.topic === is.topic);
+    if (was === undefined) continue;
+    const what = `selects the instance of ${machine} by another field`;
+    if (fieldsOf(was) !== fieldsOf(is))
+      yield change("breaking", after.type, what, fieldsOf(was), fieldsOf(is));
+    if (was.starts && !is.starts)
+      yield change("unclear", after.type, `no longer starts ${machine}`);
+    if (is.starts && !was.starts)
+      yield change("compatible", after.type, `may now start ${machine}`);
   }
 }
 

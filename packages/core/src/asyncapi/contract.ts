@@ -3,8 +3,10 @@ import { escapePointerName } from "../kernel/json-pointer.ts";
 import { findTarget, flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { pathOf, pointerOf } from "./document-path.ts";
 import { referencesIn } from "./document-references.ts";
+import { ACCEPTS, INSTANCE_KEYS, PLAIN_JSON_OF, REPLY } from "./extensions.ts";
+import { withData } from "./generated-messages.ts";
 import { GENERATED } from "./generated-servers.ts";
-import { PLAIN_JSON_OF } from "./outline.ts";
+import { type MessageKey, messageKeysIn } from "./instance-keys.ts";
 import { without, withTraits } from "./with-traits.ts";
 
 /**
@@ -45,6 +47,8 @@ export interface ContractMessage {
   readonly direction: "receives" | "sends";
   readonly channel: ContractChannel;
   readonly fields: JsonObject;
+  /** What selects the instance, for a received message. */
+  readonly keys: readonly MessageKey[];
   readonly operations: ContractOperation[];
 }
 
@@ -170,7 +174,7 @@ function addMessages(
     used.add(pointer).add(channel.pointer);
     const id = JSON.stringify([direction, channel.pointer, parts.has(pointer) ? pointer : source]);
     const message = messages.get(id) ?? {
-      ...describeMessage(document, pathOf(pointer).at(-1) ?? "", source),
+      ...describeMessage(document, pathOf(pointer).at(-1) ?? "", source, direction),
       direction,
       channel,
       operations: [],
@@ -180,8 +184,18 @@ function addMessages(
   });
 }
 
-function describeMessage(document: JsonObject, key: string, source: JsonValue) {
-  const object = withTraits(document, source);
+function describeMessage(
+  document: JsonObject,
+  key: string,
+  source: JsonValue,
+  direction: ContractMessage["direction"],
+) {
+  const given = withTraits(document, source);
+  const isReceived = direction === "receives";
+  const accepts = isReceived ? given[ACCEPTS] : undefined;
+  const seen = accepts === undefined ? given : withData(document, given, partOf(accepts));
+  // The replies are compared as messages.
+  const object = without(seen, [ACCEPTS, INSTANCE_KEYS, REPLY]);
   const { schemaFormat, schema } = partOf(resolved(document, object.payload));
   const envelope = flattened(document, schemaFormat === undefined ? object.payload : schema);
   const plainOf = object[PLAIN_JSON_OF];
@@ -190,6 +204,7 @@ function describeMessage(document: JsonObject, key: string, source: JsonValue) {
     flattened(document, partOf(envelope.properties).type).const,
     object.name,
   ].find((each) => typeof each === "string");
+  const keys = isReceived ? messageKeysIn(given) : [];
   const fields: JsonObject = { contentType: document.defaultContentType ?? "", ...object };
-  return { key, type: name ?? key, isNamed: name !== undefined, fields };
+  return { key, type: name ?? key, isNamed: name !== undefined, fields, keys };
 }

@@ -39,19 +39,25 @@ export function schemaKey(type: string): string {
  */
 export function embeddedSchema(schema: JsonObject, key: string): JsonObject {
   const { $schema: _dialect, $id: _id, ...own } = schema;
-  return rebaseRefs(own, `#/components/schemas/${key}`) as JsonObject;
+  return rebaseRefs(own, "#", `#/components/schemas/${key}`) as JsonObject;
 }
 
-function rebaseRefs(value: JsonValue, root: string): JsonValue {
-  if (Array.isArray(value)) return value.map((item) => rebaseRefs(item, root));
+/** An embedded schema, prepared for another key. */
+export function movedSchema(schema: JsonObject, from: string, to: string): JsonObject {
+  const root = "#/components/schemas/";
+  return rebaseRefs(schema, `${root}${from}`, `${root}${to}`) as JsonObject;
+}
+
+function rebaseRefs(value: JsonValue, from: string, root: string): JsonValue {
+  if (Array.isArray(value)) return value.map((item) => rebaseRefs(item, from, root));
   if (!isJsonObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => {
       if (DATA_KEYS.has(key)) return [key, inner];
-      if (key === "$ref" && typeof inner === "string" && inner.startsWith("#")) {
-        return [key, `${root}${inner.slice(1)}`];
+      if (key === "$ref" && typeof inner === "string" && inner.startsWith(from)) {
+        return [key, `${root}${inner.slice(from.length)}`];
       }
-      return [key, rebaseRefs(inner, root)];
+      return [key, rebaseRefs(inner, from, root)];
     }),
   );
 }

@@ -4,6 +4,7 @@ import { ASYNCAPI_VERSION } from "./asyncapi-options.ts";
 import type { Bindings } from "./bindings.ts";
 import { cloudEventSchema } from "./cloud-event-schema.ts";
 import { embeddedSchema, schemaKey } from "./declared-schemas.ts";
+import { ACCEPTS } from "./extensions.ts";
 import type { Message } from "./message.ts";
 
 /** Media type of a structured CloudEvent. */
@@ -66,8 +67,8 @@ export function componentsObject(
   messages: ReadonlyMap<string, Message>,
   bindings: Bindings,
 ): JsonObject {
-  const declared = [...messages.values()].flatMap(({ type, declared: schema }) => {
-    const key = schemaKey(type);
+  const declared = [...messages.values()].flatMap((message) => {
+    const [key, schema] = [schemaKey(message.type), message.declared ?? message.accepted];
     return schema === undefined ? [] : [[key, embeddedSchema(schema, key)] as const];
   });
   return {
@@ -104,8 +105,8 @@ function messageObject(message: Message, bindings: Bindings): JsonObject {
   ]);
   if (message.hasDeadline) extensions.push(["deadline", DEADLINE]);
   if (message.canBeResent) extensions.push(["resent", RESENT]);
-  const data =
-    declared === undefined ? message.data : reference(`components/schemas/${schemaKey(type)}`);
+  const schema = reference(`components/schemas/${schemaKey(type)}`);
+  const data = declared === undefined ? message.data : schema;
   return {
     name: type,
     title: type,
@@ -126,6 +127,7 @@ function messageObject(message: Message, bindings: Bindings): JsonObject {
       ],
     },
     ...bindings.message(),
+    ...(message.accepted !== undefined && { [ACCEPTS]: schema }),
   };
 }
 

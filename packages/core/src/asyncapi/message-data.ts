@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { constraintWords } from "./constraint-words.ts";
+import { SAGA_EVENT_OF } from "./extensions.ts";
 import type { OutlineMessage } from "./outline.ts";
 import { alternativesOf, unitedFields } from "./united-fields.ts";
 
@@ -64,7 +65,8 @@ function originOf(
   isEnvelope: boolean,
 ): MessageData["origin"] {
   if (data["x-inferred"] !== undefined) return "inferred";
-  if (dataSchema !== undefined || !isEnvelope) return "declared";
+  if (dataSchema !== undefined || !isEnvelope || data[SAGA_EVENT_OF] !== undefined)
+    return "declared";
   return Object.keys(partOf(data.properties)).length > 0 ? "named" : "any";
 }
 

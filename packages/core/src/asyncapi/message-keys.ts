@@ -21,3 +21,9 @@ export function assignMessageKeys(names: readonly string[]): string[] {
     return free;
   });
 }
+
+/** The name, with a numeric suffix if it is taken. */
+export function unusedName(name: string, taken: readonly string[], number = 1): string {
+  const candidate = number === 1 ? name : `${name}-${number}`;
+  return taken.includes(candidate) ? unusedName(name, taken, number + 1) : candidate;
+}

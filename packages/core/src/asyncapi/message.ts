@@ -19,6 +19,8 @@ export interface Message {
   readonly data: JsonObject;
   /** The data's declared schema, if any. */
   readonly declared?: JsonObject;
+  /** The schema that a consumer declares, if the message's producer declares none. */
+  readonly accepted?: JsonObject;
   /** For a request's command or reply: its required attributes, with their descriptions. */
   readonly attributes?: Readonly<Record<string, string>>;
   /** For a request's command: whether it carries the attribute `deadline`. */

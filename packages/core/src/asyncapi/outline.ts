@@ -2,13 +2,13 @@ import { groupBy } from "../kernel/group-by.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { escapePointerName, unescapePointerName } from "../kernel/json-pointer.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
+import { withoutBrokerChannels } from "./broker-channels.ts";
+import { DECLARED_BY, PLAIN_JSON_OF, REPLY } from "./extensions.ts";
+import { keyOfReference, ownPartOf } from "./generated-messages.ts";
 import { GENERATED } from "./generated-servers.ts";
+import { type MessageKey, messageKeysIn } from "./instance-keys.ts";
 
-/**
- * The extension key that marks a message as the plain JSON form of a CloudEvent; its value is the event type. An
- * outline lists both forms as one message.
- */
-export const PLAIN_JSON_OF = "x-sagascope-plain-json-of";
+const SCHEMAS = "#/components/schemas/";
 
 /** A broker of a document. */
 export interface OutlineServer {
@@ -56,6 +56,14 @@ export interface OutlineMessage {
   /** A sentence that describes where the message is sent as plain JSON instead of as a CloudEvent. */
   readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
+  /** For each machine that receives the message, the field that selects the instance. */
+  readonly keys?: readonly MessageKey[];
+  /** For a request: the types of its replies. */
+  readonly replies?: readonly string[];
+  /** For a request: the attributes that a reply must copy. */
+  readonly copied?: readonly string[];
+  /** The project that declares the data's schema, if the document takes it from the message's producer. */
+  readonly declaredBy?: string;
 }
 
 /** A normalised view of a document, for pages, comparison and the map. */
@@ -75,6 +83,8 @@ interface OperationMessage {
   readonly channel: string;
   readonly operation: string;
   readonly parties: readonly string[];
+  /** The names of the messages in the operation's `reply`. */
+  readonly replies: readonly string[];
   /** Key of the message within its channel. */
   readonly message: string;
   /** Keys of the operation's messages that may be plain JSON forms. */
@@ -83,9 +93,11 @@ interface OperationMessage {
 
 /**
  * Build the outline of a generated or imported AsyncAPI 3 document. Missing or malformed parts are skipped without an
- * error; validation is the validator's job.
+ * error; validation is the validator's job. A project's message is listed once, on its topic, whichever brokers carry
+ * it and in whichever form.
  */
-export function outlineOf(document: JsonObject): Outline {
+export function outlineOf(given: JsonObject): Outline {
+  const document = withoutBrokerChannels(given);
   const info = partOf(document.info);
   const components = partOf(document.components);
   const passages = operationMessages(document);
@@ -143,7 +155,10 @@ function operationMessages(document: JsonObject): OperationMessage[] {
     );
     const direction = operation.action === "send" ? ("sends" as const) : ("receives" as const);
     const siblings = messages.filter((key) => /\.json(-\d+)?$/.test(key));
-    const shared = { direction, channel, operation: name, parties, siblings };
+    const replies = listOf(partOf(resolved(document, operation.reply)).messages).flatMap(
+      (link) => text(partOf(resolved(document, link)).name) ?? keyOfReference(link),
+    );
+    const shared = { direction, channel, operation: name, parties, replies, siblings };
     return messages.map((message) => ({ ...shared, message }));
   });
 }
@@ -182,6 +197,12 @@ function messageOf(
   const plain = first.siblings
     .map((key) => partOf(resolved(document, partOf(channel.messages)[key])))
     .find((sibling) => sibling[PLAIN_JSON_OF] === (type ?? name));
+  const { types, copy } = partOf(message[REPLY]);
+  const texts = (values: JsonValue | undefined) => listOf(values).flatMap((one) => text(one) ?? []);
+  const replies = [...new Set([...texts(types), ...group.flatMap((one) => one.replies)])];
+  const keys = messageKeysIn(message).filter(({ topic }) => topic === channel.address);
+  const declaredBy = text(message[DECLARED_BY]);
+  const [ownData, data] = [ownPartOf(payload), envelope].map((one) => partOf(one.properties).data);
   return {
     key: first.message,
     direction: first.direction,
@@ -195,10 +216,13 @@ function messageOf(
     parties: [...new Set(group.flatMap(({ parties }) => parties))],
     payload,
     headers: message.headers,
-    dataSchema: keyOf(partOf(envelope.properties).data, "#/components/schemas/"),
+    dataSchema: keyOf(data, SCHEMAS) ?? keyOf(ownData, SCHEMAS),
     examples: listOf(message.examples),
     plainJson: text(plain?.summary),
     bindings: partOf(resolved(document, message.bindings)),
+    ...(first.direction === "receives" && keys.length > 0 && { keys }),
+    ...(replies.length > 0 && { replies, copied: texts(copy) }),
+    ...(declaredBy !== undefined && { declaredBy }),
   };
 }
 

@@ -2,6 +2,8 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { inferSchema } from "../schemas/infer-schema.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
+import { SAGA_EVENT_OF } from "./extensions.ts";
+import { dataOf } from "./generated-messages.ts";
 import { maskedLike } from "./masked-like.ts";
 import { type OutlineMessage, outlineOf } from "./outline.ts";
 
@@ -47,7 +49,8 @@ function described(
   redact: (value: JsonValue) => JsonValue,
   components: JsonObject,
 ): JsonObject {
-  const payload = dataSchema === undefined ? inferred(message, seen) : message.payload;
+  const isTyped = dataSchema !== undefined || dataOf(message)[SAGA_EVENT_OF] !== undefined;
+  const payload = isTyped ? message.payload : inferred(message, seen);
   const check = compileSchema({ ...partOf(payload), components });
   const examples = seen
     .map(({ envelope }) => maskedLike(envelope, redact(envelope)))
@@ -68,14 +71,16 @@ function described(
 /** The payload with an inferred schema for the data that the chart does not describe. */
 function inferred(message: JsonObject, seen: readonly TrafficSample[]): JsonValue | undefined {
   const payload = partOf(message.payload);
-  const [envelope, own] = listOf(payload.allOf);
+  const [envelope, own, ...further] = listOf(payload.allOf);
   if (envelope === undefined || own === undefined) return message.payload;
   const schema = inferSchema(seen.map(({ envelope: { data } }) => data ?? {}));
+  const { title } = dataOf(message);
   const data = {
+    ...(title !== undefined && { title }),
     ...schema,
     description: `Inferred from ${seen.length === 1 ? "one envelope" : `${seen.length} envelopes`}; not declared.`,
     "x-inferred": { envelopes: seen.length },
   };
   const properties = { ...partOf(partOf(own).properties), data };
-  return { ...payload, allOf: [envelope, { ...partOf(own), properties }] };
+  return { ...payload, allOf: [envelope, { ...partOf(own), properties }, ...further] };
 }

@@ -1,13 +1,22 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import type { BrokerEndpoint } from "./asyncapi-options.ts";
-import { bindingNameOf } from "./bindings.ts";
+import { serversOfEndpoint } from "./bindings.ts";
+import { withBrokerChannels } from "./broker-channels.ts";
 import { FORMAT } from "./document-format.ts";
 import { reference } from "./document-objects.ts";
-import { GENERATED, httpServer, OUTBOX_SERVER } from "./generated-servers.ts";
-import { type OutlineChannel, type OutlineMessage, outlineOf, PLAIN_JSON_OF } from "./outline.ts";
+import { ACCEPTS, PLAIN_JSON_OF } from "./extensions.ts";
+import { componentsOf, keyOfReference, mapObjects } from "./generated-messages.ts";
+import { httpServer, OUTBOX_SERVER } from "./generated-servers.ts";
+import { unusedName } from "./message-keys.ts";
+import { type OutlineChannel, type OutlineMessage, outlineOf } from "./outline.ts";
 
-/** Add transport details to a project's document: each channel's servers, and the plain JSON form of messages. */
+const POST = { http: { method: "POST", bindingVersion: "0.3.0" } };
+
+/**
+ * Add transport details to a project's document: each topic's servers, the plain JSON form of messages, and the
+ * channels on brokers.
+ */
 export function withTransports(
   document: JsonObject,
   endpoints: readonly BrokerEndpoint[],
@@ -19,44 +28,44 @@ export function withTransports(
   );
   const { asyncapi, info, defaultContentType, servers: _given, ...rest } = plain;
   const head = { asyncapi, info, defaultContentType } as JsonObject;
-  const { servers, namesOf } = planServers(partOf(document.servers), channels, endpoints);
+  const { servers, namesOf } = planServers(document, channels, endpoints);
   const placed = channels.map((channel) => {
     const refs = namesOf(channel).map((name) => reference(`servers/${name}`));
     const object = partOf(partOf(plain.channels)[channel.key]);
     return [channel.key, refs.length === 0 ? object : { ...object, servers: refs }];
   });
-  return { ...head, servers, ...rest, channels: Object.fromEntries(placed), ...FORMAT };
+  const operations = mapObjects(plain.operations, (operation) => {
+    const { address } = channels.find(({ key }) => key === keyOfReference(operation.channel)) ?? {};
+    if (operation.action !== "receive" || address === null) return operation;
+    return { ...operation, bindings: { ...POST, ...partOf(operation.bindings) } };
+  });
+  const topics = { channels: Object.fromEntries(placed), operations };
+  return withBrokerChannels({ ...head, servers, ...rest, ...topics, ...FORMAT }, endpoints);
 }
 
 /**
- * Decide which servers the document lists, and which channels use them. A declared server represents every broker of
- * its protocol; if no intake or relay uses that protocol, the server applies to all channels.
+ * Decide which servers the document lists, and on which of them a topic has its own name as its address. A declared
+ * server that no intake or relay uses applies to all topics.
  */
 function planServers(
-  given: JsonObject,
+  document: JsonObject,
   channels: readonly OutlineChannel[],
   endpoints: readonly BrokerEndpoint[],
 ) {
+  const given = partOf(document.servers);
   const topics = channels.filter(({ address }) => address !== null);
   const isInbound = ({ directions }: OutlineChannel) =>
     directions.includes("receives") || directions.length === 0;
-  const protocolOf = (name: string) => String(partOf(given[name]).protocol).toLowerCase();
-  const isDeclared = (name: string) => partOf(given[name])[GENERATED] === undefined;
-  const isHttp = (name: string) => /^https?$/.test(protocolOf(name));
-  const serves = (name: string, channel: OutlineChannel): boolean => {
-    const binding = bindingNameOf(protocolOf(name));
-    const own = endpoints.filter((endpoint) =>
-      isDeclared(name) ? endpoint.protocol === binding : endpoint.server === name,
-    );
-    if (own.length === 0) return !isHttp(name) || isInbound(channel);
-    return own.some(({ topic }) => topic === channel.address);
-  };
+  const isHttp = (name: string) => /^https?$/i.test(String(partOf(given[name]).protocol));
+  const brokers = endpoints.flatMap((endpoint) => serversOfEndpoint(document, endpoint));
   const names = Object.keys(given);
   const [http, outbox] = [unusedName("http", names), unusedName("queue", names)];
   const inbound = names.some(isHttp) ? [] : topics.filter(isInbound);
   const namesOf = (channel: OutlineChannel): string[] => {
     if (channel.address === null) return [];
-    const found = names.filter((name) => serves(name, channel));
+    const found = names.filter(
+      (name) => !brokers.includes(name) && (!isHttp(name) || isInbound(channel)),
+    );
     if (inbound.includes(channel)) return [http, ...found];
     return found.length === 0 ? [outbox] : found;
   };
@@ -66,12 +75,6 @@ function planServers(
     ...(topics.some((each) => namesOf(each).includes(outbox)) && { [outbox]: OUTBOX_SERVER }),
   };
   return { servers, namesOf };
-}
-
-/** The name, with a numeric suffix if it is taken. */
-export function unusedName(name: string, taken: readonly string[], number = 1): string {
-  const candidate = number === 1 ? name : `${name}-${number}`;
-  return taken.includes(candidate) ? unusedName(name, taken, number + 1) : candidate;
 }
 
 /**
@@ -91,8 +94,11 @@ function withPlainJson(
       (endpoint.types?.includes(message.type) ?? true),
   );
   if (carriers.length === 0) return document;
-  const known = Object.keys(partOf(partOf(document.components).messages));
-  const key = unusedName(`${message.key}.json`, known);
+  const known = componentsOf(document, "messages");
+  const key = unusedName(`${message.key}.json`, Object.keys(known));
+  const accepts = Object.values(known)
+    .map((one) => partOf(one))
+    .find(({ name }) => name === message.type)?.[ACCEPTS];
   const [, own] = listOf(partOf(message.payload).allOf);
   const headers = [...new Set(carriers.flatMap((endpoint) => endpoint.headers ?? []))];
   const object: JsonObject = {
@@ -108,6 +114,7 @@ function withPlainJson(
     }),
     payload: partOf(partOf(own).properties).data ?? {},
     [PLAIN_JSON_OF]: message.type,
+    ...(accepts !== undefined && { [ACCEPTS]: accepts }),
   };
   const inChannel = ["channels", message.channel, "messages", key];
   const described = changeAt(

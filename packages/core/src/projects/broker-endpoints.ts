@@ -1,7 +1,7 @@
 import type { AsyncapiServer, BrokerEndpoint } from "../asyncapi/asyncapi-options.ts";
 import { bindingNameOf } from "../asyncapi/bindings.ts";
 import { brokerServer } from "../asyncapi/generated-servers.ts";
-import { unusedName } from "../asyncapi/with-transports.ts";
+import { unusedName } from "../asyncapi/message-keys.ts";
 import type { Broker, DecodeMessage, EncodeMessage } from "../brokers/broker.ts";
 import type { BrokerAddress } from "../brokers/broker-address.ts";
 import { jsonFormOf } from "../brokers/json-mapping.ts";

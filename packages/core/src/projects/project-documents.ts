@@ -1,6 +1,7 @@
 import { asyncapiDocument } from "../asyncapi/asyncapi-document.ts";
-import type { BrokerEndpoint, InboundRoute } from "../asyncapi/asyncapi-options.ts";
+import type { BrokerEndpoint } from "../asyncapi/asyncapi-options.ts";
 import { asyncapiSystemDocument } from "../asyncapi/asyncapi-system-document.ts";
+import { type KeyedRoute, withContracts } from "../asyncapi/with-contracts.ts";
 import { withTransports } from "../asyncapi/with-transports.ts";
 import type { Chart } from "../charts/chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
@@ -34,41 +35,53 @@ export function machineDocumentOf(
     ...(title === undefined ? {} : { title }),
     ...(description === undefined ? {} : { description }),
   });
-  return withTransports(document, shared.endpoints);
+  return withTransports(withContracts(document, [{ charts: [chart], routes }]), shared.endpoints);
 }
 
 /** The AsyncAPI document of a whole project. */
 export function systemDocumentOf(project: Project): JsonObject {
   const { title, description, apiVersion } = project.documents ?? {};
   const shared = sharedOptions(project);
+  const machines = project.machines
+    .filter(({ document }) => document?.isHidden !== true)
+    .map((machine) => ({
+      chart: parseChart(machine.chart),
+      routes: inboundRoutesOf(project, machineIdOf(machine)),
+      outboundTopic: outboundTopicOf(machine),
+      previous: previousOf(machine)
+        .filter(({ document }) => document?.isHidden !== true)
+        .map((one) => ({ chart: parseChart(one.chart), outboundTopic: outboundTopicOf(one) })),
+      ...machine.document,
+    }));
   const document = asyncapiSystemDocument({
     ...shared,
     name: project.name,
     ...(title === undefined ? {} : { title }),
     ...(description === undefined ? {} : { description }),
     ...(apiVersion === undefined ? {} : { apiVersion }),
-    machines: project.machines
-      .filter(({ document }) => document?.isHidden !== true)
-      .map((machine) => ({
-        chart: parseChart(machine.chart),
-        routes: inboundRoutesOf(project, machineIdOf(machine)),
-        outboundTopic: outboundTopicOf(machine),
-        previous: previousOf(machine)
-          .filter(({ document }) => document?.isHidden !== true)
-          .map((one) => ({ chart: parseChart(one.chart), outboundTopic: outboundTopicOf(one) })),
-        ...machine.document,
-      })),
+    machines,
     topics: project.topics.map(({ name }) => name),
     observers: project.observers,
   });
-  return withTransports(document, shared.endpoints);
+  const contracts = machines.map(({ chart, previous, routes }) => ({
+    charts: [chart, ...previous.map((one) => one.chart)] as const,
+    routes,
+  }));
+  return withTransports(withContracts(document, contracts), shared.endpoints);
 }
 
 /** A machine's inbound routes, sorted so that their declaration order does not affect the document. */
-function inboundRoutesOf({ routes }: Project, machineId: string): InboundRoute[] {
+function inboundRoutesOf({ routes, topics }: Project, machineId: string): KeyedRoute[] {
   return routes
     .filter(({ machine }) => machine === machineId)
-    .map(({ topic, type, event }) => ({ topic, type, event: event ?? defaultEventName(type) }))
+    .map(({ topic, type, event, keyFrom, starts = true }) => ({
+      topic,
+      type,
+      event: event ?? defaultEventName(type),
+      keyFrom,
+      topicKeyFrom: topics.find(({ name }) => name === topic)?.keyFrom,
+      starts,
+    }))
     .sort((one, other) => compare(one.topic, other.topic) || compare(one.type, other.type));
 }
 

@@ -5,6 +5,8 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 export type Document = RouterOutputs["asyncapi"]["get"];
 export type DocumentKind = Document["kind"];
 export type Message = Document["messages"][number];
+/** One event type across all documents. */
+export type EventType = RouterOutputs["asyncapi"]["eventType"];
 /** Recent counts of sent and received events. */
 export type Traffic = RouterOutputs["asyncapi"]["traffic"];
 export type TypeTraffic = Traffic["types"][number];
@@ -18,6 +20,17 @@ export function trafficOf(message: Message, traffic: Traffic | undefined): TypeT
     ({ type, direction, topic }) =>
       type === message.type && direction === message.direction && topic === message.topic,
   );
+}
+
+/** A document's message, with the addresses, keys and schema that all documents give its type. */
+export function messageOfType(message: Message, view: EventType): Message {
+  const keys = view.consumers.flatMap(({ key }) => key ?? []);
+  return {
+    ...message,
+    addresses: view.addresses,
+    keys: [...new Map(keys.map((key) => [JSON.stringify(key), key])).values()],
+    ...(view.imported && { data: view.imported.data, declaredBy: view.imported.name }),
+  };
 }
 
 /** The first message with recent traffic, or else the first message. */

@@ -1,5 +1,6 @@
 import {
   arePagesPublic,
+  completeDocuments,
   type DocsSite,
   docsSite,
   listCurrentDocuments,
@@ -65,7 +66,7 @@ function publicSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<Docs
 async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
   const documents = await listCurrentDocuments(fromPg(pool), { limit: DOCUMENTS_MAX });
   return docsSite(
-    documents
+    completeDocuments(documents)
       .filter(({ kind, isHidden }) => kind !== "import" && !isHidden)
       .map((each) => {
         const document = withoutBrokerHosts(each.document);

@@ -6,10 +6,12 @@ const DEFAULT_INTERVAL_MS = 250;
  */
 const PACE_MS: Readonly<Record<string, number>> = {
   "asyncapi.changes": 2_000,
+  "asyncapi.eventType": 5_000,
   "asyncapi.example": 2_000,
   "asyncapi.get": 2_000,
   "asyncapi.list": 2_000,
   "asyncapi.traffic": 2_000,
+  "asyncapi.types": 2_000,
   "audit.facets": 500,
   "audit.list": 500,
   "audit.verification": 5_000,

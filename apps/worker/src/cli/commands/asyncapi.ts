@@ -6,6 +6,7 @@ import { withDatabase } from "../open-database.ts";
 import { flag, text } from "../options.ts";
 
 const FORMATS = ["json", "yaml"] as const;
+const PROJECTS_MAX = 500;
 const NAMED = ["machine", "system", "service"] as const;
 
 const OPTIONS = {
@@ -66,10 +67,19 @@ async function registeredDocument(
   const { findStoredDocument } = await import("../../services/documents/find-stored-document.ts");
   const { options } = invocation;
   const kind = named === "service" ? "import" : named;
-  const found = await withDatabase(invocation, (sql) =>
-    findStoredDocument(sql, kind, options[named] ?? "", options.version),
-  );
-  return found.document;
+  const { listCurrentDocuments, withOtherProjects } = await import("@sagascope/core/internal");
+  return withDatabase(invocation, async (sql) => {
+    const { version } = options;
+    const { document, project } = await findStoredDocument(
+      sql,
+      kind,
+      options[named] ?? "",
+      version,
+    );
+    if (kind === "import" || version !== undefined) return document;
+    const systems = await listCurrentDocuments(sql, { kind: "system", limit: PROJECTS_MAX });
+    return withOtherProjects(document, project, systems);
+  });
 }
 
 async function documentFromFile({

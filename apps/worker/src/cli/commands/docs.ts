@@ -41,12 +41,16 @@ async function ofDatabase(
   invocation: Invocation,
   hasTraffic: boolean,
 ): Promise<readonly SiteDocument[]> {
-  const { withTraffic, listCurrentDocuments, readDisplayRedaction, sampleEnvelopes } = await import(
-    "@sagascope/core/internal"
-  );
+  const {
+    completeDocuments,
+    withTraffic,
+    listCurrentDocuments,
+    readDisplayRedaction,
+    sampleEnvelopes,
+  } = await import("@sagascope/core/internal");
   return withDatabase(invocation, async (sql) => {
     const all = await listCurrentDocuments(sql, { limit: DOCUMENTS_MAX });
-    const found = all.filter(({ isHidden }) => !isHidden);
+    const found = completeDocuments(all).filter(({ isHidden }) => !isHidden);
     if (!hasTraffic) return found;
     const { shared } = await readDisplayRedaction(sql);
     const described: SiteDocument[] = [];
@@ -64,7 +68,9 @@ async function ofDatabase(
 
 async function ofConfig(file: string, cwd: string): Promise<readonly SiteDocument[]> {
   const { default: path } = await import("node:path");
-  const { machineDocumentOf, systemDocumentOf } = await import("@sagascope/core/internal");
+  const { completeDocuments, machineDocumentOf, systemDocumentOf } = await import(
+    "@sagascope/core/internal"
+  );
   const { loadProject } = await import("../../services/worker/load-project.ts");
   const project = await loadProject(path.resolve(cwd, file));
   const shown = project.machines.filter(({ document }) => document?.isHidden !== true);
@@ -78,5 +84,5 @@ async function ofConfig(file: string, cwd: string): Promise<readonly SiteDocumen
     name: project.name,
     document: systemDocumentOf(project),
   };
-  return [...machines, system];
+  return completeDocuments([...machines, system].map((one) => ({ ...one, project: project.name })));
 }

@@ -1,4 +1,6 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { describeKey } from "../instance-keys.ts";
+import { addressesOf, describeAddress } from "../message-addresses.ts";
 import { type MessageData, messageData } from "../message-data.ts";
 import type { Outline, OutlineMessage } from "../outline.ts";
 import { type Html, html } from "./html.ts";
@@ -6,7 +8,7 @@ import { type Html, html } from "./html.ts";
 const ORIGINS = {
   declared: "as declared",
   inferred: "inferred from recorded envelopes; not declared",
-  named: "the chart names the fields, not their types",
+  named: "no schema is declared, but these fields are known",
   any: "any object: no fields are declared",
 } as const satisfies Record<MessageData["origin"], string>;
 
@@ -29,10 +31,17 @@ function messageArticle(document: JsonObject, message: OutlineMessage): Html {
   const data = messageData(document, message);
   const [example] = message.examples;
   const topic = message.topic ?? "no topic yet";
+  const { keys = [], replies = [], copied = [] } = message;
+  const facts = [
+    ...addressesOf(document, message).map(describeAddress),
+    ...keys.map(describeKey),
+    ...(replies.length > 0 ? [`Replies: ${replies.join(", ")}.`] : []),
+    ...(copied.length > 0 ? [`A reply must copy ${copied.join(" and ")}.`] : []),
+  ];
   return html`<article>
 <h3 id="${anchorOf(message)}"><a href="#${anchorOf(message)}"><code>${message.type}</code></a></h3>
 <p class="sub">${message.summary} Topic <code>${topic}</code>. ${partyWords(message)}${data.isEnvelope ? "CloudEvents 1.0, JSON." : message.contentType}</p>
-${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${fieldsTable(data)}
+${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${facts.map((fact) => html`<p>${fact}</p>`)}${fieldsTable(data)}
 ${example === undefined ? "" : html`<details><summary>Example</summary>${jsonBlock(example)}</details>`}
 ${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>Broker bindings</summary>${jsonBlock(message.bindings)}</details>`}
 </article>

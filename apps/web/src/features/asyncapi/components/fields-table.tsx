@@ -13,7 +13,7 @@ import { CHANGE_CLASS_STYLES } from "./change-mark.tsx";
 const ORIGINS = {
   declared: "as declared",
   inferred: "inferred from recorded envelopes",
-  named: "the chart names the fields, not their types",
+  named: "no schema is declared, but these fields are known",
   any: "any object: no fields are declared",
 } as const satisfies Record<Message["data"]["origin"], string>;
 
@@ -29,7 +29,10 @@ export function FieldsTable(props: {
     <section aria-label="Data">
       <h3 className="flex items-baseline gap-2 px-3.5 pt-2.5 pb-1 text-13 font-semibold">
         <span className="flex-none">{isEnvelope ? "Schema of data" : "Schema of the payload"}</span>
-        <span className="min-w-0 text-12 font-normal text-ink-3">{ORIGINS[origin]}</span>
+        <span className="min-w-0 text-12 font-normal text-ink-3">
+          {ORIGINS[origin]}
+          {origin === "declared" && message.declaredBy && ` by ${message.declaredBy}`}
+        </span>
         {origin === "inferred" && <Chip glyph="info">inferred</Chip>}
         {since && (
           <span className="ml-auto flex-none text-12 font-normal text-ink-3">

@@ -1,3 +1,5 @@
+import { paths } from "@/lib/paths.ts";
+import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";
@@ -5,6 +7,7 @@ import {
   type Changes,
   type Document,
   describePublication,
+  type EventType,
   type Message,
   type Traffic,
   trafficOf,
@@ -13,32 +16,42 @@ import { hashLink } from "../use-hash.ts";
 import { Bindings } from "./channel-card.tsx";
 import { FieldsTable } from "./fields-table.tsx";
 import { MessageExample } from "./message-example.tsx";
+import { MessageFacts } from "./message-facts.tsx";
 
 export function MessageCard(props: {
   readonly message: Message;
   readonly document: Document;
   readonly changes: Changes | undefined;
   readonly traffic: Traffic | undefined;
+  /** Set on the page of the message's type, where the card stands for every document. */
+  readonly ofType?: EventType;
 }) {
-  const { message, document, changes, traffic } = props;
+  const { message, document, changes, traffic, ofType } = props;
+  const verb = message.direction === "sends" ? "sent" : "received";
   const seen = trafficOf(message, traffic);
   return (
     <Card label="Message" className="flex min-h-0 flex-col overflow-hidden">
       <div className="flex-none border-b border-line px-3.5 py-3">
-        <div className="flex items-center gap-2">
+        <div className="flex flex-wrap items-center gap-2">
           <h2 className="mono min-w-0 text-14 font-semibold wrap-anywhere">{message.type}</h2>
-          {message.direction === "sends" ? (
-            <Chip glyph="send">sent</Chip>
-          ) : (
-            <Chip glyph="enter">received</Chip>
+          <Chip glyph={message.direction === "sends" ? "send" : "enter"}>
+            {ofType ? `${verb} by ${document.name}` : verb}
+          </Chip>
+          {!ofType && (
+            <span className="ml-auto flex flex-none items-center gap-1">
+              {message.topic !== null && (
+                <ButtonLink size="sm" kind="ghost" href={paths.eventType(message.type)}>
+                  Producers and consumers
+                </ButtonLink>
+              )}
+              <CopyLink name={message.key} />
+            </span>
           )}
-          <span className="ml-auto">
-            <CopyLink name={message.key} />
-          </span>
         </div>
         <MessageDescription message={message} isMachine={document.kind === "machine"} />
       </div>
       <div className="min-h-0 flex-1 overflow-y-auto">
+        <MessageFacts message={message} repliesTo={ofType?.repliesTo} />
         <FieldsTable message={message} changes={changes} />
         <MessageExample message={message} document={document} seen={seen} />
         <div className="px-3.5 pb-3">
@@ -80,6 +93,8 @@ function MessageDescription(props: { readonly message: Message; readonly isMachi
 
 function ChartUsage({ message }: { readonly message: Message }) {
   const { direction, event, publishedAt, topic } = message;
+  // A command's summary names the service that it goes to.
+  if (message.replies.length > 0) return <>{message.summary} </>;
   if (direction === "sends")
     return <>Published {publishedAt.map(describePublication).join("; ")}. </>;
   if (topic === null) return <>The chart accepts it, but no route delivers it. </>;

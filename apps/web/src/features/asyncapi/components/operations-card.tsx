@@ -178,7 +178,7 @@ function MessageLink(props: {
 }
 
 /** Wraps after the dots of a name, because any part of it may be what tells it from its neighbours. */
-function DottedName({ name }: { readonly name: string }): ReactNode {
+export function DottedName({ name }: { readonly name: string }): ReactNode {
   const end = name.indexOf(".") + 1;
   if (end === 0) return name;
   return (

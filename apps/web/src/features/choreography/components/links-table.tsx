@@ -1,3 +1,4 @@
+import { EventTypeLink } from "@/components/event-type-link.tsx";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
@@ -37,7 +38,9 @@ export function LinksTable({ data }: { readonly data: ChoreographyView }) {
           {rows.map((link) => (
             <Tr key={`${link.from} ${link.to} ${link.topic} ${link.type}`}>
               <Td className="mono font-strong">{mapNodeName(link.from)}</Td>
-              <Td className="mono">{link.type}</Td>
+              <Td className="mono">
+                <EventTypeLink type={link.type} topic={link.topic} />
+              </Td>
               <Td className="text-ink-2">{link.topic}</Td>
               <Td className="mono font-strong">{mapNodeName(link.to)}</Td>
               <Td className="mono text-ink-2">{link.event}</Td>

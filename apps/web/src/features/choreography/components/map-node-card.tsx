@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
+import { EventTypeLink } from "@/components/event-type-link.tsx";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { versionSuffix } from "@/lib/version-words.ts";
 import { ButtonLink, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
-import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import {
   type ChoreographyView,
@@ -72,10 +72,10 @@ export function MapNodeCard(props: {
           )}
         </div>
       )}
-      <Links title="Consumes" links={consumed} place={place} hours={hours}>
+      <Links title="Consumes" links={consumed} hours={hours}>
         {(link) => <NodeLink id={link.from} word="from" onSelect={onSelect} />}
       </Links>
-      <Links title="Publishes" links={published} place={place} hours={hours}>
+      <Links title="Publishes" links={published} hours={hours}>
         {(link) => <NodeLink id={link.to} word="to" onSelect={onSelect} />}
       </Links>
     </Card>
@@ -85,7 +85,6 @@ export function MapNodeCard(props: {
 function Links(props: {
   readonly title: string;
   readonly links: readonly MapLink[];
-  readonly place: MapNode;
   readonly hours: number;
   readonly children: (link: MapLink) => ReactNode;
 }) {
@@ -97,7 +96,9 @@ function Links(props: {
         {props.links.map((link) => (
           <li key={`${link.from} ${link.to} ${link.topic} ${link.type}`} className="py-1 text-12">
             <div className="flex items-baseline gap-2">
-              <TypeName link={link} place={props.place} />
+              <span className="mono min-w-0 flex-1 wrap-anywhere">
+                <EventTypeLink type={link.type} topic={link.topic} />
+              </span>
               <span className="flex-none">
                 {formatCount(link.count)}
                 {link.count > 0 && ` (${formatEventRate(link.count, props.hours)})`}
@@ -118,23 +119,6 @@ function Links(props: {
         ))}
       </ul>
     </div>
-  );
-}
-
-/** An event type's name. For a machine, the name links to the type's entry in the AsyncAPI document. */
-function TypeName({ link, place }: { readonly link: MapLink; readonly place: MapNode }) {
-  const { type, topic } = link;
-  const common = { title: `${type} on ${topic}`, className: "mono min-w-0 flex-1 wrap-anywhere" };
-  if (place.kind !== "machine") return <span {...common}>{type}</span>;
-  return (
-    <span {...common}>
-      <Link
-        href={paths.asyncapiDocument("machine", place.name, { q: type })}
-        className="underline decoration-line-strong underline-offset-2 hover:decoration-ink"
-      >
-        {type}
-      </Link>
-    </span>
   );
 }
 

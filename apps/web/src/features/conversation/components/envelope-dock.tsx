@@ -1,3 +1,4 @@
+import { EventTypeLink } from "@/components/event-type-link.tsx";
 import { formatBytes, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { versionSuffix } from "@/lib/version-words.ts";
@@ -57,7 +58,7 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
   return (
     <section>
       <h2 className="mono mb-1 truncate text-13 font-semibold" title={envelope.type}>
-        {envelope.type}
+        <EventTypeLink type={envelope.type} topic={envelope.topic} />
       </h2>
       <KeyValues
         entries={[

@@ -12,7 +12,7 @@ type Schema = RouterOutputs["deadLetters"]["schema"];
 const ORIGINS = {
   declared: "declared; invalid data is rejected",
   inferred: "inferred from recorded envelopes; not validated",
-  named: "the chart names the fields, not their types",
+  named: "no schema is declared, but these fields are known",
   any: "any object: no fields are declared",
 } as const;
 

@@ -7,7 +7,7 @@ const FIELDS_SHOWN = 12;
 const ORIGINS = {
   declared: "as its schema declares",
   inferred: "inferred from recorded envelopes",
-  named: "the chart names the fields, not their types",
+  named: "no schema is declared, but these fields are known",
   any: "",
 } as const;
 

@@ -9,6 +9,7 @@ import {
   sampleEnvelopes,
   toYamlInThread,
   withConsoleUrl,
+  withOtherProjects,
   withTraffic,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
@@ -16,6 +17,7 @@ import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction, shown } from "../redacted.ts";
 import { DocumentNotFoundError } from "./errors.ts";
+import { listProjectDocuments } from "./list-project-documents.ts";
 import { type MessageExample, messageExample } from "./message-example.ts";
 import { INLINE_CHARACTERS_MAX } from "./run-parser.ts";
 import { type MessageView, viewMessages } from "./view-messages.ts";
@@ -136,11 +138,18 @@ async function loadDocument(
   const stored = await findDocument(sql, kind, name, documentId);
   if (!stored) throw new DocumentNotFoundError(kind, name, documentId);
   if (kind === "import") return { stored, document: stored.document };
-  const [{ shared }, samples] = await Promise.all([
+  const [{ shared }, samples, [current], systems] = await Promise.all([
     readRedaction(prisma),
     sampleEnvelopes(sql, stored.passages),
+    listDocumentVersions(sql, kind, name, 1),
+    listProjectDocuments(prisma),
   ]);
-  const own = consoleUrl ? withConsoleUrl(stored.document, consoleUrl) : stored.document;
+  const whole = withOtherProjects(
+    stored.document,
+    stored.project,
+    current?.id === stored.id ? systems : [],
+  );
+  const own = consoleUrl ? withConsoleUrl(whole, consoleUrl) : whole;
   return { stored, document: withTraffic(own, samples, (value) => shown(value, shared).value) };
 }
 

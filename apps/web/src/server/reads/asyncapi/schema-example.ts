@@ -71,7 +71,10 @@ export function exampleOf(
  * Call `run`, or return undefined if it needs too much CPU time. Node can only limit elapsed time, so if the timeout
  * was caused by a busy machine, `run` is retried with a longer timeout.
  */
-function withinCpuLimit<Result>(run: () => Result, timeout = 1.5 * CPU_MAX_MS): Result | undefined {
+export function withinCpuLimit<Result>(
+  run: () => Result,
+  timeout = 1.5 * CPU_MAX_MS,
+): Result | undefined {
   const before = process.cpuUsage();
   try {
     return runInNewContext("run()", { run }, { timeout }) as Result;

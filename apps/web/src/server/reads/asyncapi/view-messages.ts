@@ -1,7 +1,14 @@
 import { defaultEventName, type JsonObject, type JsonValue } from "@sagascope/core";
 import { type PublicationSpec, parseChart, publicationsOf } from "@sagascope/core/charts";
 import type { StoredDocument } from "@sagascope/core/internal";
-import { type MessageData, messageData, type OutlineMessage } from "@sagascope/core/internal";
+import {
+  addressesOf,
+  fieldOf,
+  type MessageAddress,
+  type MessageData,
+  messageData,
+  type OutlineMessage,
+} from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
 import { readLabels } from "../charts/chart-labels.ts";
 
@@ -22,6 +29,13 @@ export interface MessageView
     | "plainJson"
   > {
   readonly data: MessageData;
+  /** The project or service that declares `data`, if it is not the document's own. */
+  readonly declaredBy: string | undefined;
+  readonly addresses: readonly MessageAddress[];
+  readonly keys: readonly KeyView[];
+  readonly replies: readonly string[];
+  /** The attributes that a reply must copy. */
+  readonly copied: readonly string[];
   readonly bindings: JsonObject;
   readonly examples: readonly JsonValue[];
   /** The chart event that the message maps to. */
@@ -33,6 +47,13 @@ export interface MessageView
     readonly stateLabel?: string;
     readonly eventLabel?: string | null;
   }[];
+}
+
+/** The field that selects a machine's instance, and the one that is used if an event lacks it. */
+export interface KeyView {
+  readonly machine: string;
+  readonly field: string;
+  readonly fallback: string | undefined;
 }
 
 const ROUTES_MAX = 1_000;
@@ -61,6 +82,15 @@ export async function viewMessages(
     examples: message.examples,
     plainJson: message.plainJson,
     data: messageData(document, message),
+    declaredBy: message.declaredBy,
+    addresses: addressesOf(document, message),
+    keys: (message.keys ?? []).map(({ machine, location, fallback }) => ({
+      machine,
+      field: fieldOf(location),
+      fallback: fallback && fieldOf(fallback),
+    })),
+    replies: message.replies ?? [],
+    copied: message.copied ?? [],
     event:
       message.direction === "receives"
         ? events.find(({ topic, type }) => topic === message.topic && type === message.type)?.event

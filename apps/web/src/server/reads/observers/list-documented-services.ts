@@ -1,6 +1,4 @@
-import type { JsonObject } from "@sagascope/core";
 import {
-  type BrokerTopic,
   brokerTopicsOf,
   type DocumentedService,
   type Passage,
@@ -8,6 +6,7 @@ import {
   withBrokerTopics,
 } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
+import { listProjectDocuments } from "../asyncapi/list-project-documents.ts";
 
 const DOCUMENTS_MAX = 500;
 
@@ -29,33 +28,10 @@ export async function listImportedPassages(
     orderBy: [{ name: "asc" }, { currentAt: "desc" }],
     take: DOCUMENTS_MAX,
   });
-  const known = imports.length === 0 ? [] : await listBrokerTopics(prisma);
+  const systems = imports.length === 0 ? [] : await listProjectDocuments(prisma);
+  const known = systems.flatMap(({ document }) => brokerTopicsOf(document));
   return imports.map(({ name, passages }) => ({
     name,
     passages: withBrokerTopics(passages as unknown as Passage[], known),
   }));
-}
-
-/** Cached by content, because the projects' documents are large and change only with a deploy. */
-let cached: { readonly hashes: string; readonly topics: readonly BrokerTopic[] } | undefined;
-
-async function listBrokerTopics(prisma: PrismaClient): Promise<readonly BrokerTopic[]> {
-  const current = await prisma.asyncapiDocument.findMany({
-    where: { kind: "system" },
-    select: { id: true, contentHash: true },
-    distinct: ["name"],
-    orderBy: [{ name: "asc" }, { currentAt: "desc" }],
-    take: DOCUMENTS_MAX,
-  });
-  const hashes = current.map(({ contentHash }) => contentHash).join();
-  if (cached?.hashes === hashes) return cached.topics;
-  const rows = await prisma.asyncapiDocument.findMany({
-    where: { id: { in: current.map(({ id }) => id) } },
-    select: { document: true },
-  });
-  cached = {
-    hashes,
-    topics: rows.flatMap(({ document }) => brokerTopicsOf(document as JsonObject)),
-  };
-  return cached.topics;
 }

@@ -47,7 +47,7 @@ async function findConsumed(
     toHit(text, type, {
       id: `${topic} ${type} ${sink}`,
       subtitle: `${sink} consumes it from ${topic}`,
-      href: paths.asyncapiOf(sink),
+      href: paths.eventType(type),
     }),
   );
 }
@@ -67,7 +67,7 @@ async function findPublished(prisma: PrismaClient, text: string): Promise<Search
       toHit(text, type, {
         id: `${type} by ${machineId}`,
         subtitle: `${machineId} publishes it`,
-        href: paths.asyncapiOf(machineId),
+        href: paths.eventType(type),
       }),
     ),
   );
@@ -90,7 +90,7 @@ async function findDocumented(prisma: PrismaClient, text: string): Promise<Searc
       toHit(text, type, {
         id: `${topic} ${type} ${name}`,
         subtitle: `${name} publishes it on ${topic}, according to its AsyncAPI document`,
-        href: paths.asyncapiDocument("import", name),
+        href: paths.eventType(type),
       }),
     ),
   );

@@ -9,7 +9,9 @@ import { z } from "zod";
 import { importService } from "../../documents/import-service.ts";
 import { getChanges } from "../../reads/asyncapi/get-changes.ts";
 import { getDocument, getMessageExample } from "../../reads/asyncapi/get-document.ts";
+import { getEventType } from "../../reads/asyncapi/get-event-type.ts";
 import { listDocuments } from "../../reads/asyncapi/list-documents.ts";
+import { listEventTypes } from "../../reads/asyncapi/list-event-types.ts";
 import { listTraffic } from "../../reads/asyncapi/list-traffic.ts";
 import { validateDocument } from "../../reads/asyncapi/validate-document.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
@@ -50,6 +52,14 @@ export const asyncapiRouter = router({
   traffic: readProcedure()
     .input(subject)
     .query(({ ctx, input }) => listTraffic(ctx, input.kind, input.name)),
+
+  /** The names of all event types. */
+  types: readProcedure().query(({ ctx }) => listEventTypes(ctx.prisma)),
+
+  /** One event type across all documents. Callers share a result only if their roles have the same machines. */
+  eventType: readProcedure()
+    .input(z.object({ type: z.string().min(1).max(2_000) }))
+    .query(({ ctx, input }) => getEventType(ctx, input.type, ctx.actor.machines !== undefined)),
 
   /** Import an external service's document. */
   import: protectedProcedure("administer")

@@ -15,12 +15,14 @@ const FROM = `
  */
 const ORDER = "d.current_at DESC, d.chart_id DESC, d.id DESC";
 
-/** $1 kind or null, $2 limit */
+/** $1 kind or null, $2 limit, $3 an event type as JSON, or null */
 const LIST_CURRENT = `
   SELECT * FROM (
     SELECT DISTINCT ON (d.kind, d.name) ${COLUMNS}, d.document, d.passages ${FROM}
     WHERE ($1::text IS NULL OR d.kind = $1) ORDER BY d.kind, d.name, ${ORDER}
-  ) current ORDER BY kind, name LIMIT $2`;
+  ) current
+  WHERE $3::text IS NULL OR strpos(passages::text, $3) > 0
+  ORDER BY kind, name LIMIT $2`;
 
 /** $1 kind, $2 name, $3 limit */
 const LIST_VERSIONS = `
@@ -53,12 +55,18 @@ export interface StoredDocument extends DocumentVersion {
   readonly passages: readonly Passage[];
 }
 
-/** The current version of every document, by kind and name. */
-export function listCurrentDocuments(
+/** The current version of every document, by kind and name. With `type`, only those that send or receive it. */
+export async function listCurrentDocuments(
   sql: Sql,
-  filter: { readonly kind?: DocumentKind; readonly limit: number },
+  filter: { readonly kind?: DocumentKind; readonly type?: string; readonly limit: number },
 ): Promise<StoredDocument[]> {
-  return sql.query("list documents", LIST_CURRENT, [filter.kind ?? null, filter.limit]);
+  const { kind = null, type, limit } = filter;
+  // The text is searched, because PostgreSQL's JSON functions refuse an imported name that contains NUL.
+  const values = [kind, limit, type === undefined ? null : JSON.stringify(type)];
+  const rows = await sql.query<StoredDocument>("list documents", LIST_CURRENT, values);
+  return rows.filter(
+    ({ passages }) => type === undefined || passages.some((one) => one.type === type),
+  );
 }
 
 /** The stored versions of a document, the current one first. */

@@ -9,15 +9,18 @@ import { listUndocumented } from "./list-undocumented.ts";
 import { upgradeDocument } from "./upgrade-document.ts";
 import { writeDocument } from "./write-document.ts";
 
+const LIST_KEYS = `SELECT name, key_from AS "keyFrom" FROM sagascope.topic WHERE key_from IS NOT NULL`;
+
 /**
  * Store a project's documents: one for each machine's current chart, one for the whole system, and one for each older
  * chart version that has none yet, using the current routes.
  */
 export async function registerDocuments(
   sql: Sql,
-  project: Project,
+  declared: Project,
   charts: readonly ChartRecord[],
 ): Promise<void> {
+  const project = await withStoredKeys(sql, declared);
   for (const machine of project.machines) {
     const machineId = machineIdOf(machine);
     const facts = { project: project.name, isHidden: machine.document?.isHidden ?? false };
@@ -37,6 +40,20 @@ export async function registerDocuments(
   const system = documentRecord("system", project.name, systemDocumentOf(project));
   await upgradeDocument(sql, system);
   await writeDocument(sql, system, { project: project.name, isCurrent: true });
+}
+
+/** A topic's `keyFrom` is set by the project that owns it, and applies to every project's routes. */
+async function withStoredKeys(sql: Sql, project: Project): Promise<Project> {
+  const stored = await sql.query<{ name: string; keyFrom: string }>(
+    "list topic keys",
+    LIST_KEYS,
+    [],
+  );
+  const topics = project.topics.map((topic) => ({
+    ...topic,
+    ...stored.find(({ name }) => name === topic.name),
+  }));
+  return { ...project, topics };
 }
 
 /**

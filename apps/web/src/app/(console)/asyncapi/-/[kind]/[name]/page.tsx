@@ -1,6 +1,7 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { DocumentPage } from "@/features/asyncapi/document-page.tsx";
+import { EventTypePage } from "@/features/asyncapi/event-type-page.tsx";
 import { Page } from "@/features/shell/page.tsx";
 import { decodeSegment, paths } from "@/lib/paths.ts";
 
@@ -12,15 +13,15 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 /**
  * `/asyncapi/-/system/{project}` and `/asyncapi/-/import/{service}`. Takes the same query parameters as a machine's
- * AsyncAPI page.
+ * AsyncAPI page. `/asyncapi/-/type/{type}?q=` shows an event type.
  */
 export default async function Document({ params }: Props) {
   const { kind, name } = await params;
-  if (kind !== "system" && kind !== "import") notFound();
+  if (kind !== "system" && kind !== "import" && kind !== "type") notFound();
   const label = decodeSegment(name);
   return (
     <Page layout="fit" crumbs={[{ label: "AsyncAPI", href: paths.asyncapi() }, { label }]}>
-      <DocumentPage kind={kind} name={label} />
+      {kind === "type" ? <EventTypePage type={label} /> : <DocumentPage kind={kind} name={label} />}
     </Page>
   );
 }

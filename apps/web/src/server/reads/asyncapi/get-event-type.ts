@@ -1,0 +1,163 @@
+import {
+  addressesOf,
+  brokerTopicsOf,
+  listCurrentDocuments,
+  type MessageAddress,
+  type MessageData,
+  messageData,
+  outlineOf,
+  type ProjectDocument,
+  type StoredDocument,
+  sampleEnvelopes,
+  withBrokerTopics,
+  withConsoleUrl,
+  withOtherProjects,
+} from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
+import { checkRecentEvents, type DeclaredMessage } from "./check-recent-events.ts";
+import type { DocumentSource } from "./get-document.ts";
+import { listProjectDocuments } from "./list-project-documents.ts";
+import { listFeeds, listObservers, listSubscribers, type TypeParty } from "./list-type-parties.ts";
+
+/** Everything that the projects and imported services say about one event type. */
+export interface EventTypeView extends ReturnType<typeof checkRecentEvents> {
+  /** The document whose message stands for the type: a producer's, if there is one. Null if none has the type. */
+  readonly source: {
+    readonly kind: "machine" | "import";
+    readonly name: string;
+    readonly message: string;
+  } | null;
+  /** The data as an imported producer declares it, if `source` is only a consumer. */
+  readonly imported: { readonly name: string; readonly data: MessageData } | null;
+  readonly producers: readonly TypeParty[];
+  readonly consumers: readonly TypeParty[];
+  readonly addresses: readonly MessageAddress[];
+  /** The commands that this type replies to. */
+  readonly repliesTo: readonly string[];
+  readonly openLetters: number;
+}
+
+interface Mention extends DeclaredMessage {
+  readonly stored: StoredDocument;
+  readonly isSent: boolean;
+}
+
+const DOCUMENTS_MAX = 500;
+
+/**
+ * Collect an event type from the current documents and routes, and check its recent events.
+ *
+ * @param isLimited - whether the caller's role is limited to machines, and so cannot read feeds
+ */
+export async function getEventType(
+  { prisma, pool, consoleUrl }: DocumentSource,
+  type: string,
+  isLimited: boolean,
+): Promise<EventTypeView> {
+  const sql = fromPg(pool);
+  const [documents, systems, observers, openLetters] = await Promise.all([
+    listCurrentDocuments(sql, { type, limit: DOCUMENTS_MAX }),
+    listProjectDocuments(prisma),
+    listObservers(prisma, type),
+    prisma.deadLetter.count({ where: { eventType: type, resolvedAt: null } }),
+  ]);
+  const mentions = documents.flatMap((stored) => mentionsIn(stored, type, systems));
+  const topics = [
+    ...new Set([...mentions.flatMap((one) => one.topics), ...observers.map((one) => one.topic)]),
+  ];
+  const [subscribers, feeds, samples] = await Promise.all([
+    listSubscribers(prisma, type, topics),
+    isLimited ? [] : listFeeds(prisma, type, topics),
+    sampleEnvelopes(
+      sql,
+      topics.map((topic) => ({ topic, type, direction: "sends" })),
+    ),
+  ]);
+  const ofMachines = mentions.filter(({ stored }) => stored.kind === "machine");
+  const ofImports = mentions.filter(({ stored }) => stored.kind === "import");
+  const [source] = [...byAuthority(ofMachines), ...byAuthority(ofImports)];
+  const [producer] = byAuthority(ofImports).filter((one) => one.isSent && hasFields(one));
+  const senders = [...ofMachines, ...ofImports].filter(({ isSent }) => isSent).map(partyOf);
+  return {
+    source: source
+      ? {
+          kind: source.stored.kind === "import" ? "import" : "machine",
+          name: source.name,
+          message: source.message.key,
+        }
+      : null,
+    imported:
+      producer && !source?.isSent
+        ? { name: producer.name, data: messageData(producer.document, producer.message) }
+        : null,
+    producers: [
+      ...senders,
+      ...observers.filter(({ name }) => senders.every((one) => one.name !== name)),
+    ],
+    consumers: [
+      ...subscribers.filter(({ kind }) => kind === "machine"),
+      ...ofImports.filter(({ isSent }) => !isSent).map(partyOf),
+      ...subscribers.filter(({ kind }) => kind === "relay"),
+      ...feeds,
+    ],
+    addresses: listAddresses(ofMachines, systems, consoleUrl),
+    repliesTo: commandsOf(mentions, type),
+    openLetters,
+    ...checkRecentEvents(byAuthority(mentions), samples),
+  };
+}
+
+/** An imported document may name a broker's queue, which stands for the topic behind it. */
+function mentionsIn(
+  stored: StoredDocument,
+  type: string,
+  systems: readonly ProjectDocument[],
+): Mention[] {
+  const { kind, name, document } = stored;
+  if (kind === "system") return [];
+  const known = kind === "import" ? systems.flatMap((one) => brokerTopicsOf(one.document)) : [];
+  return outlineOf(document).messages.flatMap((message) => {
+    const { topic, direction } = message;
+    if (message.type !== type || topic === null) return [];
+    const topics = withBrokerTopics([{ topic, type, direction }], known).map((one) => one.topic);
+    return { stored, name, document, message, topics, isSent: direction === "sends" };
+  });
+}
+
+/** Producers first, and among equals those that declare a schema. */
+function byAuthority(mentions: readonly Mention[]): Mention[] {
+  const rankOf = ({ isSent, document, message }: Mention) =>
+    2 * Number(isSent) + Number(messageData(document, message).origin === "declared");
+  return mentions.toSorted((one, other) => rankOf(other) - rankOf(one));
+}
+
+function hasFields({ document, message }: Mention): boolean {
+  return messageData(document, message).fields.length > 0;
+}
+
+function partyOf({ stored: { kind, name, project }, topics }: Mention): TypeParty {
+  return { kind: kind === "import" ? kind : "machine", name, project, topic: topics.at(-1) ?? "" };
+}
+
+/** Nobody sends from outside what a machine publishes on the same topic, so those addresses are left out. */
+function listAddresses(
+  mentions: readonly Mention[],
+  systems: readonly ProjectDocument[],
+  consoleUrl: string | undefined,
+): MessageAddress[] {
+  const published = mentions.flatMap(({ isSent, topics }) => (isSent ? topics : []));
+  const addresses = mentions
+    .filter(({ isSent, message }) => isSent || !published.includes(`${message.topic}`))
+    .flatMap(({ stored, document, message }) => {
+      const whole = withOtherProjects(document, stored.project, systems);
+      return addressesOf(consoleUrl ? withConsoleUrl(whole, consoleUrl) : whole, message);
+    });
+  return [...new Map(addresses.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+function commandsOf(mentions: readonly Mention[], reply: string): string[] {
+  const commands = mentions
+    .flatMap(({ document }) => outlineOf(document).messages)
+    .filter(({ replies }) => replies?.includes(reply));
+  return [...new Set(commands.map(({ type }) => type))];
+}
