@@ -175,7 +175,7 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     expect(await list(DEPLOYMENTS)).toEqual(before);
   });
 
-  it("adds an autoscaler based on the waiting work when an upgrade enables worker autoscaling", async () => {
+  it("adds an autoscaler based on the delivery backlog when an upgrade enables worker autoscaling", async () => {
     await release(
       "shop:3",
       "worker.autoscaling.enabled=true",
@@ -183,7 +183,7 @@ describe.skipIf(isMissing)(title, { timeout: SLOW_MS }, () => {
     );
     const scalers = await list("/apis/autoscaling/v2/namespaces/shop/horizontalpodautoscalers");
     const metric = {
-      name: "sagascope_work_waiting",
+      name: "sagascope_deliveries_waiting",
       selector: { matchLabels: { project: "shop" } },
     };
     expect(scalers).toMatchObject([

@@ -46,6 +46,6 @@ worker:
     enabled: false
     minReplicas: 2
     maxReplicas: 8
-    metric: sagascope_work_waiting
+    metric: sagascope_deliveries_waiting
     matchLabels: {}
     backlogPerWorker: 1000

@@ -66,16 +66,18 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     ...healthGauges(facts, ageOf),
     ...inputGauges(facts.inputs, ageOf),
     {
-      name: "sagascope_work_waiting",
-      help: "Due deliveries, timers and calls that wait for a worker, each counted up to 100,000",
-      labels: ["project"],
-      values: facts.waiting.map(({ project, waiting }) => [{ project }, waiting]),
-    },
-    {
       name: "sagascope_deliveries_waiting",
-      help: "Pending deliveries, counted up to the oldest 100,000",
+      help: "Pending deliveries, and due calls and timers, each counted up to 100,000",
       labels: ["project", "topic", "sink", "kind"],
-      values: rows.map(([labels, { waiting }]) => [labels, waiting]),
+      values: [
+        ...rows.map(([labels, { waiting }]) => [labels, waiting] as const),
+        // Workers are scaled by this gauge, so it must also rise when their call slots are full.
+        ...facts.waiting.flatMap(({ project, ...counts }) =>
+          Object.entries(counts).map(
+            ([kind, count]) => [{ project, topic: "", sink: "", kind }, count] as const,
+          ),
+        ),
+      ],
     },
     {
       name: "sagascope_deliveries_retrying",

@@ -58,7 +58,7 @@ describe("metrics", () => {
   it("report dead letters, backlog and its age, leases, and retried deliveries [OPS-01] [OPS-09]", () => {
     expect(valuesOf("sagascope_dead_letters_total")).toEqual([2]);
     expect(valuesOf("sagascope_dead_letters_open")).toEqual([1]);
-    expect(valuesOf("sagascope_deliveries_waiting")).toEqual([1]);
+    expect(valuesOf("sagascope_deliveries_waiting").filter(Boolean)).toEqual([1]);
     expect(valuesOf("sagascope_oldest_delivery_seconds")).toHaveLength(1);
     expect(valuesOf("sagascope_shards_leased")).toEqual([0]);
     expect(valuesOf("sagascope_calls_leased")).toEqual([1]);
@@ -126,8 +126,6 @@ describe("metrics", () => {
     const [past, future] = [new Date(0), new Date(Date.now() + 3_600_000)];
     const idle = { project: "idle", topic: "in", sink: "pay", kind: "queue" };
     await prisma.subscription.create({ data: { ...idle, type: "t" } });
-    const eventSeq = await seedEvent(prisma, { id: "retried", type: "t", subject: "r" });
-    await seedDelivery(prisma, { sink: "pay", subject: "r", eventSeq, dueAt: future });
     const calls = {
       due: {},
       large: { queue: "large" },
@@ -141,9 +139,11 @@ describe("metrics", () => {
     for (const [subject, dueAt] of Object.entries({ past, future }))
       await seedTimer(prisma, { machineId: "pay", subject, label: "after.1", state: "a", dueAt });
     text = await (await get(await tokenFor("metrics"))).text();
-    // One delivery, three calls and one timer.
-    expect(valuesOf("sagascope_work_waiting").filter(Boolean)).toEqual([5]);
-    expect(text).toContain('sagascope_work_waiting{project="idle"} 0');
+    expect(text).toMatch(/^sagascope_deliveries_waiting\{.*kind="call"\} 3$/m);
+    expect(text).toMatch(/^sagascope_deliveries_waiting\{.*kind="timer"\} 1$/m);
+    expect(text).toContain(
+      'sagascope_deliveries_waiting{project="idle",topic="",sink="",kind="call"} 0',
+    );
     expect(text).toContain('sagascope_calls_leased{project="idle"} 0');
     expect(text).toContain(
       'sagascope_deliveries_waiting{project="idle",topic="in",sink="pay",kind="queue"} 0',

@@ -13,18 +13,19 @@ const AWAITS_SLOT = `
   status = 'pending' AND NOT ${CALL_IS_LIMITED} AND (leased_until IS NULL OR leased_until <= statement_timestamp())`;
 
 const MEASURE = `
-  SELECT project, (${countDue("delivery")} + ${countDue("timer")} + ${countDue("effect", AWAITS_SLOT)})::int AS waiting
+  SELECT project, ${countDue("effect", AWAITS_SLOT)}::int AS call, ${countDue("timer")}::int AS timer
   FROM (SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.machine_version
         UNION SELECT project FROM sagascope.subscription UNION SELECT project FROM sagascope.worker) p
   ORDER BY 1`;
 
 export interface WaitingWork {
   readonly project: string;
-  readonly waiting: number;
+  readonly call: number;
+  readonly timer: number;
 }
 
 /**
- * Count every project's due deliveries, timers and calls, for autoscaling. Work that waits for a retry or for its service's
+ * Count every project's due calls and timers, for autoscaling. A call that waits for a retry or for its service's
  * limits is left out, because more workers would not start it sooner.
  */
 export function measureWaitingWork(sql: Sql): Promise<readonly WaitingWork[]> {
