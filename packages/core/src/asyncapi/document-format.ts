@@ -40,7 +40,7 @@ export function inSecondFormat(document: JsonObject): JsonObject {
   const shared = withConsumerSchemas(document);
   if (formatOf(document) === 1) return shared;
   const operations = mapObjects(shared.operations, withoutAddressBindings);
-  if (formatOf(document) === 2) return { ...shared, operations };
+  if (formatOf(document) === 2) return { ...withoutTitles(shared), operations };
   const plain = mapComponents(withoutTitles(shared), "messages", (message) => {
     const isSagaEvent = dataOf(message)[SAGA_EVENT_OF] !== undefined;
     const untyped = isSagaEvent ? withData(shared, message, { type: "object" }) : message;

@@ -1,6 +1,7 @@
-import type { JsonObject } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
-import { dataOf, mapComponents, withData } from "./generated-messages.ts";
+import { DEFINITIONS } from "../schemas/schema-parts.ts";
+import { dataOf, mapComponents, mapObjects, withData } from "./generated-messages.ts";
 import { without } from "./with-traits.ts";
 
 /** A name that code generators can use for a class: `order.paid` becomes `OrderPaid`. */
@@ -20,15 +21,38 @@ export function withTitles(document: JsonObject): JsonObject {
     taken.add(title);
     return { title, ...schema };
   };
-  return changeSchemas(document, titled);
+  // Schemas often repeat a definition, such as an order's line. Equal ones share its name, and so one model.
+  const texts = new Map<string, string>();
+  return changeDefinitions(changeSchemas(document, titled), (definition, name, key) => {
+    const text = JSON.stringify(definition).replaceAll(`/schemas/${key}`, "");
+    if (!texts.has(name)) texts.set(name, text);
+    const isUsable = /^\p{L}/u.test(name) && !taken.has(name) && texts.get(name) === text;
+    return isUsable && definition.$ref === undefined ? { title: name, ...definition } : definition;
+  });
 }
 
 /** The inverse of {@link withTitles}. */
 export function withoutTitles(document: JsonObject): JsonObject {
-  return changeSchemas(document, (schema, name) => {
+  const plain = changeDefinitions(document, (definition, name) =>
+    definition.title === name ? without(definition, ["title"]) : definition,
+  );
+  return changeSchemas(plain, (schema, name) => {
     const [title, generated] = [String(schema.title), titleOf(name)];
     const isGenerated = title.startsWith(generated) && /^\d*$/.test(title.slice(generated.length));
     return isGenerated ? without(schema, ["title"]) : schema;
+  });
+}
+
+function changeDefinitions(
+  document: JsonObject,
+  change: (definition: JsonObject, name: string, key: string) => JsonObject,
+): JsonObject {
+  return mapComponents(document, "schemas", (schema, key) => {
+    const changed = DEFINITIONS.filter((word) => isJsonObject(schema[word])).map((word) => [
+      word,
+      mapObjects(schema[word], (definition, name) => change(definition, name, key)),
+    ]);
+    return { ...schema, ...Object.fromEntries(changed) };
   });
 }
 
