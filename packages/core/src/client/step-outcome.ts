@@ -3,6 +3,7 @@
 import type { Chart } from "../charts/chart.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { isJsonObject } from "../kernel/json.ts";
+import { valueAt } from "../kernel/json-pointer.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import { leavesOf } from "../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../ports/records.ts";
@@ -94,7 +95,7 @@ export function findPendingOutcome(
 }
 
 function willCompensate(saga: Position): boolean {
-  return isJsonObject(Object(saga.snapshot).context?.cancellation) || hasFailedInGroup(saga);
+  return isJsonObject(valueAt(saga.snapshot, "/context/cancellation")) || hasFailedInGroup(saga);
 }
 
 function entriesOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {

@@ -23,7 +23,8 @@ export interface Question {
 /** What a lookup has found, and the outcome that this gives the attempt. */
 export type Reply =
   | { readonly found: "nothing" }
-  | { readonly found: Exclude<Found, "nothing">; readonly outcome: EffectOutcome }
+  | { readonly found: Exclude<Found, "nothing" | "pending">; readonly outcome: EffectOutcome }
+  | { readonly found: "pending"; readonly outcome: EffectOutcome; readonly data?: unknown }
   | { readonly found: "failure"; readonly outcome: EffectOutcome; readonly thrown: unknown };
 
 const FINDINGS: readonly unknown[] = ["applied", "refused", "pending", "nothing"] satisfies Found[];
@@ -68,9 +69,9 @@ export async function askProvider(
     return { found: "failure", outcome: { kind: "failed", error: failure }, thrown: error };
   }
   if (found === "applied") return { found, outcome };
-  if (found === "refused") return failed(found, new LookupRefusedError(effect.src));
+  if (found === "refused") return { found, outcome: failed(new LookupRefusedError(effect.src)) };
   return found === "pending"
-    ? failed(found, new LookupPendingError(effect.src, data))
+    ? { found, outcome: failed(new LookupPendingError(effect.src, data)), data }
     : { found: "nothing" };
 }
 
@@ -98,6 +99,6 @@ export async function recordReply(
     await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
 }
 
-function failed(found: "refused" | "pending", error: Error): Reply {
-  return { found, outcome: { kind: "failed", error } };
+function failed(error: Error): EffectOutcome {
+  return { kind: "failed", error };
 }

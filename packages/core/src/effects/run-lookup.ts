@@ -42,8 +42,7 @@ export async function runLookup(
   const { commandId = "" } = effect;
   const after = asks.errorCount ?? attempts;
   await recordReply(deps, asked, reply, { after, commandId, refusal }, control);
-  if (reply.found === "pending")
-    await startFollowUp(deps, asked, { after, data: Object(reply.outcome).error.data });
+  if (reply.found === "pending") await startFollowUp(deps, asked, { after, data: reply.data });
   const paused =
     outcome && isPaused
       ? await whenAvailable(control.signal, () => findPausedCall(deps, effect, id))

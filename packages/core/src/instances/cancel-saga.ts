@@ -1,6 +1,7 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { valueAt } from "../kernel/json-pointer.ts";
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
 import {
   isIrreversible,
@@ -37,8 +38,9 @@ export function endsCancelled(machine: CompiledMachine, step: StepResult): boole
  */
 export function whyTooLate({ pivot, steps }: SagaModel, snapshot: JsonValue): string | undefined {
   const { value, context } = snapshot as JsonObject;
+  const results = valueAt(context, "/results");
   const hasResult = ({ name }: ModelStep): boolean =>
-    Object.hasOwn(Object((context as JsonObject).results), name);
+    isJsonObject(results) && Object.hasOwn(results, name);
   const stage = activeStageOf(value);
   // A migration can put a saga after the pivot without the pivot's result.
   const isBeyond = steps.some((one) => one.isAfterPivot && (one.group ?? one.name) === stage);

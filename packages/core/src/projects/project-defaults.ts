@@ -1,6 +1,7 @@
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
+import { valueAt } from "../kernel/json-pointer.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
@@ -87,7 +88,7 @@ function defaultRoutes(machine: MachineDefinition, topic: string): Route[] {
   const { id } = parseChart(machine.chart);
   const { startEvent = START_EVENT } = machine.logic;
   // `requireMachineCode` reports the versions that belong to no machine, or to another.
-  const versions = versionsOf(machine).filter(({ chart }) => Object(chart).id === id);
+  const versions = versionsOf(machine).filter(({ chart }) => valueAt(chart, "/id") === id);
   const routes = versions.flatMap((version) => {
     const chart = parseChart(version.chart);
     const replies = replyTypesOf(requestsOf(chart));

@@ -71,7 +71,8 @@ export async function keepPossible(
       const { outcome, refusals } = Object(dryRun?.result);
       const isAllowed = dryRun?.status === "done" && outcome !== "duplicate" && !refusals.length;
       // A job selects only open dead letters, although a single command may also name a resolved one.
-      const { letterId } = Object(move.needs?.requestFor(members)?.target);
+      const target = move.needs?.requestFor(members)?.target;
+      const letterId = target && "letterId" in target ? target.letterId : undefined;
       const letter = members.flatMap(({ letters }) => letters).find(({ id }) => id === letterId);
       if (move.kind === "job" && letter?.resolution) continue;
       if (await (move.appliesTo?.(family) ?? isAllowed)) possible.add(move);

@@ -1,5 +1,5 @@
 import type { ErrorRecord, JsonObject, LedgerEntry } from "@sagascope/core";
-import { errorChainText, progressOf, type StepProgress } from "@sagascope/core/internal";
+import { errorChainText, partOf, progressOf, type StepProgress } from "@sagascope/core/internal";
 import {
   hasAcceptedCancellation,
   hasTimedOut,
@@ -35,7 +35,7 @@ export function buildSagaRun(records: RunRecords, mask: (error: string) => strin
       calls: calls.get(step.name) ?? [],
     }),
   );
-  const wasCompleted = Object(contextOf(records).cancellation).step === SAGA_STATES.completed;
+  const wasCompleted = partOf(contextOf(records).cancellation).step === SAGA_STATES.completed;
   const furthest =
     instance.phase === "completed" || wasCompleted
       ? all.length
@@ -86,10 +86,12 @@ function outcomeOf({
 }: StepFacts): Pick<StepRun, "tolerated" | "endedBy" | "hasTimedOut" | "isPassedOver"> {
   if (hasTimedOut(step, result)) return { hasTimedOut: true };
   if (step.kind === "wait" && step.namesEvent)
-    return { endedBy: step.events.find((event) => event === Object(result).event) };
+    return { endedBy: step.events.find((event) => event === partOf(result).event) };
   if (entries.length > 0 && entries.every(isAnsweredSkip)) return { isPassedOver: true };
   if (step.tolerate === undefined || !Array.isArray(result)) return {};
-  const errors = result.filter((item) => ["failed", "unknown"].includes(Object(item).status));
+  const errors = result.filter((item) =>
+    ["failed", "unknown"].some((status) => status === partOf(item).status),
+  );
   return { tolerated: errors.length || undefined };
 }
 

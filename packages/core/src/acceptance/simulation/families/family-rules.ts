@@ -211,7 +211,7 @@ function placesOfRows(root: Report, { order, rows = [] }: Taken): readonly strin
 function* noDuplicateRemains(root: Report, taken: readonly Taken[]): Iterable<string> {
   const chosen = taken
     .filter(({ isBest }) => !isBest)
-    .map(({ command }) => Object(command.target).letterId);
+    .map(({ command: { target } }) => ("letterId" in target ? target.letterId : undefined));
   const left = membersOf(root)
     .flatMap(({ state }) => state?.ledger ?? [])
     .filter(

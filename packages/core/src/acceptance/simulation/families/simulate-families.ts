@@ -157,7 +157,7 @@ async function startStack(
   const intercept = (stores: EngineStores): EngineStores => {
     const commit: typeof stores.lanes.commit = async (commits) => {
       for (const settlement of commits.flatMap(({ settlements }) => settlements)) {
-        const { commandId } = Object(settlement);
+        const commandId = "commandId" in settlement ? (settlement.commandId ?? "") : "";
         const meanwhile = crossings.get(commandId);
         if (meanwhile === undefined) continue;
         crossings.delete(commandId);

@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../../kernel/json.ts";
+import { valueAt } from "../../../kernel/json-pointer.ts";
 import { isWithdrawn, LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { KeyNote } from "../../../ports/key-notes.ts";
@@ -287,7 +288,9 @@ function withNote(row: EffectRow, note: KeyNote): EffectRow {
   const fields = Object.entries(note).filter(
     ([name, value]) => name !== "at" && value !== undefined,
   );
-  const isKnown = notes.some((one) => fields.every(([name, value]) => Object(one)[name] === value));
+  const isKnown = notes.some((one) =>
+    fields.every(([name, value]) => valueAt(one, `/${name}`) === value),
+  );
   return isKnown ? row : { ...row, notes: [...notes, note] };
 }
 
