@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,14 +12,12 @@ import {
   openDocumentClient,
   type Transport,
 } from "../../../../../packages/core/src/testing/fixtures/document-client.ts";
+import { addNatsStream } from "../../../../../packages/core/src/testing/fixtures/nats-stream.ts";
 import {
   partnerProject,
   runPartnerOrder,
 } from "../../../../../packages/core/src/testing/fixtures/partner-order.ts";
-import {
-  natsStreamForTest,
-  natsTransport,
-} from "../../../../../packages/core/src/testing/fixtures/plain-transports.ts";
+import { natsTransport } from "../../../../../packages/core/src/testing/fixtures/plain-transports.ts";
 import { skipReason } from "../../../../../packages/core/src/testing/fixtures/skip-reason.ts";
 import { startTestEngine } from "../../../../../packages/core/src/testing/fixtures/test-engine.ts";
 import {
@@ -45,9 +44,11 @@ it.skipIf(isMissing)(
       response.writeHead(answer.status).end(await answer.text());
     }).listen(0, "127.0.0.1");
     await once(server, "listening");
+    const stream = `partner-${randomUUID()}`;
+    onTestFinished(await addNatsStream(stream, `${stream}.>`));
     const broker = natsBroker({ url: TEST_NATS_URL });
     const publish = toBroker(broker, {
-      subject: `${await natsStreamForTest(TEST_NATS_URL)}.{type}`,
+      subject: `${stream}.{type}`,
     });
     const project = partnerProject({ relays: [{ name: "out", topic: "events", publish }] });
     const engine = await startTestEngine(database, project);
