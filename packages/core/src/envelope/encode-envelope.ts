@@ -1,6 +1,13 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { checkByteLimit, utf8Bytes } from "../kernel/parse-json.ts";
-import { findCachedText } from "../kernel/result-texts.ts";
+import { checkByteLimit } from "../kernel/parse-json.ts";
+import {
+  asPiece,
+  byteLengthOf,
+  concatTexts,
+  type PiecedText,
+  wholeText,
+} from "../kernel/pieced-text.ts";
+import { cachedTexts } from "../kernel/result-texts.ts";
 import { ensureEnvelope } from "./build-envelope.ts";
 import { base64Of } from "./data-bytes.ts";
 import { dataTextOf } from "./data-text.ts";
@@ -21,10 +28,15 @@ export interface EncodeOptions {
  * @throws {EnvelopeTooLargeError} if the text is larger than `maxBytes`
  */
 export function encodeEnvelope(envelope: Envelope, options: EncodeOptions = {}): string {
+  return wholeText(encodeInPieces(envelope, options));
+}
+
+/** {@link encodeEnvelope} without copying the text of large data. */
+export function encodeInPieces(envelope: Envelope, options: EncodeOptions = {}): PiecedText {
   const { maxBytes = DEFAULT_MAX_BYTES } = options;
   checkByteLimit("maxBytes", maxBytes);
   const text = serializeEnvelope(ensureEnvelope(envelope));
-  const bytes = utf8Bytes(text);
+  const bytes = byteLengthOf(text);
   if (bytes > maxBytes) throw new EnvelopeTooLargeError(bytes, maxBytes);
   return text;
 }
@@ -41,14 +53,18 @@ export function envelopeToJson(envelope: Envelope): JsonObject {
   );
 }
 
-function serializeEnvelope(envelope: Envelope): string {
+function serializeEnvelope(envelope: Envelope): PiecedText {
   const members = membersOf(envelope);
   const { data } = members;
-  const dataText = data === undefined ? undefined : (dataTextOf(envelope) ?? findCachedText(data));
+  const dataText =
+    data === undefined ? undefined : (dataTextOf(envelope) ?? cachedTexts.get(data as object));
   if (dataText === undefined) return JSON.stringify(members);
   // Splice the data's text in over a placeholder. The placeholder occurs only once, because all other members
   // are scalars and quotes inside them are escaped.
-  return JSON.stringify({ ...members, data: 0 }).replace(',"data":0', () => `,"data":${dataText}`);
+  const around = JSON.stringify({ ...members, data: 0 });
+  const at = around.indexOf(',"data":0') + ',"data":'.length;
+  const middle = typeof dataText === "string" ? asPiece(dataText) : dataText;
+  return concatTexts([around.slice(0, at), middle, around.slice(at + 1)]);
 }
 
 /** The members in wire order. Absent ones are undefined, which `JSON.stringify` omits. */

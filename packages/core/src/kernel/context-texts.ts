@@ -1,30 +1,45 @@
 import { estimateBytes } from "./estimate-bytes.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "./json.ts";
 import { memoizeByName } from "./memoize-by-name.ts";
-import { asPiece, concatTexts, type PiecedText, wholeText } from "./pieced-text.ts";
+import { asPiece, concatTexts, type PiecedText } from "./pieced-text.ts";
 import { cachedTexts, isCachedResult, resultText } from "./result-texts.ts";
 
 /** The JSON text of a deeply frozen context. A long text is cached. */
-export function contextText(context: JsonObject): string {
-  const ofResults = findResultsText(context.results ?? null);
-  if (ofResults === undefined) return resultText(context);
-  const text = wholeText(textWith(context, "results", ofResults));
+export function contextText(context: JsonObject): PiecedText {
+  const text = findContextText(context);
+  if (text === undefined) return resultText(context);
   cachedTexts.set(context, text);
   return text;
 }
 
-/** `JSON.stringify` for a snapshot or a call, which serializes each result in its context and its event only once. */
+/** `JSON.stringify` for a snapshot or a call, which serializes a large input and each result only once. */
 export function textWithResults(holder: unknown): PiecedText {
   const { context, event } = (holder ?? {}) as Readonly<Record<string, JsonValue | undefined>>;
-  const results = isJsonObject(context) && Object.isFrozen(context) && context.results;
-  const ofResults = results ? findResultsText(results) : undefined;
-  const ofPayload = isJsonObject(event) ? cachedTexts.get(event.payload as object) : undefined;
-  if ((ofResults ?? ofPayload) === undefined) return JSON.stringify(holder);
+  const isFrozen = isJsonObject(context) && Object.isFrozen(context);
+  const ofContext = isFrozen ? findContextText(context) : undefined;
+  const ofPayload = isJsonObject(event) ? findPiece(event.payload) : undefined;
+  if ((ofContext ?? ofPayload) === undefined) return JSON.stringify(holder);
   return membersText(holder as object, (part, key) => {
-    if (key === "context" && ofResults) return textWith(part as object, "results", ofResults);
+    if (key === "context" && ofContext) return ofContext;
     if (key === "event" && ofPayload) return textWith(part as object, "payload", ofPayload);
     return JSON.stringify(part);
   });
+}
+
+/** Undefined if neither the input nor a result is long. */
+function findContextText(context: JsonObject): PiecedText | undefined {
+  const ofResults = findResultsText(context.results ?? null);
+  const ofInput = findPiece(context.input);
+  if ((ofResults ?? ofInput) === undefined) return undefined;
+  return membersText(context, (part, key) => {
+    if (key === "results" && ofResults) return ofResults;
+    return key === "input" && ofInput ? ofInput : JSON.stringify(part);
+  });
+}
+
+function findPiece(value: JsonValue | undefined): PiecedText | undefined {
+  const text = cachedTexts.get(value as object);
+  return typeof text === "string" ? asPiece(text) : text;
 }
 
 /** Whether a context's `results` are longer than this as JSON. They are serialized only if they come close. */

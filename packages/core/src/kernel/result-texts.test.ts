@@ -26,7 +26,7 @@ it("writes what JSON.stringify writes, step after step, and shares the earlier r
     context = shareJson({ ...context, results }, context);
     const call = { gone: undefined, event: { type: "done", payload: result }, context };
     expect(wholeText(textWithResults(call))).toBe(JSON.stringify(call));
-    expect(contextText(context)).toBe(JSON.stringify(context));
+    expect(wholeText(contextText(context))).toBe(JSON.stringify(context));
     const { length } = JSON.stringify(results);
     expect([length - 1, length].map((most) => areResultsLonger(context, most))).toEqual([
       true,
@@ -106,7 +106,7 @@ it.each([
     const copy = JSON.parse(JSON.stringify(before));
     change(copy.results.result);
     const after = shareJson(copy, before);
-    expect(contextText(after)).toBe(JSON.stringify(copy));
+    expect(wholeText(contextText(after))).toBe(JSON.stringify(copy));
     expect((after.results as JsonObject).result === result).toBe(changed === "nothing");
   },
 );

@@ -5,7 +5,7 @@ import type { PiecedText } from "./pieced-text.ts";
 const CACHED_LENGTH_MIN = 200;
 
 /**
- * The JSON text of the results of calls, of each `context.results` that holds one, and of the context in a state's event.
+ * The JSON text of the results of calls, of a saga's large input, of each `context.results` that holds one, and of the context in a state's event.
  * The engine freezes them deeply, and each later context shares the results.
  */
 export const cachedTexts: WeakMap<object, PiecedText> = new WeakMap();

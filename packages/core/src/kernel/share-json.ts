@@ -52,7 +52,7 @@ function sharePart(
 }
 
 /** Whether a value is plain data with the same JSON. Logic gets copies of a saga's results, and hardly ever changes one. */
-function isCopyOf(json: JsonValue | undefined, value: unknown): boolean {
+export function isCopyOf(json: JsonValue | undefined, value: unknown): boolean {
   if (typeof json !== "object" || json === null) return json === value;
   if (Array.isArray(json))
     return (

@@ -23,6 +23,9 @@ export function isPlain(value: unknown): value is object {
   return isObject && Object.getPrototypeOf(value) === Object.prototype && !("toJSON" in value);
 }
 
+/** V8 removes this check from a `for…in` loop, which then allocates no list of keys. It does not do so for `Object.hasOwn`. */
+const hasOwn = Object.prototype.hasOwnProperty;
+
 /** Receives each class instance of which only the own properties are copied. */
 type OnInstance = (instance: object) => void;
 
@@ -108,7 +111,8 @@ function copyObject(
 
 function copyProperties(value: object, depthLeft: number, onInstance?: OnInstance): JsonObject {
   const copy: Record<string, JsonValue> = {};
-  for (const key of Object.keys(value)) {
+  for (const key in value) {
+    if (!hasOwn.call(value, key)) continue;
     const part = copyPart((value as Record<string, unknown>)[key], depthLeft - 1, onInstance);
     if (part !== undefined) setProperty(copy, key, part);
   }

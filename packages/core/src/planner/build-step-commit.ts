@@ -33,6 +33,7 @@ import { refuseContradictedRequest } from "./saga/contradicted-step.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { refuseInvalidTime } from "./saga/invalid-time.ts";
 import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
+import { shareLargeInput } from "./saga/large-input.ts";
 import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome, type UnknownOutcome } from "./saga/report-unknown-outcome.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga/saga-calls.ts";
@@ -98,7 +99,8 @@ export function buildStepCommit(
   refuseInvalidTime(runtime, step, event, inherited);
   refuseContradictedRequest(env, runtime, step, event);
   const correlationId = instance?.correlationId ?? cause.correlationId;
-  const effects = step.effects.map((effect) => {
+  const planned = runtime.saga && instance === undefined ? shareLargeInput(step) : step.effects;
+  const effects = planned.map((effect) => {
     const own = workCauseOf(runtime, correlationId, cause, effect.deferredCause);
     const write = effectWrite(runtime, subject, tracked, effect, own, facts, inherited);
     return withQueue(runtime, subject, write);

@@ -2,7 +2,9 @@ import { DEFAULT_MAX_BYTES, MAX_DATA_DEPTH } from "../envelope/envelope.ts";
 import { contextText } from "../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { utf8Bytes } from "../kernel/parse-json.ts";
+import { byteLengthOf } from "../kernel/pieced-text.ts";
 import { WITHHELD } from "../kernel/redaction/mask.ts";
+import { findCachedText, isCachedResult } from "../kernel/result-texts.ts";
 import { shareJson } from "../kernel/share-json.ts";
 
 /** Leaves room for the event's attributes. */
@@ -28,7 +30,7 @@ interface Part {
  */
 export function fitContext(context: JsonObject): FittedContext {
   const data = freezeContext(context);
-  let excess = utf8Bytes(contextText(data)) - DATA_BYTES_MAX;
+  let excess = byteLengthOf(contextText(data)) - DATA_BYTES_MAX;
   if (excess <= 0 && !isUnfit(data, 0)) return { data };
   const omitted: Part["path"][] = [];
   for (const { path, bytes, isUnfit } of partsOf(data)) {
@@ -43,15 +45,17 @@ export function fitContext(context: JsonObject): FittedContext {
   };
 }
 
-/** A frozen copy that shares the cached results, so that they are not serialized again. */
+/** A frozen copy that shares the cached input and results, so that they are not serialized again. */
 function freezeContext(context: JsonObject): JsonObject {
-  return shareJson(context, { results: {} });
+  const { input } = context;
+  return shareJson(context, { results: {}, ...(isCachedResult(input) && { input }) });
 }
 
 /** Those that are unfit come first, and then the largest. */
 function partsOf(context: JsonObject): readonly Part[] {
   const partOf = (path: Part["path"], value: JsonValue | undefined): Part => {
-    const bytes = utf8Bytes(JSON.stringify(value)) + utf8Bytes(path.at(-1) ?? "");
+    const bytes =
+      utf8Bytes(findCachedText(value) ?? JSON.stringify(value)) + utf8Bytes(path.at(-1) ?? "");
     return { path, bytes, isUnfit: isUnfit(value, path.length) };
   };
   return Object.entries(context)
@@ -67,7 +71,9 @@ function partsOf(context: JsonObject): readonly Part[] {
 function isUnfit(value: JsonValue | undefined, level: number): boolean {
   if (level > MAX_DATA_DEPTH || value === WITHHELD) return true;
   if (typeof value !== "object" || value === null) return false;
-  return Object.values(value).some((part) => isUnfit(part, level + 1));
+  if (Array.isArray(value)) return value.some((part) => isUnfit(part, level + 1));
+  for (const key in value) if (isUnfit((value as JsonObject)[key], level + 1)) return true;
+  return false;
 }
 
 function without(context: JsonObject, [field, step]: Part["path"]): JsonObject {

@@ -31,19 +31,25 @@ export function hasNothingToMask(
     return true;
   };
   const isHarmless = (part: JsonValue, key?: string, field?: string): boolean => {
-    if (typeof part === "string")
-      return !EMBEDDED_JSON.test(part) && rules.maskText(part, field) === part;
+    if (typeof part === "string") return !mayBeJson(part) && rules.maskText(part, field) === part;
     if (typeof part === "number") return !rules.isSecretNumber(part, field);
     if (typeof part !== "object" || part === null) return true;
     if (Array.isArray(part))
       return part.every(
         (item, at) => !nameOfItem(part, at, key) && isHarmless(item, String(at), field),
       );
-    for (const name of Object.keys(part)) {
+    for (const name in part) {
       const member = (part as JsonObject)[name] as JsonValue;
       if (!isOrdinaryKey(name) || !isHarmless(member, name, name)) return false;
     }
     return taggedDigits(part) === undefined;
   };
   return isHarmless(value, key, field);
+}
+
+/** {@link EMBEDDED_JSON}, which is not run for a text that begins with a digit or an ASCII letter. */
+function mayBeJson(text: string): boolean {
+  const first = text.charCodeAt(0);
+  const isAlphanumeric = (first >= 0x30 && first <= 0x5a) || (first >= 0x61 && first <= 0x7a);
+  return !isAlphanumeric && EMBEDDED_JSON.test(text);
 }

@@ -55,6 +55,7 @@ export function maskPairs(text: string, rules: SecretTextRules): string {
 }
 
 function maskAfter(pattern: RegExp, text: string, rules: SecretTextRules): string {
+  if (pattern === HEADER_TUPLE && !/["'],/.test(text)) return text; // its lookbehind is slow on a long text
   let out = "";
   let copied = 0;
   for (const match of pattern === ASSIGNMENT ? findAssignments(text) : text.matchAll(pattern)) {

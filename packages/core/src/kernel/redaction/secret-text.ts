@@ -39,9 +39,20 @@ const EMAIL =
  */
 const LOOKS_RANDOM = /\d|[_+=]|[a-z][A-Z]|^.{24,}$/;
 
-/** Fast path for most keys and many values: no secret pattern matches a short run of letters, a UUID or a time. */
-const PLAIN =
-  /^(?:[A-Za-z]{0,16}|[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?Z)$/;
+/**
+ * Fast path for most keys and many values. No secret pattern matches a UUID, a time, a code of up to 12 characters, or a
+ * few short words.
+ */
+const PLAIN = new RegExp(
+  `^(?:${[
+    /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}/,
+    /(?:[A-Za-z0-9]|[ -](?=[A-Za-z0-9])){0,12}/,
+    /(?:(?![Bb][Ee][Aa][Rr][Ee][Rr] |[Bb][Aa][Ss][Ii][Cc] )[A-Za-z]{1,16}(?: |$)){1,8}/,
+    /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?Z/,
+  ]
+    .map(({ source }) => source)
+    .join("|")})$`,
+);
 
 /** Matches wherever a pattern of {@link maskShapes} does, so that one scan clears most texts. */
 const ANY_SHAPE = new RegExp(
@@ -59,7 +70,11 @@ const NUMBER_LENGTH_MIN = 13;
  * numbers and e-mail addresses.
  */
 export function maskSecretText(text: string, rules: SecretTextRules): string {
-  if (PLAIN.test(text)) return text;
+  return PLAIN.test(text) ? text : maskEveryPattern(text, rules);
+}
+
+/** {@link maskSecretText} without its fast path. */
+export function maskEveryPattern(text: string, rules: SecretTextRules): string {
   const paired = maskPairs(ANY_SHAPE.test(text) ? maskShapes(text) : text, rules);
   const mayHaveNumber = paired.length >= NUMBER_LENGTH_MIN && /\d\d/.test(paired);
   const numbered = mayHaveNumber ? maskCardNumbers(maskIbans(paired), rules.field) : paired;

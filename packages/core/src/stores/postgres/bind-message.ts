@@ -28,7 +28,9 @@ export function bindMessage(name: string, values: readonly StatementValue[]): Bu
   at = message.writeUInt16BE(texts.length, at);
   for (const [place, text] of texts.entries()) {
     at = message.writeInt32BE(sizes[place] as number, at);
-    if (text !== null) for (const piece of piecesOf(text)) at += message.write(piece, at);
+    if (text === null) continue;
+    const encoding = sizes[place] === text.length ? "latin1" : "utf8"; // ASCII is copied without encoding it
+    for (const piece of piecesOf(text)) at += message.write(piece, at, encoding);
   }
   message.writeUInt16BE(0, at); // result formats
   return message;

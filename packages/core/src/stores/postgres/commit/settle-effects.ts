@@ -3,7 +3,7 @@ import { resultText } from "../../../kernel/result-texts.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
-import { overRows } from "../over-rows.ts";
+import { overRows, splitLargeRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
 /**
@@ -111,7 +111,7 @@ type Cut = Extract<Settlement, { readonly kind: "effect-cut" }>;
 const STATUS = { "effect-done": "done", "effect-failed": "failed", "effect-dead": "dead" } as const;
 
 /**
- * The statement that records the outcomes of calls. It fails if a call is no longer pending under its lease.
+ * The statements that record the outcomes of calls. They fail if a call is no longer pending under its lease.
  *
  * @param resultIds - the calls whose outputs snapshots may refer to
  */
@@ -127,7 +127,7 @@ export function endEffects(
     one.kind === "effect-done" ? resultText(one.output) : JSON.stringify(one.errors),
     resultIds.has(one.effectId) ? 1 : null,
   ]);
-  return [updateEnded(rows, rows.length)];
+  return splitLargeRows(rows).map((group) => updateEnded(group, group.length));
 }
 
 /** The statement that restarts dead-lettered calls. It fails if a call is not dead-lettered. */

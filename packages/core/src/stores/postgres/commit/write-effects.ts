@@ -1,5 +1,6 @@
 import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
+import { findCachedText } from "../../../kernel/result-texts.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { inMs } from "../effects/effect-row.ts";
@@ -7,32 +8,31 @@ import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import { storedCallText } from "../results/refer-to-results.ts";
 import { isReferringText } from "../results/referring-text.ts";
-import type { Statement, TextRow } from "../statement.ts";
+import { isPieces, type Statement, type TextRow } from "../statement.ts";
 
 export const WRITE_EFFECTS = "write service calls";
+
+const COLUMNS = {
+  machine_id: "text",
+  subject: "text",
+  revision: "int",
+  ref: "text",
+  kind: "text",
+  src: "text",
+  call: "json",
+  idempotency_key: "text",
+  cause_event_id: "text",
+  cause_depth: "int",
+  attempts: "int",
+  brief_call: "json text",
+  queue: "text",
+} as const;
 
 /**
  * Inserts calls together with their leases, so that they can start after the commit without a separate claim. A queued
  * call has no attempt or lease yet.
  */
-const insertEffects = overRows(
-  WRITE_EFFECTS,
-  {
-    machine_id: "text",
-    subject: "text",
-    revision: "int",
-    ref: "text",
-    kind: "text",
-    src: "text",
-    call: "json",
-    idempotency_key: "text",
-    cause_event_id: "text",
-    cause_depth: "int",
-    attempts: "int",
-    brief_call: "json text",
-    queue: "text",
-  },
-  (rows) => `
+const insertSql = (rows: string): string => `
   INSERT INTO sagascope.effect
     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, attempts,
      brief_call, queue, status, leased_by, token, leased_until, started_at)
@@ -40,8 +40,24 @@ const insertEffects = overRows(
          CASE WHEN e.attempts = 1 THEN clock_timestamp() + $16::double precision * interval '1 millisecond' END,
          CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
-  RETURNING id, ${inMs("created_at")}`,
-);
+  RETURNING id, ${inMs("created_at")}`;
+
+const insertEffects = overRows(WRITE_EFFECTS, COLUMNS, insertSql);
+
+/** Stands for the saga's input in a call's texts. JSON text never contains this character. */
+const INPUT_MARK = 0x1f;
+/** A shorter input is sent again, so that many calls share one statement. */
+const SENT_ONCE_LENGTH_MIN = 32_000;
+
+/** A saga's first call holds the input in its context, its event and its brief form. Here it is sent only once, as `$17`. */
+const insertWithInput = overRows(WRITE_EFFECTS, { ...COLUMNS, call: "json text" }, (rows) => {
+  const columns = Object.entries(COLUMNS).map(([name, type]) =>
+    type.startsWith("json")
+      ? `replace(${name}, chr(${INPUT_MARK}), $17::text)${type === "json" ? "::json" : ""} AS ${name}`
+      : name,
+  );
+  return insertSql(`(SELECT ${columns.join(", ")} FROM ${rows} r)`);
+});
 
 const LINK_COMMAND = `
   UPDATE sagascope.effect SET command_id = $5, replay = $6::json
@@ -73,10 +89,23 @@ export function writeEffects(
   owner: { readonly project: string; readonly workerId: string; readonly leaseMs: number },
   requested: readonly RequestedEffect[],
 ): readonly Statement[] {
-  const inserts = splitLargeRows(requested.map(rowOf)).map((group) =>
-    insertEffects(group, owner.project, owner.workerId, owner.leaseMs),
-  );
+  const lease = [owner.project, owner.workerId, owner.leaseMs];
+  let at = 0;
+  const inserts = splitLargeRows(requested.map(rowOf)).map((group) => {
+    const input = findCachedText(requested[at]?.effect.call.context.input) ?? "";
+    at += group.length;
+    if (input.length < SENT_ONCE_LENGTH_MIN) return insertEffects(group, ...lease);
+    const marked = group.map((row) => row.map((value) => withInputMarks(value, input)));
+    return insertWithInput(marked, ...lease, input);
+  });
   return [...inserts, ...requested.flatMap(linkCommand), ...requested.flatMap(dropEarlierContext)];
+}
+
+function withInputMarks(value: Row[number], input: string): Row[number] {
+  if (!isPieces(value)) return value;
+  const mark = String.fromCharCode(INPUT_MARK);
+  const pieces = value.pieces.map((piece) => (piece === input ? mark : piece));
+  return { pieces, length: pieces.reduce((sum, piece) => sum + piece.length, 0) };
 }
 
 /**

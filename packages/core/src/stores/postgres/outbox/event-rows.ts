@@ -1,5 +1,6 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import { overRows, type Row, type RowsStatement } from "../over-rows.ts";
 import type { Direction } from "./direction.ts";
 
@@ -100,7 +101,11 @@ export function storingEvents(operation: string, rest: string): RowsStatement {
  *
  * @throws {EnvelopeTooLargeError} if an envelope exceeds the size limit
  */
-export function eventRows(events: readonly OutgoingEvent[], direction: Direction): readonly Row[] {
+export function eventRows(
+  events: readonly OutgoingEvent[],
+  direction: Direction,
+  encode: (envelope: Envelope) => PiecedText = encodeEnvelope,
+): readonly Row[] {
   return events.map(({ envelope, topic, revision, text }) => [
     envelope.id,
     envelope.source,
@@ -113,6 +118,6 @@ export function eventRows(events: readonly OutgoingEvent[], direction: Direction
     envelope.machineversion ?? null,
     revision ?? null,
     direction,
-    text ?? encodeEnvelope(envelope),
+    text ?? encode(envelope),
   ]);
 }

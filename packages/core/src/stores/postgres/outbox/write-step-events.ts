@@ -1,4 +1,6 @@
+import { encodeInPieces } from "../../../envelope/encode-envelope.ts";
 import type { EventWrite } from "../../../ports/step-commit.ts";
+import { splitLargeRows } from "../over-rows.ts";
 import type { Statement, TextRow } from "../statement.ts";
 import { eventRows, storingEvents } from "./event-rows.ts";
 
@@ -11,20 +13,19 @@ const write = storingEvents(
 );
 
 /**
- * Store the events that steps publish, with their deliveries. The statement returns the projects with new work and the
+ * Store the events that steps publish, with their deliveries. The statements return the projects with new work and the
  * topics that feeds read; the caller notifies them after the commit.
  */
 export function writeStepEvents(events: readonly EventWrite[]): readonly Statement[] {
-  if (events.length === 0) return [];
-  return [write(eventRows(events, "published"))];
+  return splitLargeRows(eventRows(events, "published", encodeInPieces)).map((rows) => write(rows));
 }
 
 /** The projects to notify. */
 export function deliveredProjects(rows: readonly TextRow[]): readonly string[] {
-  return rows.flatMap(([project]) => project ?? []);
+  return [...new Set(rows.flatMap(([project]) => project ?? []))];
 }
 
 /** The topics whose feeds to notify. */
 export function fedTopics(rows: readonly TextRow[]): readonly string[] {
-  return rows.flatMap(([, topic]) => topic ?? []);
+  return [...new Set(rows.flatMap(([, topic]) => topic ?? []))];
 }

@@ -3,7 +3,7 @@ import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import { membersText, quotedKey, textWithResults } from "../../../kernel/context-texts.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../../../kernel/json.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
-import { resultText } from "../../../kernel/result-texts.ts";
+import { findCachedText, resultText } from "../../../kernel/result-texts.ts";
 import { stepCallsOf } from "../../../ports/saga-snapshot.ts";
 import type { EffectCall, StepCommit } from "../../../ports/step-commit.ts";
 import { referenceTo, referringText, splitAtReferences } from "./referring-text.ts";
@@ -148,6 +148,6 @@ function resultsOf(holder: unknown): JsonObject | undefined {
 /** An object's JSON, with the given texts for some of its members. */
 function textWith(object: object, own: Readonly<Record<string, string>>): string {
   return membersText(object, (part, key) =>
-    Object.hasOwn(own, key) ? (own[key] as string) : JSON.stringify(part),
+    Object.hasOwn(own, key) ? (own[key] as string) : (findCachedText(part) ?? JSON.stringify(part)),
   ) as string;
 }
