@@ -17,9 +17,9 @@ export interface DispatcherLimits {
   readonly besideMin: number;
   /** Fallback polling interval for work without a notification: late-committing rows, timers and lost notifications. */
   readonly sweepMs: number;
-  /** The memory for cached instances. What a batch loads is limited in proportion. */
+  /** The memory for cached instances that have no call in flight. What a batch loads is limited in proportion. */
   readonly cacheBytesMax: number;
-  /** The memory for buffered events, running calls and their results. Default: about half of the heap. */
+  /** The memory for buffered events, running calls, their instances and their results. Default: about half of the heap. */
   readonly inFlightBytesMax?: number;
 }
 

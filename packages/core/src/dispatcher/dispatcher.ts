@@ -95,8 +95,11 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
   const isQuiet = (): boolean =>
     batches.inFlight() + runner.backgroundTasks() + offers.inFlight() + relayResults.length === 0;
 
+  const trimCache = (): void => cache.trim(() => effects?.holdings(), lanes.isBusy);
+
   const pumpNow = (): void => {
     if (isClosed) return;
+    if (batches.inFlight() === 0) trimCache(); // a call can end without a commit, as when it is retried
     if (!suspects.isAlone() && outage.isOver()) batches.startDue();
     if (!isStopped && outage.isOver())
       largeEvents.load()?.then(pump, (error) => failed("deliveries could not be read", error));
@@ -200,6 +203,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
     wakeTimer,
     nowMs,
     effects: () => effects,
+    trimCache,
     onOutage: failed,
     onNewDeliveries: reads.poke,
     onBufferDropped: () => reader.discard(),

@@ -1,6 +1,7 @@
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import type { CallHoldings } from "./batches/instance-cache.ts";
 
 /** The dispatcher's interface to the effect runner. */
 export interface EffectCalls {
@@ -8,6 +9,7 @@ export interface EffectCalls {
   start(effects: readonly EffectRecord[]): void;
   /** Whether so many large calls are waiting that no more should be made. */
   isBehind(): boolean;
+  holdings(): CallHoldings;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;
   /** Abort these calls if they are still running, because the states that invoked them were exited. */

@@ -58,6 +58,7 @@ export interface WorkRunnerDependencies
   readonly effects: () => EffectCalls | undefined;
   readonly runCommand: (work: CommandWork) => Promise<readonly EffectRecord[]>;
   readonly onResult?: (result: BatchResult) => void;
+  readonly trimCache: () => void;
   readonly onOutage: (message: string, error: unknown) => void;
   readonly onNewDeliveries: () => void;
   readonly onBufferDropped: () => void;
@@ -118,6 +119,7 @@ export function createWorkRunner(deps: WorkRunnerDependencies): WorkRunner {
     for (const result of outcome.results)
       settle(settling, isBufferCrowded ? shedRelayBacklog(result) : result);
     effects()?.start(outcome.effects);
+    deps.trimCache();
     if (outcome.hasDeliveries) deps.onNewDeliveries();
     return outcome.leftOver ?? [];
   };

@@ -27,7 +27,9 @@ const memoryWith = (given: Partial<Parameters<typeof createCallMemory>[0]>) =>
     inFlightBytes: 8_000_000,
     concurrency: 256,
     timers: manualClock(),
+    nowMs: () => 0,
     uncommittedIds: () => [],
+    isSagaStep: () => true,
     onRoom: () => undefined,
     ...given,
   });
@@ -93,5 +95,74 @@ describe("the memory of calls", () => {
     expect(memory.roomFor(1_000_000)).toBe(0);
     ends[9]?.();
     expect(memory.roomFor(1_000_000)).toBe(1);
+  });
+});
+
+describe("the memory of sagas that grow", () => {
+  const STEPS = ["a", "b", "c", "d"];
+  const RESULT_LENGTH = 100_000;
+  const stepOf = (subject: string, at: number) =>
+    ({
+      ...callOf(`${subject}-${at}`, 0),
+      ...{ machineId: "order", subject, token: "1", ref: STEPS[at], src: STEPS[at] },
+    }) as EffectRecord;
+  const bytesAt = (at: number) => 3 * RESULT_LENGTH * at;
+
+  /** A memory that has seen one saga grow to 1.2 MB. */
+  function setUp() {
+    const state = { uncommitted: [] as string[], nowMs: 0 };
+    const memory = memoryWith({
+      uncommittedIds: () => state.uncommitted,
+      nowMs: () => state.nowMs,
+    });
+    const run = (subject: string, at: number): void => {
+      const call = stepOf(subject, at);
+      const end = memory.begin(call, bytesAt(at));
+      memory.noteResult(call, answer(RESULT_LENGTH), bytesAt(at));
+      state.uncommitted.push(call.id);
+      end();
+    };
+    const commit = (start: () => void = () => undefined): void => {
+      state.uncommitted = [];
+      memory.handOver(start);
+    };
+    for (const at of STEPS.keys()) commit(() => run("first", at));
+    commit();
+    const roomForNew = () => memory.roomFor(memory.needOf(stepOf("new", 0), 0));
+    return { memory, state, run, commit, roomForNew };
+  }
+
+  it("admits only as many as fit at their final size, also between their calls", () => {
+    const { memory, run, commit, roomForNew } = setUp();
+    expect(roomForNew()).toBe(4);
+    for (const subject of "wxyz") run(subject, 0);
+    expect([roomForNew(), memory.awaitsResults()]).toEqual([0, false]);
+    commit(() => {
+      for (const subject of "wxyz") {
+        const next = stepOf(subject, 1);
+        expect(memory.continuesSaga(next)).toBe(true);
+        expect(memory.roomFor(memory.needOf(next, bytesAt(1)))).toBeGreaterThan(0);
+        run(subject, 1);
+      }
+      expect(memory.continuesSaga(stepOf("new", 0))).toBe(false);
+    });
+    expect(roomForNew()).toBe(0);
+  });
+
+  it("frees the reservation of a saga that makes no further call", () => {
+    const { memory, run, commit, roomForNew } = setUp();
+    for (const subject of "wxyz") run(subject, 0);
+    expect([...memory.holdings().sharedBytes.keys()]).toHaveLength(4);
+    commit();
+    expect(roomForNew()).toBeGreaterThanOrEqual(4);
+    expect(memory.holdings()).toEqual({ sharedBytes: new Map(), spareBytes: 4_000_000 });
+    expect(memory.continuesSaga(stepOf("w", 1))).toBe(false);
+  });
+
+  it("admits one call while results that cannot be committed fill the memory", () => {
+    const { state, run, roomForNew } = setUp();
+    for (const subject of "wxyz") run(subject, 0);
+    state.nowMs = 1_000;
+    expect(roomForNew()).toBe(1);
   });
 });

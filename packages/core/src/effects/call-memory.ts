@@ -1,7 +1,9 @@
+import type { CallHoldings } from "../dispatcher/batches/instance-cache.ts";
 import type { Timers } from "../kernel/clock.ts";
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
-import type { EffectOutcome } from "../planner/work/work.ts";
+import { type EffectOutcome, laneKey } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { type CallChain, createSagaGrowth, DECAY } from "./saga-growth.ts";
 
 /** Smaller results and `forEach` contexts are not tracked. The number of calls already limits their memory. */
 export const TRACKED_BYTES_MIN = 65_536;
@@ -14,19 +16,21 @@ const PRESUMED_BYTES = 4_000_000;
 const PRESUMED_MS = 500;
 /** How many such calls may start together, however small the budget. */
 const PRESUMED_CALLS_MIN = 32;
-/** How much of the expected size of a service's results remains after a smaller result. */
-const DECAY = 0.9;
+/** For this long after a large call has returned, its saga counts as running. A result that cannot be committed then stops no others. */
+const BETWEEN_CALLS_MS = 1_000;
 
 /**
  * Limits the memory of calls, each of which holds its instance's context. Running calls and uncommitted results may take
- * half of the budget, and those results alone an eighth. Calls that wait for a slot may take a quarter. Small calls
- * need only a slot, because all slots together hold at most an eighth of the budget with them.
+ * half of the budget, and what those results need beyond their reservations an eighth. Calls that wait for a slot may take a
+ * quarter. Small calls need only a slot, because all slots together hold at most an eighth of the budget with them.
+ *
+ * A saga's call also reserves what the following steps are expected to add, and the reservation passes to its next call.
  */
 export interface CallMemory {
   /** The memory for calls that wait for a slot. */
   readonly waitingBytesMax: number;
   /**
-   * Count a running call and the result that it is expected to return.
+   * Count a running call and the results that it and its saga's next calls are expected to return.
    *
    * @returns a function to call when it has ended
    */
@@ -35,18 +39,39 @@ export interface CallMemory {
   noteResult(effect: EffectRecord, outcome: EffectOutcome, callBytes?: number): void;
   /** The memory that a call of this size needs with its result; 0 if that is small. */
   needOf(effect: EffectRecord, bytes: number): number;
-  /** How many more calls with this need may start. One large call may always run, whatever its size. */
+  /** How many more calls with this need may start. If no large call or saga is running, one may, whatever its size. */
   roomFor(need: number): number;
   /** Whether uncommitted results have used up their part, or the first results of a service may be about to. */
   awaitsResults(): boolean;
+  /** Whether uncommitted results had used up their part when they were last counted. */
+  hasExcess(): boolean;
+  /** Run `start`, in which new calls take over the reservations of the results that have just been committed. */
+  handOver(start: () => void): void;
+  /** Whether a new call can take over such a reservation. */
+  continuesSaga(effect: EffectRecord): boolean;
+  holdings(): CallHoldings;
+}
+
+/** A tracked call, while it runs or until its result is committed. */
+interface Held {
+  readonly effect: EffectRecord;
+  /** What it counts in the calls' half of the budget. */
+  readonly bytes: number;
+  /** The part of `bytes` for which there was no room, or that was not expected. */
+  readonly excessBytes: number;
+  readonly isLarge: boolean;
+  readonly chain: CallChain | undefined;
 }
 
 export function createCallMemory(deps: {
   readonly inFlightBytes: number;
   readonly concurrency: number;
   readonly timers: Timers;
+  readonly nowMs: () => number;
   /** The calls whose results are not committed yet. */
   readonly uncommittedIds: () => readonly string[];
+  /** Whether a call is a step of a saga. Only those form chains, because another machine's could be endless. */
+  readonly isSagaStep: (effect: EffectRecord) => boolean;
   /** Called when time alone has made room. */
   readonly onRoom: () => void;
 }): CallMemory {
@@ -54,7 +79,9 @@ export function createCallMemory(deps: {
   const [runningBytesMax, resultBytesMax] = [inFlightBytes / 2, inFlightBytes / 8];
   const smallBytesMax = inFlightBytes / 8 / concurrency;
   const presumedMax = Math.max(PRESUMED_CALLS_MIN, runningBytesMax / PRESUMED_BYTES);
-  const results = new Map<string, number>();
+  const calls = new Map<string, Held>();
+  const results = new Map<string, Held & { readonly endedAtMs: number }>();
+  const growth = createSagaGrowth();
   /** The expected size of a result, by service. */
   const expected = new Map<string, number>();
   /** The running calls of each service for which nothing is expected yet. */
@@ -62,6 +89,7 @@ export function createCallMemory(deps: {
   /** The number of running items of each `forEach` with a large context, which they share. */
   const items = new Map<string, number>();
   let resultBytes = 0;
+  let excessBytes = 0;
   let runningBytes = 0;
   let largeCount = 0;
 
@@ -89,19 +117,38 @@ export function createCallMemory(deps: {
     presumed.set(service, (presumed.get(service) ?? new Set<EffectRecord>()).add(effect));
   };
 
+  const comingBytesOf = (effect: EffectRecord): number =>
+    Math.max(expected.get(serviceOf(effect)) ?? 0, growth.expectedOf(effect));
+
+  const freeBytes = (): number => runningBytesMax - runningBytes - resultBytes;
+
+  const isSagaBetweenCalls = (): boolean => {
+    const sinceMs = deps.nowMs() - BETWEEN_CALLS_MS;
+    for (const { isLarge, chain, endedAtMs } of results.values())
+      if (isLarge && chain !== undefined && endedAtMs > sinceMs) return true;
+    return false;
+  };
+
+  const countResult = (held: Held | undefined, change: 1 | -1): void => {
+    if (held === undefined) return;
+    resultBytes += change * held.bytes;
+    excessBytes += change * held.excessBytes;
+  };
+
   const needOf: CallMemory["needOf"] = (effect, bytes) => {
     const { groupId = "", contextBytes = 0 } = effect.call.forEach ?? {};
-    const need =
-      bytes + (expected.get(serviceOf(effect)) ?? 0) + (items.has(groupId) ? 0 : contextBytes);
+    const need = bytes + comingBytesOf(effect) + (items.has(groupId) ? 0 : contextBytes);
     return need > smallBytesMax ? need : 0;
   };
 
   const dropCommitted = (): void => {
-    const uncommitted = new Set(results.size > 0 ? uncommittedIds() : []);
-    for (const [id, bytes] of results) {
+    if (results.size === 0) return;
+    const uncommitted = new Set(uncommittedIds());
+    for (const [id, held] of results) {
       if (uncommitted.has(id)) continue;
       results.delete(id);
-      resultBytes -= bytes;
+      countResult(held, -1);
+      if (held.chain !== undefined) growth.offer(held.effect, held.chain);
     }
   };
 
@@ -109,15 +156,25 @@ export function createCallMemory(deps: {
     waitingBytesMax: inFlightBytes / 4,
     begin(effect, callBytes) {
       const service = serviceOf(effect);
-      const result = expected.get(service);
-      const bytes = callBytes + (result ?? 0);
+      const bytes = callBytes + comingBytesOf(effect);
       const large = Math.sign(needOf(effect, callBytes));
-      if (result === undefined && presumedMax < concurrency) presume(service, effect);
+      if (presumedMax < concurrency && !expected.has(service)) presume(service, effect);
+      const chain = growth.take(effect);
+      const hasRoom = large > 0 || bytes <= freeBytes();
+      if (large > 0 || chain !== undefined || bytes >= TRACKED_BYTES_MIN)
+        calls.set(effect.id, {
+          effect,
+          bytes,
+          excessBytes: hasRoom ? 0 : bytes,
+          isLarge: large > 0,
+          chain,
+        });
       largeCount += large;
       runningBytes += bytes;
       countItem(effect, 1);
       return () => {
         presumed.get(service)?.delete(effect);
+        if (calls.get(effect.id)?.effect === effect) calls.delete(effect.id);
         largeCount -= large;
         runningBytes -= bytes;
         countItem(effect, -1);
@@ -127,23 +184,53 @@ export function createCallMemory(deps: {
       const { id } = effect;
       const output = outcome.kind === "answered" ? estimateBytes(outcome.output) : 0;
       if (outcome.kind === "answered") expect(serviceOf(effect), output);
-      const bytes = callBytes + output;
-      if (bytes < TRACKED_BYTES_MIN) return;
-      resultBytes += bytes - (results.get(id) ?? 0);
-      results.set(id, bytes);
+      const call = calls.get(id);
+      if (call === undefined && callBytes + output < TRACKED_BYTES_MIN) return;
+      const bytes = Math.max(callBytes + output, call?.bytes ?? 0);
+      const reservedBytes = call === undefined ? 0 : call.bytes - call.excessBytes;
+      const chain = deps.isSagaStep(effect)
+        ? growth.extend(call?.chain, effect, callBytes, output)
+        : undefined;
+      const isLarge = call?.isLarge ?? false;
+      const held = {
+        effect,
+        bytes,
+        excessBytes: bytes - reservedBytes,
+        isLarge,
+        chain,
+        endedAtMs: deps.nowMs(),
+      };
+      countResult(results.get(id), -1);
+      countResult(held, 1);
+      results.set(id, held);
     },
     needOf,
     roomFor(need) {
       if (need === 0) return Number.POSITIVE_INFINITY;
       dropCommitted();
-      const freeBytes = runningBytesMax - runningBytes - resultBytes;
-      return Math.max(largeCount === 0 ? 1 : 0, Math.ceil(freeBytes / need));
+      if (freeBytes() > 0) return Math.ceil(freeBytes() / need);
+      return largeCount === 0 && !isSagaBetweenCalls() ? 1 : 0;
     },
     awaitsResults() {
-      if (resultBytes > resultBytesMax) dropCommitted();
+      if (excessBytes > resultBytesMax) dropCommitted();
       let presumedCount = 0;
-      for (const calls of presumed.values()) presumedCount += calls.size;
-      return resultBytes > resultBytesMax || presumedCount >= presumedMax;
+      for (const ofService of presumed.values()) presumedCount += ofService.size;
+      return excessBytes > resultBytesMax || presumedCount >= presumedMax;
+    },
+    hasExcess: () => excessBytes > resultBytesMax,
+    handOver(start) {
+      dropCommitted();
+      start();
+      growth.endOffered();
+    },
+    continuesSaga: (effect) => growth.chainOf(effect) !== undefined,
+    holdings() {
+      dropCommitted();
+      const sharedBytes = new Map<string, number>();
+      // A call that was claimed has its own copy of the context.
+      for (const { effect, bytes } of [...calls.values(), ...results.values()])
+        if (effect.token === "1") sharedBytes.set(laneKey(effect), bytes);
+      return { sharedBytes, spareBytes: Math.max(0, freeBytes()) };
     },
   };
 }

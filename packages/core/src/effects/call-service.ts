@@ -37,6 +37,7 @@ export interface CallDependencies {
   readonly saveProgress?: ProgressSaver[typeof SAVE_PROGRESS];
   /** Called when the service returns or throws, even after the timeout. */
   readonly onSettled?: (() => void) | undefined;
+  readonly isShortOfMemory?: (() => boolean) | undefined;
   readonly firstSentAtMs: number;
   /** The code to run instead of the call's service. It receives the same arguments. */
   readonly code?: ((call: never) => Promise<unknown>) | undefined;
@@ -112,7 +113,7 @@ function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): Effe
 }
 
 function answerOf(
-  { machines, log }: CallDependencies,
+  { machines, log, isShortOfMemory }: CallDependencies,
   effect: EffectRecord,
   output: unknown,
 ): EffectOutcome {
@@ -125,7 +126,8 @@ function answerOf(
     const result = loggingLosses(onLoss, effect, () =>
       toStoredJson(output, "result", MAX_JSON_DEPTH - 2),
     );
-    resultText(result); // caches the text of a long result, which its commit and later steps need
+    // Cache the text of a long result, which its commit and later steps need, unless that would double a pile of results.
+    if (!isShortOfMemory?.()) resultText(result);
     return { kind: "answered", output: result };
   } catch {
     if (isResultUnused(machines, effect)) return { kind: "answered", output: null };

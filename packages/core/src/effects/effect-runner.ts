@@ -82,7 +82,12 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     inFlightBytes,
     concurrency: given.concurrency,
     timers: given.timers ?? systemTimers,
+    nowMs: () => given.env.clock.now().getTime(),
     uncommittedIds: heldEffectIds,
+    isSagaStep(effect) {
+      const lookup = versionOf(given.env.machines, effect);
+      return lookup.kind === "found" && lookup.runtime.saga?.calls.has(effect.ref) === true;
+    },
     onRoom() {
       pump();
       askForBacklog();
@@ -128,6 +133,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     admission,
     items,
     heldDelayMs: createHeldDelay(nowMs),
+    isShortOfMemory: memory.hasExcess,
   };
   let stopping = false;
 
@@ -205,7 +211,9 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     const limit = effect.permitId === undefined ? undefined : findLimit(deps.env.machines, effect);
     if (limit) needs.set(nameOf(limit), need);
     if (isLarge || effect.queue === LARGE_QUEUE) needs.set(LARGE_QUEUE, need);
-    const overtakes = effect.token === "1" && backlog.isAhead(isLarge);
+    // Sagas that have begun finish first, unless slots are short too: small calls that wait for one must get it.
+    const isFirst = isLarge && memory.continuesSaga(effect) && running.size < deps.concurrency / 2;
+    const overtakes = effect.token === "1" && backlog.isAhead(isLarge) && !isFirst;
     const mayStart = freeSlots() > 0 && memory.roomFor(need) > 0;
     if (mayStart && !overtakes && (waiting.count() === 0 || waitsInStore(effect, isLarge)))
       return void launch(effect, bytes);
@@ -308,7 +316,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
       if (stopping) {
         for (const effect of effects) backlog.add(effect, false);
         backlog.flush();
-      } else schedule(effects.filter((effect) => !mailboxes.keeps(effect)));
+      } else memory.handOver(() => schedule(effects.filter((effect) => !mailboxes.keeps(effect))));
       askForBacklog(); // the commit may have freed memory, or the claim was limited by it
     },
 
@@ -343,6 +351,11 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     isBehind: () =>
       (deps.onBacklog !== undefined && backlog.isAhead(true)) ||
       waiting.bytes() >= memory.waitingBytesMax / 2,
+    holdings() {
+      const holdings = memory.holdings();
+      const hasBacklog = backlog.hasMore(false) || backlog.hasMore(true);
+      return hasBacklog ? holdings : { ...holdings, spareBytes: 0 };
+    },
     backlog,
     shouldClaim,
     reportLimited: admission.report,

@@ -273,6 +273,7 @@ function call(
         saveProgress: save,
         host,
         log: deps.log,
+        isShortOfMemory: deps.isShortOfMemory,
       },
       effect,
       timeoutMs,

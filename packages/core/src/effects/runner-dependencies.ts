@@ -67,4 +67,6 @@ export type CallRunDependencies = EffectRunnerDependencies & {
   readonly admission: CallAdmission;
   readonly items: ItemCalls;
   readonly heldDelayMs: () => number;
+  /** Whether uncommitted results have used up their memory. */
+  readonly isShortOfMemory: () => boolean;
 };

@@ -4,7 +4,14 @@ import { playOperator, type Reports, repair, retryNow } from "./operator.ts";
 import { PROJECT, type Release } from "./project.ts";
 import type { Request } from "./providers.ts";
 import { DELAY_TICKS_MAX, type Scenario, TICK_MS } from "./scenario.ts";
-import { type Backend, createWorld, type LogLine, startWorker, type Worker } from "./worker.ts";
+import {
+  type Backend,
+  type Capacity,
+  createWorld,
+  type LogLine,
+  startWorker,
+  type Worker,
+} from "./worker.ts";
 import { playCustomer } from "./world.ts";
 
 /** Ticks from a worker's start until its predecessor's leases have expired. */
@@ -30,12 +37,12 @@ export interface Run extends Reports {
 /**
  * Run a scenario tick by tick, then simulate the operator.
  *
- * @param callsMax - each worker's call slots; by default, no call waits for one
+ * @param capacity - each worker's call slots and memory; by default, no call waits for either
  */
 export async function simulate(
   scenario: Scenario,
   backend: Backend,
-  callsMax?: number,
+  capacity: Capacity = {},
 ): Promise<Run> {
   const base = createWorld(scenario, backend);
   const { orders, providers, remote, tickNow, tickOf } = base;
@@ -49,7 +56,7 @@ export async function simulate(
   const healthyTicks: number[] = [];
   const retryIds: string[] = [];
   let release: Release = { version: 0, listsPrevious: true };
-  let worker: Worker | undefined = await startWorker(world, scenario.sagas, release, { callsMax });
+  let worker: Worker | undefined = await startWorker(world, scenario.sagas, release, capacity);
   let restartTick = -TAKEOVER_TICKS;
 
   /**
@@ -65,8 +72,7 @@ export async function simulate(
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
     if (tick % 2 === 1 && tick <= scenario.lastTick)
       retryIds.push(...(await retryNow(world, watched)));
-    if (tick === restartTick)
-      worker = await startWorker(world, scenario.sagas, release, { callsMax });
+    if (tick === restartTick) worker = await startWorker(world, scenario.sagas, release, capacity);
     const outage = scenario.outages.find((one) => one.tick === tick);
     const wasBusy = (await worker?.run(outage)) ?? false;
     if (outage !== undefined) {

@@ -17,11 +17,19 @@ describe("random sagas in memory", () => {
       const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
       // A crash excuses a timeout without a request, so the first seed has none.
       const outages = scenario.outages.filter(({ kind }) => seed > 1 || kind !== "crash");
-      const run = await simulate(
-        { ...scenario, outages },
-        await openMemoryBackend(),
-        seed > 1 ? 3 : 1,
-      );
+      const run = await simulate({ ...scenario, outages }, await openMemoryBackend(), {
+        callsMax: seed > 1 ? 3 : 1,
+      });
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
+
+  it.for(Array.from({ length: sized(1, 6) }, (_, at) => at + 1))(
+    "workers with memory for only a few calls delay orders, and keep every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const capacity = { inFlightBytesMax: 12_000 };
+      const run = await simulate(scenario, await openMemoryBackend(), capacity);
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
     },
   );

@@ -100,8 +100,13 @@ export interface Worker {
   idle(): Promise<void>;
 }
 
-interface WorkerOptions extends Pick<Pace, "defaultTimeoutMs"> {
+/** What a worker's calls may have to wait for. */
+export interface Capacity {
   readonly callsMax?: number | undefined;
+  readonly inFlightBytesMax?: number | undefined;
+}
+
+interface WorkerOptions extends Pick<Pace, "defaultTimeoutMs">, Capacity {
   /** Wraps the stores. `idle` does not count a call that waits in this wrapper as in flight. */
   readonly intercept?: (stores: EngineStores) => EngineStores;
 }
@@ -114,7 +119,12 @@ export async function startWorker(
   world: SimulatedWorld,
   sagas: readonly Saga[],
   release: Release,
-  { intercept = (stores) => stores, defaultTimeoutMs, callsMax = 1_000 }: WorkerOptions = {},
+  {
+    intercept = (stores) => stores,
+    defaultTimeoutMs,
+    callsMax = 1_000,
+    inFlightBytesMax,
+  }: WorkerOptions = {},
 ): Promise<Worker> {
   const { backend, providers, tickNow } = world;
   const { clock } = backend;
@@ -168,6 +178,8 @@ export async function startWorker(
   );
   const callCount = () => providers.requests.length + providers.lookups.length + claimCount;
   await stores.workers.register({ host: "simulation", pid: 0, version: "0", machines: [] });
+  // With this default, some workers load all but the smallest events separately.
+  const budget = inFlightBytesMax ?? (tickNow() % 3 === 1 ? 32_000_000 : undefined);
   const context = createRoundContext(
     {
       project,
@@ -178,8 +190,7 @@ export async function startWorker(
       keys: KEYS,
       share: world.backend.share,
       concurrency: callsMax,
-      // With this budget, some workers load all but the smallest events separately.
-      limits: tickNow() % 3 === 1 ? { inFlightBytesMax: 32_000_000 } : {},
+      limits: budget === undefined ? {} : { inFlightBytesMax: budget },
       newId: createIdMinter({ clock }),
       random: () => 1,
       logger: jsonLogger((line) => world.log.push({ ...JSON.parse(line), tick: tickNow() })),

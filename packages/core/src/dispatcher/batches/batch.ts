@@ -1,5 +1,6 @@
 import { estimateLength } from "../../kernel/estimate-bytes.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
+import { resultText } from "../../kernel/result-texts.ts";
 import type { Plan } from "../../planner/plan.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "../../planner/plan-work.ts";
@@ -240,10 +241,17 @@ async function runAlone(
  */
 function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: LoadedWork): Plan {
   try {
+    cacheResultText(item.work);
     return planWork(deps.env, item, loaded);
   } catch (error) {
     return planWriteFailure(deps.env, item, loaded, error);
   }
+}
+
+/** A context shares only a result whose text is cached. The call's runner has left that undone if memory was short. */
+function cacheResultText(work: LaneWork): void {
+  if (work.kind !== "effect-result" || work.outcome.kind !== "answered") return;
+  if (Object.isFrozen(work.outcome.output)) resultText(work.outcome.output);
 }
 
 function isOutage(error: unknown): boolean {

@@ -6,6 +6,18 @@ import { isNextStep, type StepCommit } from "../../ports/step-commit.ts";
 import { DEFAULT_LIMITS } from "../dispatcher-limits.ts";
 
 const INSTANCES_MAX = 2_000;
+/** Calls do not track the memory of smaller instances. */
+const CALLING_BYTES_MIN = 65_536;
+/** A call that holds this part of an instance's size shares its data. The rest is the state around the context. */
+const SHARED_PART_MIN = 3 / 4;
+
+/** What service calls hold of the memory for work in flight. */
+export interface CallHoldings {
+  /** By lane, the memory of a call that has the context of the instance's commit, and not a copy of it. */
+  readonly sharedBytes: ReadonlyMap<string, number>;
+  /** What is free for the instances of calls that wait in the store. */
+  readonly spareBytes: number;
+}
 
 /** A cached instance, or `none` if it did not exist. */
 export type KnownInstance = InstanceRecord | "none";
@@ -13,6 +25,9 @@ export type KnownInstance = InstanceRecord | "none";
 /**
  * An LRU cache of the instances that this worker last read or wrote, so that a lane's next step needs no read. Entries
  * may be stale: a step's commit checks the revision, and any outcome without a step is replanned on fresh data.
+ *
+ * A large instance that has made a call counts as work in flight instead. Evicting it would free nothing, because the call
+ * holds the same context.
  */
 export interface InstanceCache {
   find(key: InstanceKey): KnownInstance | undefined;
@@ -20,6 +35,12 @@ export interface InstanceCache {
   learn(key: InstanceKey, instance: KnownInstance): void;
   /** Cache the instances written by these commits. Finished instances are evicted. */
   keep(commits: readonly StepCommit[]): void;
+  /**
+   * Move the instances that no longer count as work in flight into the cache's own budget.
+   *
+   * @param isBusy - whether a lane's step is in flight, so that its calls may not have started yet
+   */
+  trim(findHoldings: () => CallHoldings | undefined, isBusy: (key: InstanceKey) => boolean): void;
   drop(key: InstanceKey): void;
   clear(): void;
 }
@@ -29,20 +50,22 @@ interface Entry {
   readonly bytes: number;
 }
 
-/** @param bytesMax - the memory that the instances may take together. An instance above it is never cached. */
+/** @param bytesMax - the memory for the instances that are not work in flight. One above it is not kept. */
 export function createInstanceCache(bytesMax = DEFAULT_LIMITS.cacheBytesMax): InstanceCache {
   /** Ordered by use: the first entry is the least recently used. */
   const entries = new Map<string, Entry>();
+  /** The instances that count as work in flight, in the order of their calls. */
+  const calling = new Map<string, Entry & { readonly instance: InstanceRecord }>();
   let totalBytes = 0;
 
   const remove = (name: string): void => {
     totalBytes -= entries.get(name)?.bytes ?? 0;
     entries.delete(name);
+    calling.delete(name);
   };
 
-  const put = (name: string, instance: KnownInstance): void => {
+  const put = (name: string, instance: KnownInstance, bytes: number): void => {
     remove(name);
-    const bytes = estimateBytes(instance === "none" ? null : instance.snapshot);
     if (bytes > bytesMax) return;
     entries.set(name, { instance, bytes });
     totalBytes += bytes;
@@ -56,28 +79,48 @@ export function createInstanceCache(bytesMax = DEFAULT_LIMITS.cacheBytesMax): In
     find(key) {
       const name = laneKey(key);
       const found = entries.get(name);
-      if (found === undefined) return undefined;
+      if (found === undefined) return calling.get(name)?.instance;
       entries.delete(name);
       entries.set(name, found);
       return found.instance;
     },
     learn(key, instance) {
       const name = laneKey(key);
-      if (!entries.has(name)) put(name, instance);
+      if (entries.has(name) || calling.has(name)) return;
+      put(name, instance, estimateBytes(instance === "none" ? null : instance.snapshot));
     },
     keep(commits) {
       for (const [at, commit] of commits.entries()) {
         const { machineId, subject, instance } = commit;
         if (instance === undefined || isNextStep(commit, commits[at + 1])) continue;
         const name = laneKey({ machineId, subject });
-        if (instance.status === "active")
-          put(name, instanceAfter({ machineId, subject }, instance));
-        else remove(name);
+        if (instance.status !== "active") {
+          remove(name);
+          continue;
+        }
+        const after = instanceAfter({ machineId, subject }, instance);
+        const bytes = estimateBytes(after.snapshot);
+        if (bytes >= CALLING_BYTES_MIN && (commit.effects.length > 0 || calling.has(name))) {
+          remove(name);
+          calling.set(name, { instance: after, bytes });
+        } else put(name, after, bytes);
+      }
+    },
+    trim(findHoldings, isBusy) {
+      if (calling.size === 0) return;
+      const holdings = findHoldings();
+      let spareBytes = holdings?.spareBytes ?? 0;
+      for (const [name, { instance, bytes }] of calling) {
+        const isShared = (holdings?.sharedBytes.get(name) ?? 0) >= SHARED_PART_MIN * bytes;
+        if (isShared || isBusy(instance)) continue;
+        if (bytes <= spareBytes && calling.size <= INSTANCES_MAX) spareBytes -= bytes;
+        else put(name, instance, bytes);
       }
     },
     drop: (key) => remove(laneKey(key)),
     clear() {
       entries.clear();
+      calling.clear();
       totalBytes = 0;
     },
   };
