@@ -1,17 +1,21 @@
 /**
  * Measures how time, worker memory and storage grow at ten times the size; see bench/README.md. `DATABASE_URL=… npx tsx
- * bench/growth.ts [CASE…]`, where a case's name may be abbreviated.
+ * bench/growth.ts [--usual] [CASE…]`, where a case's name may be abbreviated. `--usual` omits the tenfold size.
  */
+import { parseArgs } from "node:util";
 import { openDatabases } from "./comparison/databases.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 import { CASES, type Case } from "./growth/cases.ts";
-import { formatGrowth, type Growth, ratiosOf } from "./growth/format-growth.ts";
+import { formatGrowth, ratiosOf } from "./growth/format-growth.ts";
 import { measureCase, type Readings } from "./growth/measure-case.ts";
 
 const { DATABASE_URL } = process.env;
 if (DATABASE_URL === undefined)
   throw new Error("set DATABASE_URL to a server on which databases can be created");
-const asked = process.argv.slice(2);
+const { values, positionals: asked } = parseArgs({
+  options: { usual: { type: "boolean" } },
+  allowPositionals: true,
+});
 const unknown = asked.find((start) => !CASES.some(({ name }) => name.startsWith(start)));
 if (unknown !== undefined) {
   throw new Error(`there is no case '${unknown}'; use ${CASES.map(({ name }) => name).join(", ")}`);
@@ -35,18 +39,23 @@ async function measureAt(measured: Case, size: number): Promise<readonly Reading
   }
 }
 
-const growths: Growth[] = [];
+const results: object[] = [];
 try {
   for (const measured of cases) {
     const { name, unit, workRatio, size, runs } = measured;
     const sizes = [size, size * 10] as const;
     const usuals = await measureAt(measured, sizes[0]);
-    const tenfolds = await measureAt(measured, sizes[1]);
+    const tenfolds = values.usual ? [] : await measureAt(measured, sizes[1]);
     for (const [at, run] of runs.entries()) {
       const [usual, tenfold] = [usuals[at], tenfolds[at]];
-      if (usual === undefined || tenfold === undefined) continue;
+      if (usual === undefined) continue;
+      if (tenfold === undefined) {
+        results.push({ case: name, run: run.name, unit, size, usual });
+        console.log(`${name}: ${run.name}, ${size} ${unit}`, usual);
+        continue;
+      }
       const growth = { case: name, run: run.name, unit, workRatio, sizes, usual, tenfold };
-      growths.push(growth);
+      results.push({ ...growth, ratios: ratiosOf(growth) });
       console.log(`${formatGrowth(growth)}\n`);
     }
   }
@@ -54,6 +63,5 @@ try {
   await databases.close();
 }
 
-const results = growths.map((growth) => ({ ...growth, ratios: ratiosOf(growth) }));
 const what = ["growth", ...asked].join("-");
 console.log(`written to ${writeResults(startedAt, what, { startedAt, machine, results })}`);

@@ -19,6 +19,11 @@ describe("parseOptions", () => {
     expect(tasks.map(({ count }) => count)).toEqual([20_000, 100_000]);
   });
 
+  it("lets a shape in --sagas have its own concurrency", () => {
+    const { tasks } = parseOptions(["--figures", "workflows", "--sagas", "3x0:9,12x300:700@500"]);
+    expect(tasks.map(({ count, atOnce }) => `${count}@${atOnce}`)).toEqual(["9@50", "700@500"]);
+  });
+
   it("rejects an unknown benchmark name in --figures", () => {
     expect(() => parseOptions(["--figures", "drain,speed"])).toThrow("got 'speed'");
   });

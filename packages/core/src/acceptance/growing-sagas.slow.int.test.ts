@@ -1,7 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
-import { type SagaBuilder, sagaBuilder } from "../sagas/saga-builder.ts";
+import type { SagaBuilder } from "../sagas/builder-types.ts";
+import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createPostgresClient } from "../stores/postgres/client/postgres-client.ts";
 import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { startTestEngine } from "../testing/fixtures/test-engine.ts";
