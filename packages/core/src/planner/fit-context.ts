@@ -39,10 +39,9 @@ export function fitContext(context: JsonObject): FittedContext {
     excess -= bytes;
   }
   const names = omitted.map((path) => path.join(".")).join(",");
-  return {
-    data: freezeContext(omitted.reduce(without, data)),
-    attributes: { omitted: names.slice(0, ATTRIBUTE_LENGTH_MAX) },
-  };
+  const fitted = freezeContext(omitted.reduce(without, data));
+  contextText(fitted); // so that the event is encoded from the cached texts of its results
+  return { data: fitted, attributes: { omitted: names.slice(0, ATTRIBUTE_LENGTH_MAX) } };
 }
 
 /** A frozen copy that shares the cached input and results, so that they are not serialized again. */
