@@ -9,7 +9,7 @@ export const ENDPOINT = "x-sagascope-endpoint";
 /** On a received message: for each machine, the field that selects the instance. */
 export const INSTANCE_KEYS = "x-sagascope-instance-keys";
 
-/** On a request's command: the types of its replies, and the attributes that they must copy. */
+/** On a request's command: the service that performs it, the types of its replies, and the attributes that they must copy. */
 export const REPLY = "x-sagascope-reply";
 
 /** On a message whose payload is its producer's: the data schema of the document's own consumer. */

@@ -60,6 +60,8 @@ export interface OutlineMessage {
   readonly keys?: readonly MessageKey[];
   /** For a request: the types of its replies. */
   readonly replies?: readonly string[];
+  /** For a saga's request: the service that performs it. */
+  readonly service?: string;
   /** For a request: the attributes that a reply must copy. */
   readonly copied?: readonly string[];
   /** The project that declares the data's schema, if the document takes it from the message's producer. */
@@ -197,7 +199,7 @@ function messageOf(
   const plain = first.siblings
     .map((key) => partOf(resolved(document, partOf(channel.messages)[key])))
     .find((sibling) => sibling[PLAIN_JSON_OF] === (type ?? name));
-  const { types, copy } = partOf(message[REPLY]);
+  const { service, types, copy } = partOf(message[REPLY]);
   const texts = (values: JsonValue | undefined) => listOf(values).flatMap((one) => text(one) ?? []);
   const replies = [...new Set([...texts(types), ...group.flatMap((one) => one.replies)])];
   const keys = messageKeysIn(message).filter(({ topic }) => topic === channel.address);
@@ -222,6 +224,7 @@ function messageOf(
     bindings: partOf(resolved(document, message.bindings)),
     ...(first.direction === "receives" && keys.length > 0 && { keys }),
     ...(replies.length > 0 && { replies, copied: texts(copy) }),
+    ...(typeof service === "string" && { service }),
     ...(declaredBy !== undefined && { declaredBy }),
   };
 }

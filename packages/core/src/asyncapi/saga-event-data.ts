@@ -21,6 +21,7 @@ const FAILURE = {
     step: TEXT,
     reason: {
       title: "SagaFailureReason",
+      description: "The kind of failure",
       type: "string",
       enum: ["error", "timeout", "rejected", "compensation", "cancelled"],
     },

@@ -54,6 +54,7 @@ export function withContracts(
     const keys = received.has(key) ? keysOf(machines, type) : [];
     const hasRequestId = listOf(ownPartOf(given.payload).required).includes("requestid");
     const replies = isSent && hasRequestId ? repliesOf(machines, type) : [];
+    const { service = "" } = charts.flatMap(requestsOf).find((one) => one.command === type) ?? {};
     const sentences = [
       ...(replies.length > 0 ? [`A reply must copy ${COPY}.`] : []),
       ...(hasRequestId && !isSent ? [`Copy ${COPY}.`] : []),
@@ -63,7 +64,7 @@ export function withContracts(
       ...given,
       ...(sentences.length > 0 && { description: [...new Set(sentences)].join(" ") }),
       ...(hasRequestId && { correlationId: REQUEST_ID }),
-      ...(replies.length > 0 && { [REPLY]: { types: replies, copy: COPIED } }),
+      ...(replies.length > 0 && { [REPLY]: { service, types: replies, copy: COPIED } }),
       ...(keys.length > 0 && { [INSTANCE_KEYS]: keys }),
     };
     if (!isSent) return withRequiredKeys(document, message);

@@ -162,7 +162,7 @@ function withEndpoint(
   };
   const servers = { ...partOf(document.servers), [server]: copy };
   const added = withBrokerChannels({ ...document, servers }, [{ ...endpoint, server }]);
-  const count = ({ channels }: JsonObject) => Object.keys(partOf(channels)).length;
+  const count = ({ operations }: JsonObject) => Object.keys(partOf(operations)).length;
   return count(added) > count(document) ? added : document;
 }
 

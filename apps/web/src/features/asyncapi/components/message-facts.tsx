@@ -17,7 +17,7 @@ export function MessageFacts(props: {
       .map((address) => <AddressLine key={JSON.stringify(address)} address={address} />);
   const copy = copied.length > 0 && (
     <p key="copy" className="text-ink-2">
-      A reply must copy <span className="mono">{copied.join(" and ")}</span>.
+      A reply must copy these attributes: <span className="mono">{copied.join(", ")}</span>.
     </p>
   );
   const facts: readonly (readonly [string, readonly ReactNode[]])[] = [

@@ -32,7 +32,7 @@ export function TypesCard({ current }: { readonly current: string }) {
       />
       <QueryView query={query} what="the event types" consequence="There may be others." rows={8}>
         {(types) => (
-          <ul className="min-h-0 flex-1 overflow-y-auto pb-2 max-narrow:max-h-72">
+          <ul className="min-h-0 flex-1 overflow-y-auto pb-2 max-wide:max-h-120">
             {types.filter(isWanted).map((type) => (
               <li key={type} ref={type === current ? revealInList : undefined}>
                 <Link

@@ -108,10 +108,12 @@ describe("asyncapi.eventType", () => {
     });
   });
 
-  it("names the command that a reply answers", async () => {
-    expect((await asyncapi().eventType({ type: "tax.refused" })).repliesTo).toEqual([
-      "tax.calculate",
-    ]);
+  it("names the command that a reply answers, and the service between them", async () => {
+    const reply = await asyncapi().eventType({ type: "tax.refused" });
+    expect(reply.repliesTo).toEqual(["tax.calculate"]);
+    expect(namesOf(reply.producers)).toEqual(["observer tax on partners"]);
+    const command = await asyncapi().eventType({ type: "tax.calculate" });
+    expect(namesOf(command.consumers)).toEqual(["observer tax on bills", "relay bills on bills"]);
   });
 
   it("shows a limited role only its own machines", async () => {

@@ -5,6 +5,7 @@ import {
   type MessageAddress,
   type MessageData,
   messageData,
+  type OutlineMessage,
   outlineOf,
   type ProjectDocument,
   type StoredDocument,
@@ -78,6 +79,10 @@ export async function getEventType(
   const [source] = [...byAuthority(ofMachines), ...byAuthority(ofImports)];
   const [producer] = byAuthority(ofImports).filter((one) => one.isSent && hasFields(one));
   const senders = [...ofMachines, ...ofImports].filter(({ isSent }) => isSent).map(partyOf);
+  const requests = ofMachines.filter(({ isSent }) => isSent);
+  const commands = mentions
+    .flatMap(({ document }) => outlineOf(document).messages)
+    .filter(({ replies }) => replies?.includes(type));
   return {
     source: source
       ? {
@@ -90,18 +95,21 @@ export async function getEventType(
       producer && !source?.isSent
         ? { name: producer.name, data: messageData(producer.document, producer.message) }
         : null,
-    producers: [
-      ...senders,
-      ...observers.filter(({ name }) => senders.every((one) => one.name !== name)),
-    ],
+    producers: distinct([...senders, ...observers, ...servicesFor(commands, ofMachines)]),
     consumers: [
       ...subscribers.filter(({ kind }) => kind === "machine"),
-      ...ofImports.filter(({ isSent }) => !isSent).map(partyOf),
+      ...distinct([
+        ...ofImports.filter(({ isSent }) => !isSent).map(partyOf),
+        ...servicesFor(
+          requests.map(({ message }) => message),
+          requests,
+        ),
+      ]),
       ...subscribers.filter(({ kind }) => kind === "relay"),
       ...feeds,
     ],
     addresses: listAddresses(ofMachines, systems, consoleUrl),
-    repliesTo: commandsOf(mentions, type),
+    repliesTo: [...new Set(commands.map((command) => command.type))],
     openLetters,
     ...checkRecentEvents(byAuthority(mentions), samples),
   };
@@ -155,9 +163,27 @@ function listAddresses(
   return [...new Map(addresses.map((one) => [JSON.stringify(one), one])).values()];
 }
 
-function commandsOf(mentions: readonly Mention[], reply: string): string[] {
-  const commands = mentions
-    .flatMap(({ document }) => outlineOf(document).messages)
-    .filter(({ replies }) => replies?.includes(reply));
-  return [...new Set(commands.map(({ type }) => type))];
+/** The services that perform these commands, on the topics of `mentions`. */
+function servicesFor(
+  commands: readonly OutlineMessage[],
+  mentions: readonly Mention[],
+): TypeParty[] {
+  return commands.flatMap(({ service: name }) =>
+    name === undefined
+      ? []
+      : mentions.map((one) => ({
+          ...partyOf(one),
+          kind: "observer" as const,
+          name,
+          project: null,
+        })),
+  );
+}
+
+/** A service may be imported, observed and named in a request. The first of these is listed. */
+function distinct(parties: readonly TypeParty[]): TypeParty[] {
+  const keys = parties.map(({ kind, name, topic }) =>
+    JSON.stringify([kind === "machine", name, topic]),
+  );
+  return parties.filter((_, at) => keys.indexOf(keys[at] ?? "") === at);
 }
