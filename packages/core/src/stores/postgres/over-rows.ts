@@ -1,4 +1,4 @@
-import { asPiece, concatTexts, type PiecedText, type Pieces } from "../../kernel/pieced-text.ts";
+import { concatTexts, type PiecedText, type Pieces } from "../../kernel/pieced-text.ts";
 import { type Element, isPieces, type Statement, type StatementValue } from "./statement.ts";
 
 /**
@@ -19,8 +19,6 @@ export type RowsStatement = (rows: readonly Row[], ...more: readonly StatementVa
  */
 const RECORD_SEPARATOR = 0x1e;
 const PARAMETER_LENGTH_MAX = 100_000;
-/** A column with a longer value is sent in pieces, because joining it would copy each value. */
-const JOINED_LENGTH_MAX = 4_000;
 
 /**
  * Build a statement that takes any number of rows, in order, with one parameter per column starting at `$1`.
@@ -94,13 +92,9 @@ function columnOf(rows: readonly Row[], at: number, type: ColumnType): Statement
   const values = rows.map((row) => row[at] ?? null);
   if (type !== "json" && type !== "json text") return values as Element[];
   const separator = String.fromCharCode(RECORD_SEPARATOR);
-  if (values.reduce(longestText, 0) < JOINED_LENGTH_MAX && !values.some(isPieces))
-    return values.join(separator);
+  if (!values.some(isPieces)) return values.join(separator);
   const texts: PiecedText[] = [];
   for (const value of values)
-    texts.push(
-      texts.length > 0 ? separator : "",
-      isPieces(value) ? value : asPiece(String(value ?? "")),
-    );
+    texts.push(texts.length > 0 ? separator : "", (value ?? "") as PiecedText);
   return concatTexts(texts);
 }

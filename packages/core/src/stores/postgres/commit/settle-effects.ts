@@ -1,4 +1,5 @@
 import { gather } from "../../../kernel/gather.ts";
+import { asPiece } from "../../../kernel/pieced-text.ts";
 import { resultText } from "../../../kernel/result-texts.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
@@ -124,7 +125,7 @@ export function endEffects(
     one.effectId,
     one.token,
     STATUS[one.kind],
-    one.kind === "effect-done" ? resultText(one.output) : JSON.stringify(one.errors),
+    one.kind === "effect-done" ? asPiece(resultText(one.output)) : JSON.stringify(one.errors),
     resultIds.has(one.effectId) ? 1 : null,
   ]);
   return splitLargeRows(rows).map((group) => updateEnded(group, group.length));
