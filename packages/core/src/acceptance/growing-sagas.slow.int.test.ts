@@ -4,6 +4,8 @@ import type { MachineDefinition } from "../projects/project.ts";
 import type { SagaBuilder } from "../sagas/builder-types.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createPostgresClient } from "../stores/postgres/client/postgres-client.ts";
+import { listHistory } from "../stores/postgres/instances/list-history.ts";
+import { fromPgPool } from "../stores/postgres/sql.ts";
 import { createTestDatabase } from "../testing/fixtures/test-database.ts";
 import { startTestEngine } from "../testing/fixtures/test-engine.ts";
 
@@ -121,3 +123,16 @@ it(
     ]);
   },
 );
+
+it("the history of a saga with a large input restores each snapshot", PATIENT, async () => {
+  const input = { text: "5 € 😀 ".repeat(6_000) };
+  const saga = sagaBuilder("order").step("check", { invoke: async () => null });
+  const order = withSteps(saga, () => undefined).machine();
+  const { client, pool } = await setUp([order]);
+  await client.start(order, "o-1", input);
+  await client.result(order, "o-1", WAIT);
+  const history = await listHistory(fromPgPool(pool), "order", "o-1");
+  expect(history).toMatchObject(
+    Array.from({ length: STEPS.length + 2 }, () => ({ snapshot: { context: { input } } })),
+  );
+});
