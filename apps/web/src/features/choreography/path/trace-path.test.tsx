@@ -85,6 +85,15 @@ function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause) {
 }
 
 describe("a subject's path", () => {
+  it("has no step for a repeated event that was recognised as a duplicate", () => {
+    const accepted = sent(null, "checkout.accepted", by("order"));
+    const { text } = follow([accepted, PAID, { ...accepted, consumers: [] }]);
+    expect(text).toEqual([
+      expect.stringContaining("checkout.accepted"),
+      expect.stringContaining("order.paid"),
+    ]);
+  });
+
   it("has its steps in order, where it waits, and what it expects from whom", () => {
     const { text, graph, nodes, arrows } = follow(
       [

@@ -96,7 +96,12 @@ function stepsOf(graph: MapGraph, envelopes: readonly Envelope[]): readonly Path
   const steps: PathStep[] = [];
   const keyOf = ({ envelope, from, receivers }: PathStep): string =>
     JSON.stringify([envelope.type, from, receivers]);
+  const seen = new Set<string>();
   for (const envelope of envelopes) {
+    // A sender may repeat an event, as after a lost response. A copy that was recognised as a duplicate is no step.
+    const identity = JSON.stringify([envelope.topic, envelope.source, envelope.id]);
+    if (seen.has(identity) && envelope.consumers.length === 0) continue;
+    seen.add(identity);
     const isOfType = ({ topic, type }: Pick<MapLink, "topic" | "type">): boolean =>
       topic === envelope.topic && type === envelope.type;
     const links = graph.links.filter(isOfType);
