@@ -2,13 +2,14 @@ import type { JsonObject } from "../kernel/json.ts";
 import { type Comparison, createComparison } from "../schemas/find-difference.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
 import { withoutBrokerChannels } from "./broker-channels.ts";
+import { brokerTopicsOf } from "./broker-topics.ts";
 import { compareMessages, pairMessages } from "./compare-messages.ts";
 import { type Contract, type ContractChannel, contractOf } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
 import { formatOf, hasCurrentFormat, inFirstFormat, inSecondFormat } from "./document-format.ts";
 import { pathOf } from "./document-path.ts";
 import { withoutProducerSchemas } from "./with-other-projects.ts";
-import { withTraits } from "./with-traits.ts";
+import { without, withTraits } from "./with-traits.ts";
 
 export type { ChangeClass, DocumentChange };
 
@@ -120,12 +121,22 @@ function* compareChannel(
   after: ContractChannel,
 ): Generator<DocumentChange> {
   const about = after.address === null ? dotted(after.pointer) : `topic ${after.address}`;
-  yield* compareFields(sides, about, [before.fields, after.fields]);
+  const [from, to] = [endpointNamesOf(before), endpointNamesOf(after)];
+  const hasMoved = from !== "" && to !== "" && from !== to;
+  // Unclear, because the documents may be those of two environments.
+  if (hasMoved) yield change("unclear", about, "has other addresses on its brokers", from, to);
+  const fieldsOf = ({ fields }: ContractChannel) => without(fields, hasMoved ? ["bindings"] : []);
+  yield* compareFields(sides, about, [fieldsOf(before), fieldsOf(after)]);
   for (const name of [...sides.one.servers.keys()].filter((key) => sides.other.servers.has(key))) {
     const [was, is] = [before.servers.includes(name), after.servers.includes(name)];
     if (was && !is) yield change("unclear", about, `is no longer on server ${name}`);
     if (is && !was) yield change("compatible", about, `is now on server ${name}`);
   }
+}
+
+function endpointNamesOf({ address, fields }: ContractChannel): string {
+  const endpoints = brokerTopicsOf({ channels: { one: { ...fields, address } } });
+  return endpoints.map(({ names }) => names.join(" ")).join(", ");
 }
 
 /** Parts that no operation uses have no direction, so their changes cannot be classified. */

@@ -74,7 +74,7 @@ function contextSchema(chart: Chart, { steps, startEvent = START_EVENT }: SagaMo
   return {
     type: "object",
     description:
-      "The saga's context, with secrets masked. If it is too large, the attribute 'omitted' names the fields that were left out.",
+      "The saga's context, with secrets masked. Fields that are not listed here are internal. If it is too large, the attribute 'omitted' names the fields that were left out.",
     required: ["results", "compensated"],
     properties: {
       input: {

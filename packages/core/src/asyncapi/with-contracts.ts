@@ -32,6 +32,9 @@ export interface ContractMachine {
 
 const COPIED = ["subject", "requestid"];
 const COPY = "'subject' and 'requestid' from the command";
+const NOTHING_TO_UNDO = "If the request never took effect or is already undone, report success.";
+const FAILURE_RULE =
+  "Send it only if the command had no effect. Its data may have a 'message' and a 'code'.";
 const REQUEST_ID = {
   description: "The same in a command and its replies.",
   location: locationOf("requestid"),
@@ -54,10 +57,13 @@ export function withContracts(
     const keys = received.has(key) ? keysOf(machines, type) : [];
     const hasRequestId = listOf(ownPartOf(given.payload).required).includes("requestid");
     const replies = isSent && hasRequestId ? repliesOf(machines, type) : [];
-    const { service = "" } = charts.flatMap(requestsOf).find((one) => one.command === type) ?? {};
+    const request = charts.flatMap(requestsOf).find(({ command }) => command === type);
+    const service = request?.service ?? "";
     const sentences = [
       ...(replies.length > 0 ? [`A reply must copy ${COPY}.`] : []),
+      ...(isSent && request?.isCompensation ? [NOTHING_TO_UNDO] : []),
       ...(hasRequestId && !isSent ? [`Copy ${COPY}.`] : []),
+      ...(isFailureReply(machines, type) ? [FAILURE_RULE] : []),
       ...keys.map(describeKey),
     ];
     const message = {
@@ -101,4 +107,11 @@ function repliesOf(machines: readonly ContractMachine[], command: string): strin
     });
   });
   return [...new Set(types)];
+}
+
+function isFailureReply(machines: readonly ContractMachine[], type: string): boolean {
+  return machines.some(({ charts, routes }) => {
+    const failures = charts.flatMap(requestsOf).map(({ failure }) => failure);
+    return routes.some((route) => route.type === type && failures.includes(route.event));
+  });
 }

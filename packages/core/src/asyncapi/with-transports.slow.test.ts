@@ -126,7 +126,7 @@ describe("a project's AsyncAPI document", () => {
     expect(hashOf(moved)).toBe(hashOf(document));
     const renamed = machineDocumentOf(shop({ exchange: "orders" }), machine);
     expect(compareDocuments(document, renamed)).toMatchObject([
-      { class: "unclear", about: "topic commands" },
+      { class: "unclear", about: "topic commands", after: expect.stringMatching(/ orders new$/) },
       { class: "compatible", about: "order.placed as plain JSON", what: "changed its summary" },
     ]);
   });

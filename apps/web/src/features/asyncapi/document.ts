@@ -28,6 +28,7 @@ export function messageOfType(message: Message, view: EventType): Message {
   return {
     ...message,
     addresses: view.addresses,
+    bindings: {}, // those of one document need not apply to these addresses
     keys: [...new Map(keys.map((key) => [JSON.stringify(key), key])).values()],
     ...(view.imported && { data: view.imported.data, declaredBy: view.imported.name }),
   };

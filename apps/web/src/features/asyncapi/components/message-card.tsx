@@ -27,6 +27,8 @@ export function MessageCard(props: {
   readonly ofType?: EventType;
 }) {
   const { message, document, changes, traffic, ofType } = props;
+  const { id } = (seen?.example.value ?? {}) as { readonly id?: unknown };
+  const isBroken = id !== undefined && ofType?.checks.some((check) => check.id === id);
   const verb = message.direction === "sends" ? "sent" : "received";
   const seen = trafficOf(message, traffic);
   return (
@@ -51,9 +53,9 @@ export function MessageCard(props: {
         <MessageDescription message={message} isMachine={document.kind === "machine"} />
       </div>
       <div className="min-h-0 flex-1 overflow-y-auto">
-        <MessageFacts message={message} repliesTo={ofType?.repliesTo} />
+        <MessageFacts message={message} ofType={ofType} />
         <FieldsTable message={message} changes={changes} />
-        <MessageExample message={message} document={document} seen={seen} />
+        <MessageExample message={message} document={document} seen={seen} isBroken={isBroken} />
         <div className="px-3.5 pb-3">
           <Bindings bindings={message.bindings} />
         </div>

@@ -24,6 +24,8 @@ export function MessageExample(props: {
   readonly message: Message;
   readonly document: Document;
   readonly seen: TypeTraffic | undefined;
+  /** Whether the newest envelope is known to break a declared schema. */
+  readonly isBroken: boolean | undefined;
 }) {
   const { message, seen } = props;
   const { kind, name, shown } = props.document;
@@ -43,6 +45,11 @@ export function MessageExample(props: {
           <span className="text-12 text-ink-3">
             the newest envelope, <Time at={seen.lastAt} />
           </span>
+          {props.isBroken && (
+            <Chip tone="amber" glyph="alert">
+              breaks the schema
+            </Chip>
+          )}
           {seen.example.masked > 0 && <Chip glyph="lock">{seen.example.masked} redacted</Chip>}
         </Payload>
       )}

@@ -1,31 +1,27 @@
 import type { ReactNode } from "react";
 import { paths } from "@/lib/paths.ts";
 import { Link } from "@/ui/link.tsx";
-import type { Message } from "../document.ts";
+import type { EventType, Message } from "../document.ts";
 
 type Address = Message["addresses"][number];
 
 /** What a partner needs besides the schema: the addresses, the instance key and the replies. */
 export function MessageFacts(props: {
   readonly message: Message;
-  readonly repliesTo?: readonly string[] | undefined;
+  readonly ofType: EventType | undefined;
 }) {
   const { addresses, keys, replies, copied } = props.message;
   const addressesFor = (direction: Address["direction"]) =>
     addresses
       .filter((address) => address.direction === direction)
       .map((address) => <AddressLine key={JSON.stringify(address)} address={address} />);
-  const copy = copied.length > 0 && (
-    <p key="copy" className="text-ink-2">
-      A reply must copy these attributes: <span className="mono">{copied.join(", ")}</span>.
-    </p>
-  );
+  const { repliesTo = [], copied: copiedByThis = [] } = props.ofType ?? {};
   const facts: readonly (readonly [string, readonly ReactNode[]])[] = [
     ["Send it to", addressesFor("receives")],
     ["Receive it at", addressesFor("sends")],
     ["Instance key", keys.map((key) => <KeyLine key={JSON.stringify(key)} {...key} />)],
-    ["Replies", [...replies.map(typeLink), ...(copy ? [copy] : [])]],
-    ["Reply to", (props.repliesTo ?? []).map(typeLink)],
+    ["Replies", [...replies.map(typeLink), ...copyRule(copied)]],
+    ["Reply to", [...repliesTo.map(typeLink), ...copyRule(copiedByThis)]],
   ];
   const shown = facts.filter(([, lines]) => lines.length > 0);
   if (shown.length === 0) return null;
@@ -39,6 +35,16 @@ export function MessageFacts(props: {
       ))}
     </dl>
   );
+}
+
+function copyRule(attributes: readonly string[]): readonly ReactNode[] {
+  if (attributes.length === 0) return [];
+  return [
+    <p key="copy" className="text-ink-2">
+      A reply must copy these attributes of the command:{" "}
+      <span className="mono">{attributes.join(", ")}</span>.
+    </p>,
+  ];
 }
 
 function typeLink(type: string): ReactNode {

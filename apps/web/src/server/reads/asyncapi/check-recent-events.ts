@@ -23,9 +23,10 @@ export interface SchemaCheck {
   readonly name: string;
   readonly checked: number;
   readonly broken: number;
-  /** The first mismatch. It names the field, but never its value. */
+  /** The newest mismatch. It names the field, but never its value. */
   readonly problem?: string;
   readonly subject?: string;
+  readonly id?: string;
 }
 
 /** Each schema costs a compilation. */
@@ -68,10 +69,10 @@ function checkOne(
   const events = samples.filter(({ topic }) => topics.includes(topic));
   const broken = events.flatMap(({ envelope }) => {
     const problem = mismatchWords(check(isEnvelope ? envelope : (envelope.data ?? {})));
-    const { subject } = envelope;
+    const { subject, id } = envelope;
     return problem === undefined
       ? []
-      : { problem, ...(typeof subject === "string" && { subject }) };
+      : { problem, id: String(id), ...(typeof subject === "string" && { subject }) };
   });
   return [{ name, checked: events.length, broken: broken.length, ...broken[0] }];
 }

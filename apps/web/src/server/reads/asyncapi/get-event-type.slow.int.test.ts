@@ -95,6 +95,7 @@ describe("asyncapi.eventType", () => {
         broken: 1,
         problem: "data.invoiceId must be integer",
         subject: "o-2",
+        id: "e-2",
       },
     ]);
     expect(JSON.stringify(view)).not.toContain("top secret");

@@ -35,6 +35,8 @@ export interface EventTypeView extends ReturnType<typeof checkRecentEvents> {
   readonly addresses: readonly MessageAddress[];
   /** The commands that this type replies to. */
   readonly repliesTo: readonly string[];
+  /** The attributes that it must copy from them. */
+  readonly copied: readonly string[];
   readonly openLetters: number;
 }
 
@@ -110,6 +112,7 @@ export async function getEventType(
     ],
     addresses: listAddresses(ofMachines, systems, consoleUrl),
     repliesTo: [...new Set(commands.map((command) => command.type))],
+    copied: [...new Set(commands.flatMap(({ copied = [] }) => copied))],
     openLetters,
     ...checkRecentEvents(byAuthority(mentions), samples),
   };
