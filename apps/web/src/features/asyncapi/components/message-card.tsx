@@ -27,10 +27,10 @@ export function MessageCard(props: {
   readonly ofType?: EventType;
 }) {
   const { message, document, changes, traffic, ofType } = props;
+  const seen = trafficOf(message, traffic);
   const { id } = (seen?.example.value ?? {}) as { readonly id?: unknown };
   const isBroken = id !== undefined && ofType?.checks.some((check) => check.id === id);
   const verb = message.direction === "sends" ? "sent" : "received";
-  const seen = trafficOf(message, traffic);
   return (
     <Card label="Message" className="flex min-h-0 flex-col overflow-hidden">
       <div className="flex-none border-b border-line px-3.5 py-3">
