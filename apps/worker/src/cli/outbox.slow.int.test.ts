@@ -64,7 +64,9 @@ describe("sagascope outbox stats", () => {
 
 describe("sagascope outbox letters", () => {
   it("lists the dead letters of the default outbox table or of a named one", async () => {
-    expect((await sagascope("outbox", "letters")).out).toBe("no dead letters");
+    expect((await sagascope("outbox", "letters")).out).toMatch(
+      /^no open dead letters in sagascope\.outbox_\w+\n.*--table.*--dead-letter-table/,
+    );
     const storage = postgresOutbox(fromPgPool(database.pool), DEFAULT_OUTBOX_TABLE);
     await publishMessages(fromPg(database.pool), DEFAULT_OUTBOX_TABLE, [
       createMessage({ topic: "mail", key: "k", body: "x" }),
@@ -82,6 +84,11 @@ describe("sagascope outbox letters", () => {
     });
     expect(out).not.toContain("hunter2");
     expect((await sagascope("outbox", "letters")).out).toContain("rejected");
+
+    const named = ["outbox", "letters", "--table", DEFAULT_OUTBOX_TABLE.name];
+    expect((await sagascope(...named)).out).toMatch(
+      /^no open dead letters in sagascope\.outbox_message\n.*--dead-letter-table/,
+    );
   });
 
   it("reads the table of the Prisma example, in a database without Sagascope's tables", async () => {

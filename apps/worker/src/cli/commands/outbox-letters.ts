@@ -38,7 +38,13 @@ export const outboxLetters = defineCommand({
           : await discoverOutboxTable(sql, { table, deadLetterTable, columns });
       return postgres.listDeadLetters(sql, outbox, { limit, withResolved: options.resolved });
     });
-    invocation.output.result({ count: letters.length, letters }, rowsText(letters));
+    const read =
+      deadLetterTable ?? table ?? (builtIn.deadLetterTable ?? builtIn.table).replaceAll('"', "");
+    const none = `no ${options.resolved ? "" : "open "}dead letters in ${read}`;
+    const advice =
+      "Use --table for another outbox table, and --dead-letter-table if it has a separate dead-letter table.";
+    const empty = deadLetterTable === undefined ? `${none}\n${advice}` : none;
+    invocation.output.result({ count: letters.length, letters }, rowsText(letters, empty));
   },
 });
 
@@ -54,7 +60,7 @@ function columnsOf(pairs: readonly string[], roles: readonly string[]): Record<s
   );
 }
 
-function rowsText(letters: readonly OutboxLetterView[]): string {
+function rowsText(letters: readonly OutboxLetterView[], empty: string): string {
   return tableText(
     ["ID", "TOPIC", "KEY", "ATTEMPTS", "REASON", "WRITTEN AT", "MESSAGE ID", "ERROR"],
     letters.map(({ id, messageId = id, topic, key, attempts, reason, createdAt, error }) => [
@@ -67,6 +73,6 @@ function rowsText(letters: readonly OutboxLetterView[]): string {
       messageId,
       error ?? "",
     ]),
-    "no dead letters",
+    empty,
   );
 }

@@ -244,11 +244,10 @@ function policyOf({ retry, deliveriesMax, onPoison, leaseMs }: QueueSettings) {
 }
 
 function logFailure(outcome: Outcome, logger: Logger): void {
-  const { id, topic, attempts } = outcome.row;
   if (outcome.kind === "retry") {
-    logger.info("a message failed", { id, topic, attempts: attempts + 1, error: outcome.error });
+    logger.info("a message failed", failureFields(outcome));
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
-    logger.error("stopped retrying a message", { id, topic, attempts, ...failureFields(outcome) });
+    logger.error("stopped retrying a message", failureFields(outcome));
   }
 }

@@ -259,14 +259,13 @@ async function offer<Body>(
 /** Only a message's first failure is logged at info level; repeats are logged at debug. */
 function logFailure(outcome: Outcome, logger: Logger): void {
   const { row } = outcome;
-  const facts = { id: row.id, topic: row.topic, key: row.key };
   if (outcome.kind === "retry") {
     const line = row.attempts === 0 && outcome.counts ? logger.info : logger.debug;
-    line("a message failed", { ...facts, attempts: row.attempts + 1, error: outcome.error });
+    line("a message failed", { ...failureFields(outcome), key: row.key });
   }
   if (outcome.kind === "dead" || outcome.kind === "dropped") {
     const fate = outcome.kind === "dead" ? "dead-lettered" : "dropped";
-    logger.error(`a message was ${fate}`, { ...facts, ...failureFields(outcome) });
+    logger.error(`a message was ${fate}`, { ...failureFields(outcome), key: row.key });
   }
 }
 

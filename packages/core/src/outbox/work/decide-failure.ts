@@ -98,7 +98,7 @@ function applyPoisonPolicy(
     case "block":
       return { kind: "retry", row, delayMs: longestWaitMs, error: why.error, counts: why.counts };
     case "drop":
-      return { kind: "dropped", row, error: why.error };
+      return { kind: "dropped", row, error: why.error, counts: why.counts };
     default:
       return { kind: "dead", row, ...why, isResolved: onPoison === "skip" };
   }

@@ -7,6 +7,13 @@ const redactor = createRedactor();
 
 /** The error text that a store keeps: its name and message, with likely secrets redacted. */
 export function errorText(error: unknown): string {
-  const text = isError(error) ? `${error.name}: ${error.message}` : String(error);
-  return redactor.redactText(text).slice(0, CHARACTERS_MAX);
+  return redactor.redactText(describe(error)).slice(0, CHARACTERS_MAX);
+}
+
+function describe(error: unknown): string {
+  try {
+    return isError(error) ? `${error.name}: ${error.message}` : String(error);
+  } catch {
+    return "a thrown value that cannot be converted to text"; // such as an object without a prototype
+  }
 }

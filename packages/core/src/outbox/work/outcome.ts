@@ -1,6 +1,8 @@
 import type { Message } from "../../envelope/messages/message.ts";
 import type { LogFields } from "../../kernel/logger.ts";
+import { messageIdOf } from "../message-id.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
+import { errorText } from "./error-text.ts";
 
 /** The outcome of one claimed message. */
 export type Outcome =
@@ -15,7 +17,12 @@ export type Outcome =
     }
   | DeadLetteredOutcome
   /** Discarded without a dead letter. */
-  | { readonly kind: "dropped"; readonly row: ClaimedRow; readonly error: unknown }
+  | {
+      readonly kind: "dropped";
+      readonly row: ClaimedRow;
+      readonly error: unknown;
+      readonly counts: boolean;
+    }
   /** Not attempted, or abandoned with an unknown result. It is released, by default with no delay. */
   | { readonly kind: "untried"; readonly row: ClaimedRow; readonly delayMs?: number }
   /** The lease may be lost, so the message is not settled. */
@@ -42,14 +49,21 @@ export interface DeadLetteredOutcome {
 }
 
 /**
- * The log fields that say why a message is not retried. They repeat a row's defect, because a logger that serializes
- * with `JSON.stringify` drops an error's message.
+ * The log fields of a failed message. `id` is its row's, and `messageId` is the one that its consumer received. The
+ * error is repeated as text, because a logger that serializes with `JSON.stringify` drops an error's message.
  */
-export function failureFields(outcome: Extract<Outcome, { kind: "dead" | "dropped" }>): LogFields {
-  const { row, error } = outcome;
+export function failureFields(
+  outcome: Extract<Outcome, { kind: "retry" | "dead" | "dropped" }>,
+): LogFields {
+  const { row, error, counts } = outcome;
   return {
+    id: row.id,
+    messageId: messageIdOf(row),
+    topic: row.topic,
+    attempts: row.attempts + (counts ? 1 : 0),
     ...(outcome.kind === "dead" && { reason: outcome.reason }),
     ...(row.defect !== undefined && { defect: row.defect }),
     error,
+    errorText: errorText(error),
   };
 }

@@ -23,7 +23,7 @@ export interface MemoryOutbox {
   /**
    * Write messages, in order.
    *
-   * @returns their ids
+   * @returns the ids of their rows
    * @throws {InvalidConfigError} if a delay or time is invalid, or is combined with a key
    */
   add(messages: readonly NewRow[]): readonly string[];

@@ -25,6 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
+const BY_MESSAGE = { by: "messageId" } as const;
 const message = (id?: string) => createMessage({ topic: "orders", key: "k", body: {}, id });
 const idsOf = (messages: readonly Message[]) => messages.map(({ id }) => id);
 
@@ -75,7 +76,8 @@ describe.each([
       await reader.ack();
       for (const one of failed) await (await source.planReplay(one.message, "orders", "m")).send();
     };
-    const requeue = async () => expect(await requeueDeadLetters(sql, table, ids)).toBe(2);
+    const requeue = async () =>
+      expect(await requeueDeadLetters(sql, table, ids, BY_MESSAGE)).toBe(2);
     for (const again of idType === "bigint" || idType === "uuid"
       ? [replay, requeue]
       : [requeue, replay]) {
@@ -86,7 +88,7 @@ describe.each([
     }
     const letters = await listDeadLetters(sql, table, { limit: 5 });
     expect(letters.map(({ messageId }) => messageId)).toEqual(ids.toReversed());
-    expect(await resolveDeadLetters(sql, table, ["o-1", "unknown"])).toBe(1);
+    expect(await resolveDeadLetters(sql, table, ["o-1", "unknown"], BY_MESSAGE)).toBe(1);
   });
 
   it("are not passed on when a consumer publishes a copy of a message or of its headers", async () => {
@@ -116,6 +118,29 @@ describe.each([
     expect(idsOf(await relay())).toEqual(["t-2"]);
   });
 });
+
+it.each([true, false])(
+  "never confuses a row id with a message id (dead-letter table: %s)",
+  async (hasLetters) => {
+    for (const [options, selected, other] of [
+      [undefined, "2", "1"],
+      [BY_MESSAGE, "1", "2"],
+    ] as const) {
+      const { table, sql, relay, reject } = await createTable("bigint", hasLetters);
+      expect(await publishMessages(sql, table, [message("2"), message("1")])).toEqual(["1", "2"]);
+      await reject();
+      expect(await resolveDeadLetters(sql, table, ["1"], options)).toBe(1);
+      expect(await listDeadLetters(sql, table, { limit: 5 })).toMatchObject([{ messageId: other }]);
+      expect(await requeueDeadLetters(sql, table, ["1"], options)).toBe(1);
+      expect(idsOf(await relay())).toEqual([selected]);
+      // The id of the requeued row now selects nothing, although the other dead letter has it as its other id.
+      expect(await requeueDeadLetters(sql, table, ["1"], options)).toBe(0);
+      await expect(
+        requeueDeadLetters(sql, table, ["1"], { by: "message" as "id" }),
+      ).rejects.toThrow("must be 'id' or 'messageId'");
+    }
+  },
+);
 
 it("the in-memory outbox delivers the same ids", async () => {
   const outbox = createMemoryOutbox();

@@ -1,3 +1,4 @@
+import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
@@ -10,16 +11,18 @@ import { headersWithId } from "./row-values.ts";
 /**
  * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key. Each keeps its message id.
  *
- * @param ids - row ids, or else message ids; any that is not a dead letter is ignored
+ * @param ids - row ids, the `id` of `listDeadLetters`; any that is not a dead letter is ignored
+ * @param options - with `by: "messageId"`, `ids` are the ids that consumers received, and each selects every dead letter that has it
  * @returns the number requeued
  */
 export async function requeueDeadLetters(
   target: Sql | Transaction,
   outbox: OutboxTable,
   ids: readonly string[],
+  options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  const rowIds = await findLetterRows(sql, outbox, ids);
+  const rowIds = await rowIdsOf(sql, outbox, ids, options.by);
   if (rowIds.length === 0) return 0;
   const rows = await sql.query(
     "requeue dead letters",
@@ -32,16 +35,30 @@ export async function requeueDeadLetters(
 /**
  * Mark dead letters as resolved. They are kept, but no longer counted.
  *
- * @param ids - row ids, or else message ids; any that is not an open dead letter is ignored
+ * @param ids - row ids, the `id` of `listDeadLetters`; any that is not an open dead letter is ignored
+ * @param options - with `by: "messageId"`, `ids` are the ids that consumers received, and each selects every dead letter that has it
  * @returns the number resolved
  */
 export async function resolveDeadLetters(
   target: Sql | Transaction,
   outbox: OutboxTable,
   ids: readonly string[],
+  options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  return resolveLetterRows(sql, outbox, await findLetterRows(sql, outbox, ids));
+  return resolveLetterRows(sql, outbox, await rowIdsOf(sql, outbox, ids, options.by));
+}
+
+/** The caller says which kind `ids` are, because one dead letter's row id can be another's message id. */
+async function rowIdsOf(
+  sql: Sql,
+  outbox: OutboxTable,
+  ids: readonly string[],
+  by = "id",
+): Promise<readonly string[]> {
+  if (by === "id") return ids;
+  if (by === "messageId") return findLetterRows(sql, outbox, ids);
+  throw new InvalidConfigError("by", `must be 'id' or 'messageId', got '${by}'`);
 }
 
 /** Like {@link resolveDeadLetters}, for row ids only. */
