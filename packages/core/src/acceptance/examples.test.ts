@@ -6,7 +6,7 @@ import { decodeEnvelope } from "../envelope/decode-envelope.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
-import { failing, sagaBench, startOf } from "./saga-project.ts";
+import { failing, sagaBench, startOf } from "./sagas/saga-project.ts";
 
 const fulfil = () =>
   sagaBuilder("fulfil", { startEvent: "START" })

@@ -6,7 +6,7 @@ import { verdictsOf } from "../../testing/fixtures/deploy-machine.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
-import { createMortality } from "../mortal-engine.ts";
+import { createMortality } from "../delivery/mortal-engine.ts";
 import { readAnswer } from "../simulation/behaviours.ts";
 import { PROJECT, stepNameOf } from "../simulation/project.ts";
 import { createProviders } from "../simulation/providers.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { CHARGE } from "../incident-shop.ts";
+import { CHARGE } from "../repairs/incident-shop.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS } from "./slow-bank.ts";

@@ -8,7 +8,7 @@ import type { MachineDefinition } from "../../projects/project.ts";
 import { runRound } from "../../runtime/round.ts";
 import { createRoundContext, type OnceRunnerOptions } from "../../runtime/run-once.ts";
 import { createTally, isQuiet } from "../../runtime/run-result.ts";
-import { createMortality } from "../mortal-engine.ts";
+import { createMortality } from "../delivery/mortal-engine.ts";
 import type { Backend } from "../simulation/worker.ts";
 
 const LEASES = { leaseMs: 1e11, effectLeaseMs: 1e11 };

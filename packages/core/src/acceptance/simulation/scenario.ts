@@ -1,5 +1,5 @@
 import { seededDraw } from "../../sagas/retry-logic.ts";
-import type { Death } from "../mortal-engine.ts";
+import type { Death } from "../delivery/mortal-engine.ts";
 import type { Behaviour } from "./behaviours.ts";
 
 /**

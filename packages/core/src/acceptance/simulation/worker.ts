@@ -17,7 +17,7 @@ import { createRoundContext } from "../../runtime/run-once.ts";
 import { createTally, isQuiet } from "../../runtime/run-result.ts";
 import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
 import type { ManualClock } from "../../testing/kit/manual-clock.ts";
-import { createMortality } from "../mortal-engine.ts";
+import { createMortality } from "../delivery/mortal-engine.ts";
 import { readAnswer } from "./behaviours.ts";
 import { findOrder } from "./children.ts";
 import { takeStartsBetweenRounds } from "./hand-over.ts";

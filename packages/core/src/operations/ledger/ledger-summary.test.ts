@@ -5,7 +5,7 @@ import {
   type PayrollOptions,
   payees,
   payroll,
-} from "../../acceptance/payroll.ts";
+} from "../../acceptance/large-sagas/payroll.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
