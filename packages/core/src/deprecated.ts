@@ -229,4 +229,4 @@ export {
   type AlertWatch,
   /** @deprecated Internal. */
   startAlertWatch,
-} from "./runtime/alert-watch.ts";
+} from "./runtime/upkeep/alert-watch.ts";

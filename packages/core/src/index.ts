@@ -369,11 +369,6 @@ export type {
 } from "./projects/project.ts";
 export type { ProjectOptions } from "./projects/project-defaults.ts";
 export type { RelayDelivery, RelayPublish } from "./projects/relay-publish.ts";
-export {
-  createDirectSink,
-  type DirectSink,
-  type DirectSinkOptions,
-} from "./runtime/direct-sink.ts";
 export type { MonitoredEngine } from "./runtime/engine.ts";
 export {
   createEngine,
@@ -383,14 +378,23 @@ export {
   type EngineTimings,
 } from "./runtime/engine.ts";
 export { NotQuietError } from "./runtime/errors.ts";
-export { runForever } from "./runtime/run-forever.ts";
+export {
+  createDirectSink,
+  type DirectSink,
+  type DirectSinkOptions,
+} from "./runtime/outputs/direct-sink.ts";
+export { runForever } from "./runtime/single-runs/run-forever.ts";
 export {
   createOnceRunner,
   DEFAULT_CONCURRENCY,
   type OnceRunner,
   type OnceRunnerOptions,
-} from "./runtime/run-once.ts";
-export type { EnvelopeOutcome, HandleOutcome, RunResult } from "./runtime/run-result.ts";
+} from "./runtime/single-runs/run-once.ts";
+export type {
+  EnvelopeOutcome,
+  HandleOutcome,
+  RunResult,
+} from "./runtime/single-runs/run-result.ts";
 export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-types.ts";
 export { fromSaga } from "./sagas/child-saga.ts";
 export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";

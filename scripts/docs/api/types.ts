@@ -42,7 +42,7 @@ export type {
 } from "../../../packages/core/src/projects/project.ts";
 export type { ScheduleDefinition } from "../../../packages/core/src/projects/schedule.ts";
 export type { VerifySettings } from "../../../packages/core/src/projects/verify-settings.ts";
-export type { DueWorkResult } from "../../../packages/core/src/runtime/run-due-work.ts";
+export type { DueWorkResult } from "../../../packages/core/src/runtime/single-runs/run-due-work.ts";
 export type { Jitter } from "../../../packages/core/src/sagas/retry-policy.ts";
 export type { SagaContext, SagaFailure } from "../../../packages/core/src/sagas/saga-types.ts";
 export type { Tolerance } from "../../../packages/core/src/sagas/tolerance.ts";

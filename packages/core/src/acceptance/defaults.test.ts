@@ -22,7 +22,7 @@ import {
   DEFAULT_CONCURRENCY,
   DEFAULT_DELIVERIES_MAX,
   DEFAULT_ROUNDS_MAX,
-} from "../runtime/run-once.ts";
+} from "../runtime/single-runs/run-once.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 

@@ -8,10 +8,10 @@ import { LARGE_QUEUE } from "../ports/call-limits.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
-import { announceLetters } from "./announce-letters.ts";
+import { claimLimitedCalls } from "./calls/limited-calls.ts";
 import { createEngineParts, type EngineParts, type EnginePartsOptions } from "./engine-parts.ts";
-import { claimLimitedCalls } from "./limited-calls.ts";
-import { followStoreClock } from "./store-clock.ts";
+import { announceLetters } from "./outputs/announce-letters.ts";
+import { followStoreClock } from "./time/store-clock.ts";
 
 /**
  * After a connection breaks during a commit, wait this long for the server to commit or roll back before searching for

@@ -15,8 +15,8 @@ import type { OpenSource } from "../operations/operation-dependencies.ts";
 import { createSharedAbortController } from "../outbox/work/shared-abort-controller.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
-import { reportInputs } from "./input-reporter.ts";
-import type { ProjectSources } from "./project-sources.ts";
+import { reportInputs } from "./inputs/input-reporter.ts";
+import type { ProjectSources } from "./inputs/project-sources.ts";
 
 /** Delay before the first status report; by then the first read of an empty queue has usually ended. */
 const FIRST_REPORT_MS = 1_500;

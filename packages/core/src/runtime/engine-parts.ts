@@ -13,9 +13,9 @@ import type { RetentionPolicy } from "../ports/retention.ts";
 import type { Project } from "../projects/define-project.ts";
 import type { RelayDefinition } from "../projects/project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
-import { createProjectSources, type ProjectSources } from "./project-sources.ts";
-import { createReplayDestinations } from "./replay-destinations.ts";
-import { logSchedules, runSchedules } from "./run-schedules.ts";
+import { createProjectSources, type ProjectSources } from "./inputs/project-sources.ts";
+import { createReplayDestinations } from "./replays/replay-destinations.ts";
+import { logSchedules, runSchedules } from "./time/run-schedules.ts";
 
 /** Options shared by the worker's engine and the single-run runner. */
 export interface EnginePartsOptions {

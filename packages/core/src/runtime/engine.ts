@@ -19,22 +19,22 @@ import { HINT_GAP_MS } from "../ports/pending-calls.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { intakesOfShare, undividedIntakesOf } from "../projects/project-of-share.ts";
-import { abortEnded } from "./abort-ended.ts";
-import { createCommandPoller } from "./command-poller.ts";
+import { abortEnded } from "./calls/abort-ended.ts";
+import { changesLimited, makesCallsDue } from "./calls/limited-calls.ts";
 import { assembleEngine } from "./engine-assembly.ts";
 import { createEngineFeeds } from "./engine-feeds.ts";
 import { createEngineIntakes } from "./engine-intakes.ts";
-import { changesLimited, makesCallsDue } from "./limited-calls.ts";
-import { watchProgress } from "./progress-watch.ts";
-import { createProjectSinks } from "./project-sinks.ts";
-import { promoteScheduled } from "./promote-scheduled.ts";
-import { requireConnections } from "./require-connections.ts";
-import type { EngineRetention } from "./retention-task.ts";
-import { createSealGuard } from "./seal-guard.ts";
-import { createShardKeeper } from "./shard-keeper.ts";
-import { watchStore } from "./store-watch.ts";
-import { upkeepTasks } from "./upkeep.ts";
-import { createRegistration } from "./worker-registration.ts";
+import { requireConnections } from "./inputs/require-connections.ts";
+import { createSealGuard } from "./inputs/seal-guard.ts";
+import { createProjectSinks } from "./outputs/project-sinks.ts";
+import { createCommandPoller } from "./replays/command-poller.ts";
+import { promoteScheduled } from "./time/promote-scheduled.ts";
+import { watchProgress } from "./upkeep/progress-watch.ts";
+import type { EngineRetention } from "./upkeep/retention-task.ts";
+import { createShardKeeper } from "./upkeep/shard-keeper.ts";
+import { watchStore } from "./upkeep/store-watch.ts";
+import { upkeepTasks } from "./upkeep/upkeep.ts";
+import { createRegistration } from "./upkeep/worker-registration.ts";
 
 /** The intervals of the engine's periodic tasks, and the lease duration of service calls. */
 export interface EngineTimings {

@@ -5,9 +5,9 @@ import { generateSealKey, parseSealKeys } from "../../kernel/seal/seal-key-ring.
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
-import { runRound } from "../../runtime/round.ts";
-import { createRoundContext, type OnceRunnerOptions } from "../../runtime/run-once.ts";
-import { createTally, isQuiet } from "../../runtime/run-result.ts";
+import { runRound } from "../../runtime/single-runs/round.ts";
+import { createRoundContext, type OnceRunnerOptions } from "../../runtime/single-runs/run-once.ts";
+import { createTally, isQuiet } from "../../runtime/single-runs/run-result.ts";
 import { createMortality } from "../delivery/mortal-engine.ts";
 import type { Backend } from "../simulation/worker.ts";
 

@@ -8,7 +8,7 @@ import { createHandedStarts } from "../../dispatcher/handed-starts.ts";
 import { createRedeliveryWatch } from "../../dispatcher/lanes/redelivery-watch.ts";
 import type { HandedStart, TakeStart } from "../../ports/hand-over.ts";
 import type { ShardFence } from "../../ports/step-commit.ts";
-import type { RoundContext } from "../../runtime/round.ts";
+import type { RoundContext } from "../../runtime/single-runs/round.ts";
 
 const LOST_ANSWER = new Error("the answer to the commit was lost");
 

@@ -10,7 +10,7 @@ export type {
   WaitingTimer,
 } from "../../ports/engine-inspection.ts";
 export { NotQuietError } from "../../runtime/errors.ts";
-export type { EnvelopeOutcome, RunResult } from "../../runtime/run-result.ts";
+export type { EnvelopeOutcome, RunResult } from "../../runtime/single-runs/run-result.ts";
 export {
   createMemoryDatabase,
   type MemoryDatabase,

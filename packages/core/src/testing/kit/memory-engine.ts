@@ -23,15 +23,15 @@ import type { EngineStores } from "../../ports/engine-stores.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { ScheduledEvent } from "../../ports/schedule-store.ts";
 import type { Project } from "../../projects/define-project.ts";
-import { topicFor } from "../../runtime/handle-envelope.ts";
-import { runForever } from "../../runtime/run-forever.ts";
-import { createOnceRunner } from "../../runtime/run-once.ts";
+import { topicFor } from "../../runtime/single-runs/handle-envelope.ts";
+import { runForever } from "../../runtime/single-runs/run-forever.ts";
+import { createOnceRunner } from "../../runtime/single-runs/run-once.ts";
 import {
   type HandleOutcome,
   joinResults,
   type RunResult,
   worstOutcome,
-} from "../../runtime/run-result.ts";
+} from "../../runtime/single-runs/run-result.ts";
 import { memoryFeedStores } from "../../stores/memory/feeds/memory-feed-stores.ts";
 import { memoryInspection } from "../../stores/memory/inspection/memory-inspection.ts";
 import { createMemoryDatabase, type MemoryDatabase } from "../../stores/memory/memory-database.ts";

@@ -1,5 +1,5 @@
 import { isDate } from "../../kernel/realm.ts";
-import type { Sleepers } from "../../runtime/run-once.ts";
+import type { Sleepers } from "../../runtime/single-runs/run-once.ts";
 import { type ManualClock, manualClock } from "./manual-clock.ts";
 
 /** A clock for testing slow services. Services sleep on the clock, which moves only when the test advances it. */

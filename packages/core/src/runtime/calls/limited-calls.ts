@@ -1,0 +1,54 @@
+import type { BatchResult } from "../../dispatcher/batches/batch-result.ts";
+import { claimLimitedFrom } from "../../effects/claim-limited.ts";
+import type { EffectRunner } from "../../effects/effect-runner.ts";
+import type { EffectStore } from "../../ports/engine-store.ts";
+import { itemSettlementsOf } from "../../ports/item-groups.ts";
+import type { ServiceLimit } from "../../projects/service-limits.ts";
+
+/**
+ * Start as many calls of each limited service as its limit and this worker allow.
+ *
+ * @returns how many were started
+ */
+export async function claimLimitedCalls(
+  store: EffectStore,
+  effects: Pick<EffectRunner, "room" | "start" | "reportLimited">,
+  limits: readonly ServiceLimit[],
+  onNext?: (delayMs: number) => void,
+  bytesMax?: number,
+): Promise<number> {
+  if (limits.length > 0) await effects.reportLimited();
+  let started = 0;
+  for (const limit of limits) {
+    const room = effects.room(limit);
+    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext, bytesMax);
+    effects.start(claimed);
+    started += claimed.length;
+  }
+  return started;
+}
+
+/** Whether a commit queued a call of a limited service, or ended one. */
+export function changesLimited(limits: readonly ServiceLimit[], result: BatchResult): boolean {
+  if (result.kind !== "committed") return false;
+  const { work, plan } = result;
+  const ended = work.kind === "effect-result" ? work.effect : undefined;
+  return (
+    plan.commit?.effects.some(({ isQueued }) => isQueued) === true ||
+    ended?.permitId !== undefined ||
+    limits.some(({ machineId, src }) => ended?.machineId === machineId && ended.src === src)
+  );
+}
+
+/**
+ * Whether a commit may have made a stored call due: a withdrawn call, an item of a `forEach`, the group call that
+ * represents those items, or the call of a child saga.
+ */
+export function makesCallsDue(result: BatchResult): boolean {
+  if (result.kind !== "committed") return false;
+  const settlements = result.plan.commit?.settlements ?? [];
+  return (
+    itemSettlementsOf(settlements).length > 0 ||
+    settlements.some(({ kind }) => kind === "effect-withdrawn" || kind === "child-ended")
+  );
+}

@@ -1,0 +1,14 @@
+import { afterAll, beforeAll, describe } from "vitest";
+import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
+import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
+import { timerOrderContract } from "./timer-order.contract.ts";
+
+describe("timer order over Postgres stores", () => {
+  let contracts: Awaited<ReturnType<typeof openPostgresContracts>>;
+  beforeAll(async () => {
+    contracts = await openPostgresContracts();
+  });
+  afterAll(() => contracts.close());
+
+  timerOrderContract({ makeStores: (request: StoresRequest) => contracts.makeStores(request) });
+});
