@@ -7,8 +7,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { createEnvelope, defineProject, encodeEnvelope } from "@sagascope/core";
 import pg from "pg";
-import { type OwnKafka, startOwnKafka } from "../packages/core/src/testing/fixtures/own-kafka.ts";
-import { testKafka } from "../packages/core/src/testing/fixtures/test-kafka.ts";
+import {
+  type OwnKafka,
+  startOwnKafka,
+} from "../packages/core/src/testing/fixtures/brokers/own-kafka.ts";
+import { testKafka } from "../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import {
   type Backlog,
   type Message,

@@ -12,9 +12,9 @@ import {
   queryOnce,
   type SharesShop,
 } from "../apps/worker/src/services/worker/testing/shares-shop.ts";
-import { testKafkaFile } from "../packages/core/src/testing/fixtures/kafka-installation.ts";
-import { startOwnKafka } from "../packages/core/src/testing/fixtures/own-kafka.ts";
-import { testKafka } from "../packages/core/src/testing/fixtures/test-kafka.ts";
+import { testKafkaFile } from "../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
+import { startOwnKafka } from "../packages/core/src/testing/fixtures/brokers/own-kafka.ts";
+import { testKafka } from "../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import { countOf } from "./comparison/options.ts";
 import { describeMachine, writeResults } from "./comparison/write-results.ts";
 

@@ -3,7 +3,7 @@ import {
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
   TEST_REDIS_URL,
-} from "../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import {
   type OpenPlainQueue,
   openNatsQueue,

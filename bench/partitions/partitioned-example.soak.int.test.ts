@@ -1,6 +1,6 @@
 import { eventually, skipReason } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { hasProgram } from "../../packages/core/src/testing/fixtures/own-server.ts";
+import { hasProgram } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 import { type Deployment, type Partitions, startPartitions } from "./start-partitions.ts";
 
 const ACCOUNTS = Array.from({ length: 8 }, (_, at) => `account-${at}`);

@@ -13,7 +13,7 @@ import {
   startWorker,
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { startOwnServer } from "../../packages/core/src/testing/fixtures/own-server.ts";
+import { startOwnServer } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 
 const EXAMPLE = path.resolve(import.meta.dirname, "../../examples/partitioned");
 

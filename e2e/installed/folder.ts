@@ -5,7 +5,7 @@ import os from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { expect } from "@playwright/test";
-import { freePort as reservePort } from "../../packages/core/src/testing/fixtures/free-port.ts";
+import { freePort as reservePort } from "../../packages/core/src/testing/fixtures/network/free-port.ts";
 
 /** Matches the test run's environment variables that a user's shell would not have, so that they are not passed on. */
 const TEST_VARIABLE =

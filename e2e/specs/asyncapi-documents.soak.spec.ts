@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { asyncapiExamples } from "../../packages/core/src/testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../../packages/core/src/testing/fixtures/asyncapi/asyncapi-examples.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { TestStack } from "../fixtures/test-stack.ts";

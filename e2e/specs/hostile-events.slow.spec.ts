@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { hostileRequest } from "../../packages/core/src/testing/fixtures/hostile-requests.ts";
+import { hostileRequest } from "../../packages/core/src/testing/fixtures/inputs/hostile-requests.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { TestStack } from "../fixtures/test-stack.ts";

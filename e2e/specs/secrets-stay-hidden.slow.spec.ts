@@ -4,7 +4,7 @@ import {
   CARELESS_REASON,
   leaksIn,
   SECRET_DATA,
-} from "../../packages/core/src/testing/fixtures/seeded-secrets.ts";
+} from "../../packages/core/src/testing/fixtures/inputs/seeded-secrets.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { orderDetails, placing, tillEvent } from "../fixtures/till.ts";
 

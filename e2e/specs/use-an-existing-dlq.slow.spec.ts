@@ -8,7 +8,7 @@ import { startRabbitService } from "../../packages/core/src/testing/fixtures/fai
 import {
   isServerMissing,
   TEST_RABBITMQ_URL,
-} from "../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ROOT } from "../fixtures/test-stack.ts";
 

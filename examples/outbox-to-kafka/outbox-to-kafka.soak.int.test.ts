@@ -10,7 +10,7 @@ import {
   type TestDatabase,
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { sharedKafka } from "../../packages/core/src/testing/fixtures/test-kafka.ts";
+import { sharedKafka } from "../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import { outboxTable } from "./outbox-table.ts";
 import type { KafkaProducer } from "./publish-to-kafka.ts";
 import { relayToKafka } from "./relay-to-kafka.ts";

@@ -1,4 +1,4 @@
-import { describeSqlOutcomes } from "../../packages/core/src/testing/fixtures/sql-client-outcomes.ts";
+import { describeSqlOutcomes } from "../../packages/core/src/testing/fixtures/postgres/sql-client-outcomes.ts";
 import { makePrisma } from "./make-prisma.ts";
 
 describeSqlOutcomes({

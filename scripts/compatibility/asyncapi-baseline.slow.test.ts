@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { compareDocuments } from "../../packages/core/src/asyncapi/compare-documents.ts";
 import { withOtherProjects } from "../../packages/core/src/asyncapi/with-other-projects.ts";
 import * as current from "../../packages/core/src/projects/project-documents.ts";
-import { tradingProjects } from "../../packages/core/src/testing/fixtures/trading-projects.ts";
+import { tradingProjects } from "../../packages/core/src/testing/fixtures/asyncapi/trading-projects.ts";
 import { installRelease } from "./install-release.ts";
 
 function documentsOf(api: typeof current, projects: ReturnType<typeof tradingProjects>) {

@@ -4,7 +4,10 @@ import {
   machineDocumentOf,
   systemDocumentOf,
 } from "../../packages/core/src/projects/project-documents.ts";
-import { eventually, publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
+import {
+  eventually,
+  publish,
+} from "../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
 import project from "./format-1/project.ts";
 import { expectLosslessMigration } from "./released-database.ts";
 import { SOON, useFormat } from "./use-format.ts";

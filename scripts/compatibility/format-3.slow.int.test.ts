@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { makePrisma } from "@sagascope/database";
 import { beforeAll, describe, expect, it } from "vitest";
 import { actorAs, callerAs } from "../../apps/web/src/server/trpc/testing/caller-as.ts";
-import { publish } from "../../packages/core/src/testing/fixtures/test-engine.ts";
+import { publish } from "../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
 import project from "./format-3/project.ts";
 import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
 import { SOON, useFormat } from "./use-format.ts";

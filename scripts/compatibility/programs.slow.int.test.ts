@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import ts from "typescript";
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { createProgram } from "../docs/program.mjs";
 import { ROOT } from "../steps/paths.mjs";
 

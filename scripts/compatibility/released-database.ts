@@ -5,7 +5,7 @@ import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../packages/core/src/testing/fixtures/test-database.ts";
+} from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import { checkSchema } from "../../prisma/src/schema/check-schema.ts";
 

@@ -13,7 +13,7 @@ import { structureHashOf } from "../../packages/core/src/charts/structure-hash.t
 import type { Client } from "../../packages/core/src/client/client.ts";
 import type { Project } from "../../packages/core/src/projects/define-project.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import type { TestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { FOR_REAL, restoreDatabase, runCommand, SETTINGS } from "./released-database.ts";
 
 export const SOON = { timeout: 50_000 };

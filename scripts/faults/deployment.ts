@@ -18,7 +18,7 @@ import { fromPg } from "../../packages/core/src/stores/postgres/sql.ts";
 import {
   BROKER_TABLE,
   openCalmPool,
-} from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
+} from "../../packages/core/src/testing/fixtures/outbox/test-outbox-broker.ts";
 import { type OnCall, startOnCall } from "./on-call.ts";
 import type { Fault } from "./plan.ts";
 

@@ -15,7 +15,7 @@ import {
 import {
   openCalmPool,
   outboxBrokerOn,
-} from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
+} from "../../packages/core/src/testing/fixtures/outbox/test-outbox-broker.ts";
 import { planFaults, REAL_TICK_MS, SCHEDULE_SECONDS } from "./plan.ts";
 import type { Posts } from "./services.ts";
 

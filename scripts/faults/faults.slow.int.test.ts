@@ -8,8 +8,8 @@ import { findViolations } from "../../packages/core/src/acceptance/simulation/or
 import { postgresAccess } from "../../packages/core/src/acceptance/simulation/postgres-access.ts";
 import { createDice } from "../../packages/core/src/acceptance/simulation/scenario.ts";
 import type { World } from "../../packages/core/src/acceptance/simulation/world.ts";
+import { outboxBrokerOn } from "../../packages/core/src/testing/fixtures/outbox/test-outbox-broker.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
-import { outboxBrokerOn } from "../../packages/core/src/testing/fixtures/test-outbox-broker.ts";
 import {
   checkDestinations,
   checkOtherLetters,

@@ -8,7 +8,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { eventually, freePort } from "@sagascope/core/testing";
-import { startOwnServer } from "../../packages/core/src/testing/fixtures/own-server.ts";
+import { startOwnServer } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 
 const READY_MS = 170_000;
 

@@ -11,7 +11,7 @@ import {
 } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createSealKeys } from "../../apps/worker/src/services/up/seal-keys.ts";
-import { hasProgram } from "../../packages/core/src/testing/fixtures/own-server.ts";
+import { hasProgram } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 import { type ApiServer, startApiServer } from "./api-server.ts";
 import { type Container, type RunningContainer, runContainer } from "./run-container.ts";
 

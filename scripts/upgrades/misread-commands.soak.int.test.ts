@@ -8,7 +8,7 @@ import {
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";
-import type { TestDatabase } from "../../packages/core/src/testing/fixtures/test-database.ts";
+import type { TestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import { type InstalledRelease, installRelease } from "../compatibility/install-release.ts";
 import { FOR_REAL } from "../compatibility/released-database.ts";

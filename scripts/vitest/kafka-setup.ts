@@ -1,15 +1,15 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { eventually } from "../../packages/core/src/testing/fixtures/eventually.ts";
 import {
   field,
   sendKafkaRequest,
-} from "../../packages/core/src/testing/fixtures/kafka-requests.ts";
+} from "../../packages/core/src/testing/fixtures/brokers/kafka-requests.ts";
 import {
   type OwnKafka,
   startOwnKafka,
-} from "../../packages/core/src/testing/fixtures/own-kafka.ts";
+} from "../../packages/core/src/testing/fixtures/brokers/own-kafka.ts";
+import { eventually } from "../../packages/core/src/testing/fixtures/eventually.ts";
 
 const OFFSET_FETCH = [9, 2] as const;
 const FIND_COORDINATOR = [10, 0] as const;

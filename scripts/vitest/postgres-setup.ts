@@ -1,5 +1,5 @@
 import type { TestProject } from "vitest/node";
-import type {} from "../../packages/core/src/testing/fixtures/test-database.ts";
+import type {} from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { dropLeftovers, ensureTemplate } from "./template-database.ts";
 import { startThrowawayServer } from "./throwaway-server.ts";
 

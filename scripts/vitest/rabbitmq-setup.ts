@@ -1,4 +1,4 @@
-import { startOwnRabbit } from "../../packages/core/src/testing/fixtures/own-rabbitmq.ts";
+import { startOwnRabbit } from "../../packages/core/src/testing/fixtures/brokers/own-rabbitmq.ts";
 
 /**
  * Global setup for the integration tests. If SAGASCOPE_TEST_RABBITMQ_BIN names a RabbitMQ installation, starts a node

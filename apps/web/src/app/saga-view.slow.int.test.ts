@@ -10,7 +10,7 @@ import {
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withLastBackoff } from "../../../../packages/core/src/testing/fixtures/with-last-backoff.ts";
+import { withLastBackoff } from "../../../../packages/core/src/testing/fixtures/sagas/with-last-backoff.ts";
 import { backgroundOf, headlineOf } from "../components/diagnosis/cause-words.ts";
 import { letterChartOf } from "../features/dead-letters/letter-chart.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";

@@ -5,14 +5,14 @@ import path from "node:path";
 import { defineProject } from "@sagascope/core";
 import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { addNatsStream } from "../../../../packages/core/src/testing/fixtures/brokers/nats-stream.ts";
 import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
 import { rabbitTopology } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-topology.ts";
-import { addNatsStream } from "../../../../packages/core/src/testing/fixtures/nats-stream.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,
   TEST_RABBITMQ_URL as url,
-} from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { checkBrokers } from "../services/doctor/check-brokers.ts";
 import { startProcess } from "../services/processes/start-process.ts";
 import { ANNOUNCE_DRAINS_VARIABLE } from "../services/up/drain-notice.ts";

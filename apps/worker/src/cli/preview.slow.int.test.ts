@@ -14,12 +14,12 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import {
   type Deploy,
   previewProject,
-} from "../../../../packages/core/src/testing/fixtures/preview-project.ts";
+} from "../../../../packages/core/src/testing/fixtures/sagas/preview-project.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const FIXTURE = path.join(
   import.meta.dirname,
-  "../../../../packages/core/src/testing/fixtures/preview-project.ts",
+  "../../../../packages/core/src/testing/fixtures/sagas/preview-project.ts",
 );
 
 let database: TestDatabase;

@@ -9,7 +9,7 @@ import { startRabbitService } from "../../../../packages/core/src/testing/fixtur
 import {
   isServerMissing,
   TEST_RABBITMQ_URL,
-} from "../../../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const MIGRATION = new URL(

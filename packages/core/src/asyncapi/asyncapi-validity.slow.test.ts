@@ -5,7 +5,7 @@ import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { RANDOM_EVENTS, randomCharts } from "../testing/fixtures/random-chart.ts";
+import { RANDOM_EVENTS, randomCharts } from "../testing/fixtures/inputs/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
 import type { AsyncapiOptions } from "./asyncapi-options.ts";

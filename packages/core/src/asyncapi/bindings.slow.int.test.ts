@@ -16,16 +16,16 @@ import { defineProject } from "../projects/define-project.ts";
 import { toBroker } from "../projects/intake.ts";
 import { systemDocumentOf } from "../projects/project-documents.ts";
 import { followPointer } from "../schemas/resolve-schema.ts";
+import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";
+import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/brokers/test-redis.ts";
 import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
-import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/kafka-installation.ts";
-import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { sharedKafka } from "../testing/fixtures/test-kafka.ts";
-import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/test-redis.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
-} from "../testing/fixtures/test-servers.ts";
+} from "../testing/fixtures/network/test-servers.ts";
+import { skipReason } from "../testing/fixtures/skip-reason.ts";
 
 const EVENT = JSON.stringify({
   specversion: "1.0",

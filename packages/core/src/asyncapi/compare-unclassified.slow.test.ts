@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { changeLeaf, leavesOf } from "../testing/fixtures/document-leaves.ts";
+import { changeLeaf, leavesOf } from "../testing/fixtures/asyncapi/document-leaves.ts";
 import { compareDocuments } from "./compare-documents.ts";
 
 const ref = (path: string) => ({ $ref: `#/${path}` });

@@ -8,23 +8,26 @@ import { natsBroker } from "../brokers/nats/nats-broker.ts";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { brokersOf, type IntakeDefinition, toBroker } from "../projects/intake.ts";
 import { machineDocumentOf, systemDocumentOf } from "../projects/project-documents.ts";
-import { openDocumentClient, type Transport } from "../testing/fixtures/document-client.ts";
-import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/kafka-installation.ts";
-import { partnerProject, runPartnerOrder } from "../testing/fixtures/partner-order.ts";
+import {
+  openDocumentClient,
+  type Transport,
+} from "../testing/fixtures/asyncapi/document-client.ts";
+import { partnerProject, runPartnerOrder } from "../testing/fixtures/asyncapi/partner-order.ts";
 import {
   kafkaTransport,
   natsTransport,
   rabbitTransport,
-} from "../testing/fixtures/plain-transports.ts";
-import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { createTestDatabase } from "../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../testing/fixtures/test-engine.ts";
-import { sharedKafka } from "../testing/fixtures/test-kafka.ts";
+} from "../testing/fixtures/asyncapi/plain-transports.ts";
+import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
-} from "../testing/fixtures/test-servers.ts";
+} from "../testing/fixtures/network/test-servers.ts";
+import { createTestDatabase } from "../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
+import { skipReason } from "../testing/fixtures/skip-reason.ts";
 
 const COMPLETED = { type: "xsm.order.transition.completed", data: { input: { cents: 1 } } };
 

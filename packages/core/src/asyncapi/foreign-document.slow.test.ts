@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { asyncapiExamples } from "../testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../testing/fixtures/asyncapi/asyncapi-examples.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { readForeignDocument } from "./foreign-document.ts";

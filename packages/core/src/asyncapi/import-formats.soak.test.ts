@@ -4,7 +4,7 @@ import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { JsonObject } from "../kernel/json.ts";
 import { flattened } from "../schemas/resolve-schema.ts";
-import { changeLeaf, leavesOf } from "../testing/fixtures/document-leaves.ts";
+import { changeLeaf, leavesOf } from "../testing/fixtures/asyncapi/document-leaves.ts";
 import { compareDocuments, countChanges } from "./compare-documents.ts";
 import { documentText, parseDocumentText } from "./document-text.ts";
 import { parseAsyncapiInThread, toYamlInThread } from "./document-thread.ts";

@@ -6,7 +6,7 @@ import { machineDocumentOf, systemDocumentOf } from "../projects/project-documen
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { partOf, resolved } from "../schemas/resolve-schema.ts";
-import { tradingProjects } from "../testing/fixtures/trading-projects.ts";
+import { tradingProjects } from "../testing/fixtures/asyncapi/trading-projects.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { addressTemplateOf } from "./broker-address-template.ts";
 import { compareDocuments } from "./compare-documents.ts";

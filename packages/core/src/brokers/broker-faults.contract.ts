@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from "vitest";
-import type { BrokerElsewhere } from "../testing/fixtures/doomed-consumer.ts";
+import type { BrokerElsewhere } from "../testing/fixtures/brokers/doomed-consumer.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import type { Broker, Capability } from "./broker.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { IDLE_INFLOW } from "../testing/fixtures/idle-inflow.ts";
+import { IDLE_INFLOW } from "../testing/fixtures/brokers/idle-inflow.ts";
 import type { BrokerDelivery } from "./broker.ts";
 import type { Arrival, Inflow } from "./broker-driver.ts";
 import { createBroker } from "./create-broker.ts";

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { failingServices } from "../testing/fixtures/failing-services/failing-services.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../testing/fixtures/postgres/test-database.ts";
 import { deadLetterQueueContract } from "./dead-letter-queue.contract.ts";
 
 let database: TestDatabase;

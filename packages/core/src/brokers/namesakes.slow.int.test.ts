@@ -6,7 +6,7 @@ import {
   isServerMissing,
   TEST_RABBITMQ_URL,
   TEST_REDIS_URL,
-} from "../testing/fixtures/test-servers.ts";
+} from "../testing/fixtures/network/test-servers.ts";
 import { rabbitMqBroker } from "./rabbitmq/rabbitmq-broker.ts";
 import { redisStreamsBroker } from "./redis-streams/redis-streams-broker.ts";
 

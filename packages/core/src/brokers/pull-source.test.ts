@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { IDLE_INFLOW } from "../testing/fixtures/idle-inflow.ts";
+import { IDLE_INFLOW } from "../testing/fixtures/brokers/idle-inflow.ts";
 import { createBroadcast } from "./broadcast.ts";
 import { BrokerRefusedError } from "./errors.ts";
 import { createPullSource } from "./pull-source.ts";

@@ -1,10 +1,17 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isRabbitMissing, startOwnRabbit } from "../testing/fixtures/own-rabbitmq.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../testing/fixtures/own-server.ts";
+import { isRabbitMissing, startOwnRabbit } from "../testing/fixtures/brokers/own-rabbitmq.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../testing/fixtures/network/own-server.ts";
+import {
+  makeTestCertificate,
+  type TestCertificate,
+} from "../testing/fixtures/network/test-certificate.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { makeTestCertificate, type TestCertificate } from "../testing/fixtures/test-certificate.ts";
 
 const PASSWORD = "p@ss/word:1"; // contains characters that a URL must escape (as %40, %2F and %3A)
 

@@ -11,7 +11,11 @@ import {
 } from "../instances/machine-events.ts";
 import { startInstance, stepInstance } from "../instances/step.ts";
 import type { StepResult } from "../instances/step-result.ts";
-import { RANDOM_EVENTS, RANDOM_NAMES, randomCharts } from "../testing/fixtures/random-chart.ts";
+import {
+  RANDOM_EVENTS,
+  RANDOM_NAMES,
+  randomCharts,
+} from "../testing/fixtures/inputs/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { type CompiledMachine, compileChart } from "./compile-chart.ts";
 import { chartGraph } from "./graph.ts";

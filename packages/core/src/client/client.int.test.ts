@@ -5,8 +5,11 @@ import { fromXState } from "../projects/from-xstate.ts";
 import type { MonitoredEngine } from "../runtime/engine.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createClient } from "../stores/create-client.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
 import type { Client } from "./client.ts";
 
 const booking = setup({

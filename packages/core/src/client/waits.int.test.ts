@@ -2,8 +2,11 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createClient } from "../stores/create-client.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
 import type { Client } from "./client.ts";
 
 const order = sagaBuilder("order")

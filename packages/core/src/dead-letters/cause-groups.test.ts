@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ERROR_CAUSES } from "../testing/fixtures/error-causes.ts";
-import { seededRandom, textNoise } from "../testing/fixtures/error-texts.ts";
+import { ERROR_CAUSES } from "../testing/fixtures/inputs/error-causes.ts";
+import { seededRandom, textNoise } from "../testing/fixtures/inputs/error-texts.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { causeOf } from "./cause.ts";
 

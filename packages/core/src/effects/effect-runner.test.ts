@@ -4,8 +4,8 @@ import type { JsonObject } from "../kernel/json.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { effectWrite } from "../testing/fixtures/commit-makers.ts";
-import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
+import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));

@@ -5,7 +5,7 @@ import type { EngineStores } from "../ports/engine-stores.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
-import { commitOf, effectWrite } from "../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
 import { createLostCalls } from "./lost-calls.ts";
 
 const down = new StoreUnavailableError("commit steps");

@@ -4,8 +4,8 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { effectWrite } from "../testing/fixtures/commit-makers.ts";
-import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
+import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 

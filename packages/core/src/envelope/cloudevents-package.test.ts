@@ -1,7 +1,7 @@
 import { CloudEvent, HTTP } from "cloudevents";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { receivedJson } from "../testing/fixtures/json-samples.ts";
+import { receivedJson } from "../testing/fixtures/inputs/json-samples.ts";
 import { fromSdkEvent, toSdkCloudEvent, toSdkEvent } from "./cloudevents-sdk.ts";
 import { createEnvelope } from "./create-envelope.ts";
 import { encodeEnvelope } from "./encode-envelope.ts";

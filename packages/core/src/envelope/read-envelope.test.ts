@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseExact, parseTagged, stringifyTagged } from "../kernel/json-text.ts";
-import { eventWithData, jsonSamples } from "../testing/fixtures/json-samples.ts";
+import { eventWithData, jsonSamples } from "../testing/fixtures/inputs/json-samples.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { fromSdkEvent } from "./cloudevents-sdk.ts";
 import { replaceEnvelope, withAttempt } from "./create-envelope.ts";

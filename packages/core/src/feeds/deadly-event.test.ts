@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type FeedScene, feedScene } from "../testing/fixtures/feed-scene.ts";
+import { type FeedScene, feedScene } from "../testing/fixtures/stores/feed-scene.ts";
 
 const LEASE_MS = 30_000;
 const deadLetter = {

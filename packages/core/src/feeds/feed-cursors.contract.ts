@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { letterOf } from "../testing/fixtures/commit-makers.ts";
+import { letterOf } from "../testing/fixtures/stores/commit-makers.ts";
 import {
   type FeedContractOptions,
   feedBench,
@@ -7,7 +7,7 @@ import {
   numbered,
   partitionOf,
   partsOf,
-} from "../testing/fixtures/feed-contract-stores.ts";
+} from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { ForeignCursorError, UnknownFeedError } from "./errors.ts";
 
 const HUGE_POSITION = 638_000_000_000_000_000n; // beyond 2^53: a double would round it

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../kernel/errors.ts";
-import { feedScene } from "../testing/fixtures/feed-scene.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
+import { feedScene } from "../testing/fixtures/stores/feed-scene.ts";
 
 /** A drain scenario from the golden file that can run without adaptation. */
 interface Drain {

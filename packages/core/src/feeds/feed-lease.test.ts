@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
 import {
   type FeedScene,
   type FeedSceneOptions,
   feedScene,
-} from "../testing/fixtures/feed-scene.ts";
-import { readGolden } from "../testing/fixtures/golden.ts";
+} from "../testing/fixtures/stores/feed-scene.ts";
 
 const { lease: golden } = readGolden<{ readonly lease: readonly Record<string, unknown>[] }>(
   "statesman_vectors",

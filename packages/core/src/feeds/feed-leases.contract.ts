@@ -5,7 +5,7 @@ import {
   feedProject,
   partitionOf,
   partsOf,
-} from "../testing/fixtures/feed-contract-stores.ts";
+} from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { UnknownFeedError } from "./errors.ts";
 
 const LEASE_MS = 30_000;

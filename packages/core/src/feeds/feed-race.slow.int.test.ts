@@ -6,10 +6,13 @@ import type { FeedDefinition, FeedRecord } from "../projects/feed.ts";
 import { postgresFeedStores } from "../stores/postgres/feeds/postgres-feed-stores.ts";
 import { registerProject } from "../stores/postgres/projects/register-project.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
-import { feedProject } from "../testing/fixtures/feed-contract-stores.ts";
-import { judgeRace, raceProducers } from "../testing/fixtures/slow-producers.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import { eventually } from "../testing/fixtures/test-engine.ts";
+import { judgeRace, raceProducers } from "../testing/fixtures/brokers/slow-producers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../testing/fixtures/postgres/test-engine.ts";
+import { feedProject } from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { createFeedRunner, type FeedRunner } from "./feed-runner.ts";
 
 const RACE = { producers: 6, transactionsEach: 60, subjects: 20 };

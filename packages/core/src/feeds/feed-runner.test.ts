@@ -6,7 +6,7 @@ import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { insertEvents } from "../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../stores/memory/projects/register-project.ts";
 import { memoryWorkerStore } from "../stores/memory/workers/memory-worker-store.ts";
-import { feedProject, numbered } from "../testing/fixtures/feed-contract-stores.ts";
+import { feedProject, numbered } from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createFeedRunner, type FeedNotifications } from "./feed-runner.ts";
 

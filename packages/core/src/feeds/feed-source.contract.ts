@@ -5,7 +5,7 @@ import {
   feedProject,
   numbered,
   partitionOf,
-} from "../testing/fixtures/feed-contract-stores.ts";
+} from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { UnknownTopicError } from "./errors.ts";
 
 /** The guarantees of every `FeedSource`. */

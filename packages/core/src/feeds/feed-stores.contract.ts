@@ -1,4 +1,4 @@
-import type { FeedContractOptions } from "../testing/fixtures/feed-contract-stores.ts";
+import type { FeedContractOptions } from "../testing/fixtures/stores/feed-contract-stores.ts";
 import { feedCursorsContract } from "./feed-cursors.contract.ts";
 import { feedLeasesContract } from "./feed-leases.contract.ts";
 import { feedSourceContract } from "./feed-source.contract.ts";

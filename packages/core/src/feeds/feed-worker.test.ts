@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
-import { partitionOf } from "../testing/fixtures/feed-contract-stores.ts";
+import { readGolden } from "../testing/fixtures/golden.ts";
+import { partitionOf } from "../testing/fixtures/stores/feed-contract-stores.ts";
 import {
   type FeedScene,
   type FeedSceneOptions,
   feedScene,
-} from "../testing/fixtures/feed-scene.ts";
-import { readGolden } from "../testing/fixtures/golden.ts";
+} from "../testing/fixtures/stores/feed-scene.ts";
 import type { FeedSource } from "./feed-stores.ts";
 import { createFeedWorker, type FeedWorker } from "./feed-worker.ts";
 import { feedRetryDelayMs } from "./retry-delay.ts";

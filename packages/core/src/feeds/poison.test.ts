@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unseal } from "../kernel/seal/seal.ts";
-import { feedScene } from "../testing/fixtures/feed-scene.ts";
-import { TEST_SEAL_KEYS } from "../testing/fixtures/test-engine.ts";
+import { TEST_SEAL_KEYS } from "../testing/fixtures/postgres/test-engine.ts";
+import { feedScene } from "../testing/fixtures/stores/feed-scene.ts";
 import { BatchRefusedError } from "./errors.ts";
 import { WebhookRefusedError, WebhookUnavailableError } from "./sinks/webhook/errors.ts";
 

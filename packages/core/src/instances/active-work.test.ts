@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { activeWorkOf } from "./active-work.ts";
 import { StepFailedError } from "./errors.ts";
 import { stepInstance } from "./step.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { JsonObject } from "../kernel/json.ts";
-import { machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { moveSnapshot } from "./map-states.ts";
 import { stepInstance } from "./step.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { assign, enqueueActions, not, spawnChild } from "xstate";
 import type { LogicArgs } from "../charts/logic.ts";
-import { countOne, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { countOne, machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { serviceDone, serviceFailed } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { assign, enqueueActions } from "xstate";
 import type { MachineLogic } from "../charts/logic.ts";
-import { failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { failureOf, machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { serviceFailed } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 

@@ -6,7 +6,11 @@ import type { LogicArgs } from "../charts/logic.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { RANDOM_EVENTS, RANDOM_NAMES, randomCharts } from "../testing/fixtures/random-chart.ts";
+import {
+  RANDOM_EVENTS,
+  RANDOM_NAMES,
+  randomCharts,
+} from "../testing/fixtures/inputs/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { StepFailedError } from "./errors.ts";
 import { type EngineEvent, serviceDone, serviceFailed, timerFired } from "./machine-events.ts";

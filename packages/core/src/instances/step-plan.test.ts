@@ -5,7 +5,7 @@ import type { LogicArgs } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { countOne, failureOf, machineOf } from "../testing/fixtures/step-makers.ts";
+import { countOne, failureOf, machineOf } from "../testing/fixtures/sagas/step-makers.ts";
 import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 

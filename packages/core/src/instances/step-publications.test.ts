@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { countOne, failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import {
+  countOne,
+  failureOf,
+  machineOf,
+  runEvents,
+} from "../testing/fixtures/sagas/step-makers.ts";
 import { startInstance } from "./step.ts";
 
 describe("event publishing in a step", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { cancel, raise } from "xstate";
-import { failureOf, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { failureOf, machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { timerFired } from "./machine-events.ts";
 import { startInstance } from "./step.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { assign } from "xstate";
 import type { LogicArgs } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { countOne, machineOf, runEvents } from "../testing/fixtures/step-makers.ts";
+import { countOne, machineOf, runEvents } from "../testing/fixtures/sagas/step-makers.ts";
 import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
 

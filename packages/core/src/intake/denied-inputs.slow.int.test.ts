@@ -8,10 +8,14 @@ import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
+import { type WatchedInput, watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../testing/fixtures/own-server.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { type WatchedInput, watchedInputs } from "../testing/fixtures/watched-inputs.ts";
 
 const NATS_USERS = `authorization { users = [
   { user: admin, password: secret }

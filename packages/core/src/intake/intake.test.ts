@@ -17,8 +17,8 @@ import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import type { ReceivedEvent } from "../ports/intake-store.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { IDLE_INFLOW } from "../testing/fixtures/brokers/idle-inflow.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
-import { IDLE_INFLOW } from "../testing/fixtures/idle-inflow.ts";
 import { createIntake, type Intake } from "./intake.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);

@@ -9,11 +9,11 @@ import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { newId } from "../kernel/ids.ts";
 import { sleep } from "../kernel/wait.ts";
 import { connectionChecksOf } from "../projects/connection-checks.ts";
+import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka, type TestRecord } from "../testing/fixtures/brokers/test-kafka.ts";
+import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
-import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/kafka-installation.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { sharedKafka, type TestRecord } from "../testing/fixtures/test-kafka.ts";
-import { watchedInputs } from "../testing/fixtures/watched-inputs.ts";
 
 const isMissing = isKafkaMissing();
 const WAIT_MS = 60_000;

@@ -9,10 +9,10 @@ import { shareOf } from "../kernel/share.ts";
 import { connectionChecksOf } from "../projects/connection-checks.ts";
 import type { IntakeDefinition } from "../projects/intake.ts";
 import { intakesOfShare } from "../projects/project-of-share.ts";
-import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/kafka-installation.ts";
+import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";
+import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { sharedKafka } from "../testing/fixtures/test-kafka.ts";
-import { watchedInputs } from "../testing/fixtures/watched-inputs.ts";
 
 const isMissing = isKafkaMissing();
 const WAIT = { timeout: 90_000 };

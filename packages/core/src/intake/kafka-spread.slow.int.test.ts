@@ -10,9 +10,9 @@ import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../testing/fixtures/kafka-installation.ts";
-import { sharedKafka } from "../testing/fixtures/test-kafka.ts";
-import { watchedInputs } from "../testing/fixtures/watched-inputs.ts";
+} from "../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";
+import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 
 const WAIT = { timeout: 90_000, interval: 250 };
 /** The partitions of share 1/4, among 16. */

@@ -14,9 +14,9 @@ import { systemClock } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/brokers/test-redis.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
-import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/test-redis.ts";
 import { createIntake } from "./intake.ts";
 
 const isMissing = await isRedisMissing();

@@ -6,7 +6,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 
 /** The guarantees of `OutboxStorage.claim`. */
 export function outboxClaimsContract(options: OutboxContractOptions): void {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type MortalOutbox, mortalOutbox } from "../testing/fixtures/mortal-outbox.ts";
+import { type MortalOutbox, mortalOutbox } from "../testing/fixtures/outbox/mortal-outbox.ts";
 import {
   LEASE_MS,
   type OutboxContractOptions,
   outboxBench,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createOutboxQueue } from "./queue/outbox-queue.ts";
 import { createOutboxRelay } from "./relay/outbox-relay.ts";

@@ -6,7 +6,7 @@ import {
   LEASE_MS,
   type OutboxLaterUnderTest,
   textsOf,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 import type { OutgoingTimer } from "./outgoing.ts";
 import { DROP_ON_FAILURE_QUEUE, KEEP_EXISTING_TIMERS } from "./presets.ts";
 

@@ -4,7 +4,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 
 /** The guarantees of strict order, compared with loose order. */
 export function outboxOrderContract(options: OutboxContractOptions): void {

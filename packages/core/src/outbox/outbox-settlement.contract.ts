@@ -5,7 +5,7 @@ import {
   type OutboxContractOptions,
   outboxBench,
   textsOf,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 import type { GivenUp } from "./outbox-storage.ts";
 
 /** The ways to settle a claim, each of which requires its token. */

@@ -1,4 +1,4 @@
-import type { OutboxContractOptions } from "../testing/fixtures/outbox-contract-bench.ts";
+import type { OutboxContractOptions } from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 import { outboxClaimsContract } from "./outbox-claims.contract.ts";
 import { outboxOrderContract } from "./outbox-order.contract.ts";
 import { outboxSettlementContract } from "./outbox-settlement.contract.ts";

@@ -3,7 +3,7 @@ import {
   claimOf,
   type OutboxContractOptions,
   outboxBench,
-} from "../testing/fixtures/outbox-contract-bench.ts";
+} from "../testing/fixtures/outbox/outbox-contract-bench.ts";
 
 /** The guarantees of `stats` and `purge`. */
 export function outboxUpkeepContract(options: OutboxContractOptions): void {

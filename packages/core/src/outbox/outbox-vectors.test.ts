@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createMemoryOutbox } from "../stores/memory/outbox/memory-outbox.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
-import { relayBench } from "../testing/fixtures/relay-bench.ts";
+import { relayBench } from "../testing/fixtures/outbox/relay-bench.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import type { Receipt } from "./outbox-storage.ts";
 import {

@@ -6,7 +6,7 @@ import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { InstanceRecord } from "../ports/records.ts";
-import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
 import type { Plan } from "./plan.ts";
 import { planDelivery } from "./plan-delivery.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";

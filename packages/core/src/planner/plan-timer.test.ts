@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { startInstance } from "../instances/step.ts";
 import type { InstanceRecord, TimerRecord } from "../ports/records.ts";
-import { testPlanEnvironment } from "../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
 import { planTimer } from "./plan-timer.ts";
 
 const env = testPlanEnvironment([

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
-import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import { declareSaga, type SagaGolden } from "../testing/fixtures/sagas/saga-golden.ts";
 import { timeBudgetOf } from "./time-budget-of.ts";
 
 const CALL_MS = 30_000; // the default timeout; a call gets a single attempt if the chart handles its errors

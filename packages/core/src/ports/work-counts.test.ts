@@ -4,7 +4,7 @@ import {
   effectWrite,
   instanceWrite,
   letterOf,
-} from "../testing/fixtures/commit-makers.ts";
+} from "../testing/fixtures/stores/commit-makers.ts";
 import type { InstanceWrite } from "./step-commit.ts";
 import { countWork, noWork } from "./work-counts.ts";
 

@@ -25,7 +25,7 @@ import { createEnvelope } from "../envelope/create-envelope.ts";
 import { durableCall } from "../instances/actors/remote-actors.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
-import { operate } from "../testing/fixtures/operate-instance.ts";
+import { operate } from "../testing/fixtures/operations/operate-instance.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../testing/kit/replay-instance.ts";
 import { defineProject } from "./define-project.ts";

@@ -5,7 +5,7 @@ import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { deploy, sent, started } from "../testing/fixtures/deploy-machine.ts";
+import { deploy, sent, started } from "../testing/fixtures/sagas/deploy-machine.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { defineProject } from "./define-project.ts";
 import { fromXState } from "./from-xstate.ts";

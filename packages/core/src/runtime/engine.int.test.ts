@@ -7,9 +7,12 @@ import { listHistory } from "../stores/postgres/instances/list-history.ts";
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../stores/postgres/operations/request-command.ts";
 import { fromPg, fromPgPool } from "../stores/postgres/sql.ts";
-import { tableChecksums } from "../testing/fixtures/table-checksums.ts";
-import { createTestDatabase, type TestDatabase } from "../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../testing/fixtures/test-engine.ts";
+import { tableChecksums } from "../testing/fixtures/postgres/table-checksums.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../testing/fixtures/postgres/test-database.ts";
+import { eventually, publish, startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "./engine.ts";
 
 /** The calls that the test's services received, and switches that make them fail. */

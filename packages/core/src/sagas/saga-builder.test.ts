@@ -4,7 +4,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { type PublicationSpec, publicationsOf } from "../charts/publications.ts";
 import { structureHashOf } from "../charts/structure-hash.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
-import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import { declareSaga, type SagaGolden } from "../testing/fixtures/sagas/saga-golden.ts";
 import type { SagaBuilder } from "./builder-types.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";

@@ -7,7 +7,7 @@ import { startInstance, stepInstance } from "../instances/step.ts";
 import type { PlannedEffect, StepResult } from "../instances/step-result.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { readGolden } from "../testing/fixtures/golden.ts";
-import { declareSaga, type SagaGolden } from "../testing/fixtures/saga-golden.ts";
+import { declareSaga, type SagaGolden } from "../testing/fixtures/sagas/saga-golden.ts";
 import type { SagaBuilder } from "./builder-types.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";

@@ -23,50 +23,24 @@ export { instanceWorkContract } from "../ports/contracts/instance-work.contract.
 export { replayJobStoreContract } from "../ports/contracts/replay-job-store.contract.ts";
 export { workerStoreContract } from "../ports/contracts/worker-store.contract.ts";
 export {
-  commitOf,
-  doneWith,
-  effectWrite,
-  historyWrite,
-  instanceWrite,
-  letterOf,
-  receiptOf,
-  timerWrite,
-} from "./fixtures/commit-makers.ts";
-export {
-  CONTRACT_PROJECT,
-  type EngineContractOptions,
-  type StoresRequest,
-  type StoresUnderTest,
-} from "./fixtures/contract-stores.ts";
-export {
   type BrokerElsewhere,
   type DoomedConsumer,
   startDoomedConsumer,
-} from "./fixtures/doomed-consumer.ts";
-export { type FaultProxy, faultsOf, startFaultProxy } from "./fixtures/fault-proxy.ts";
-export type { FeedContractOptions, FeedStoresUnderTest } from "./fixtures/feed-contract-stores.ts";
-export { freePort } from "./fixtures/free-port.ts";
+} from "./fixtures/brokers/doomed-consumer.ts";
+export { isKafkaMissing, loadTestKafka } from "./fixtures/brokers/kafka-installation.ts";
+export { type MockKafka, startMockKafka } from "./fixtures/brokers/mock-kafka.ts";
+export {
+  type TestBrokerServer,
+  type TestBrokers,
+  testBrokers,
+} from "./fixtures/brokers/test-brokers.ts";
 export { readGolden } from "./fixtures/golden.ts";
 export {
   type HostileKind,
   type HostileRequest,
   hostileRequest,
-} from "./fixtures/hostile-requests.ts";
-export { HOSTILE_TEXTS, type HostileNames } from "./fixtures/hostile-values.ts";
-export { isKafkaMissing, loadTestKafka } from "./fixtures/kafka-installation.ts";
-export { makeMemoryStores } from "./fixtures/memory-contract-stores.ts";
-export { makeMemoryOutbox } from "./fixtures/memory-outbox-contract.ts";
-export { type MockKafka, startMockKafka } from "./fixtures/mock-kafka.ts";
-export type {
-  ContractMessage,
-  OutboxContractOptions,
-  OutboxLaterUnderTest,
-  OutboxStorageUnderTest,
-  StoredMessage,
-} from "./fixtures/outbox-contract-bench.ts";
-export { hasPgBouncer, startPgBouncer } from "./fixtures/own-pgbouncer.ts";
-export { openPostgresContracts } from "./fixtures/postgres-contract-stores.ts";
-export { postgresInspection } from "./fixtures/postgres-inspection.ts";
+} from "./fixtures/inputs/hostile-requests.ts";
+export { HOSTILE_TEXTS, type HostileNames } from "./fixtures/inputs/hostile-values.ts";
 export {
   BUILT_IN_SECRETS,
   CARELESS_REASON,
@@ -75,17 +49,55 @@ export {
   leakyProject,
   SECRET_DATA,
   SEEDED_SECRETS,
-} from "./fixtures/seeded-secrets.ts";
+} from "./fixtures/inputs/seeded-secrets.ts";
+export { type FaultProxy, faultsOf, startFaultProxy } from "./fixtures/network/fault-proxy.ts";
+export { freePort } from "./fixtures/network/free-port.ts";
+export { makeTestCertificate } from "./fixtures/network/test-certificate.ts";
+export { storyOf } from "./fixtures/operations/story-of.ts";
+export { type SubjectStory, subjectStories } from "./fixtures/operations/subject-story.ts";
+export { makeMemoryOutbox } from "./fixtures/outbox/memory-outbox-contract.ts";
+export type {
+  ContractMessage,
+  OutboxContractOptions,
+  OutboxLaterUnderTest,
+  OutboxStorageUnderTest,
+  StoredMessage,
+} from "./fixtures/outbox/outbox-contract-bench.ts";
+export { hasPgBouncer, startPgBouncer } from "./fixtures/postgres/own-pgbouncer.ts";
+export { postgresInspection } from "./fixtures/postgres/postgres-inspection.ts";
+export type { TestDatabase, TestServer } from "./fixtures/postgres/test-database.ts";
+export { createTestDatabase } from "./fixtures/postgres/test-database.ts";
+export {
+  eventually,
+  publish,
+  startTestEngine,
+  TEST_SEAL_KEYS,
+} from "./fixtures/postgres/test-engine.ts";
+export { type Till, tillProject } from "./fixtures/sagas/till-project.ts";
 export { skipReason } from "./fixtures/skip-reason.ts";
 export { IS_SOAK, sized } from "./fixtures/soak.ts";
-export { storyOf } from "./fixtures/story-of.ts";
-export { type SubjectStory, subjectStories } from "./fixtures/subject-story.ts";
-export { type TestBrokerServer, type TestBrokers, testBrokers } from "./fixtures/test-brokers.ts";
-export { makeTestCertificate } from "./fixtures/test-certificate.ts";
-export type { TestDatabase, TestServer } from "./fixtures/test-database.ts";
-export { createTestDatabase } from "./fixtures/test-database.ts";
-export { eventually, publish, startTestEngine, TEST_SEAL_KEYS } from "./fixtures/test-engine.ts";
-export { type Till, tillProject } from "./fixtures/till-project.ts";
+export {
+  commitOf,
+  doneWith,
+  effectWrite,
+  historyWrite,
+  instanceWrite,
+  letterOf,
+  receiptOf,
+  timerWrite,
+} from "./fixtures/stores/commit-makers.ts";
+export {
+  CONTRACT_PROJECT,
+  type EngineContractOptions,
+  type StoresRequest,
+  type StoresUnderTest,
+} from "./fixtures/stores/contract-stores.ts";
+export type {
+  FeedContractOptions,
+  FeedStoresUnderTest,
+} from "./fixtures/stores/feed-contract-stores.ts";
+export { makeMemoryStores } from "./fixtures/stores/memory-contract-stores.ts";
+export { openPostgresContracts } from "./fixtures/stores/postgres-contract-stores.ts";
 export {
   createFakeBroker,
   type DrainOptions,

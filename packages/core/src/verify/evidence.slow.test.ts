@@ -9,7 +9,7 @@ import {
   never,
   projectOf,
   REFUNDS,
-} from "../testing/fixtures/seeded-sagas.ts";
+} from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { verifyProject } from "./verify-project.ts";
 
 type Case = [title: string, MachineDefinition, VerifySettings, verdicts: readonly string[]];

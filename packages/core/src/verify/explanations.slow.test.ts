@@ -4,7 +4,13 @@ import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
-import { call, chartOf, never, projectOf, REFUNDS } from "../testing/fixtures/seeded-sagas.ts";
+import {
+  call,
+  chartOf,
+  never,
+  projectOf,
+  REFUNDS,
+} from "../testing/fixtures/sagas/seeded-sagas.ts";
 import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 

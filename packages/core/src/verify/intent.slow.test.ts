@@ -3,7 +3,7 @@ import { type AnyActorRef, assign, createMachine, fromCallback, fromPromise } fr
 import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
-import { call, never, projectOf } from "../testing/fixtures/seeded-sagas.ts";
+import { call, never, projectOf } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { isFailing, type MachineVerification } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 

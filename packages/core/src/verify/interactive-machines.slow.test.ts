@@ -3,7 +3,7 @@ import { defineProject, outboundTopicOf, type Project } from "../projects/define
 import type { MachineDefinition } from "../projects/project.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { reproducePath } from "../testing/fixtures/reproduce-path.ts";
+import { reproducePath } from "../testing/fixtures/sagas/reproduce-path.ts";
 import {
   call,
   careful,
@@ -12,7 +12,7 @@ import {
   projectOf,
   REFUNDS,
   undoable,
-} from "../testing/fixtures/seeded-sagas.ts";
+} from "../testing/fixtures/sagas/seeded-sagas.ts";
 import type { MachineVerification } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 

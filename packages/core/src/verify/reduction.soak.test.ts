@@ -3,7 +3,7 @@ import type { Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import type { SagaBuilder } from "../sagas/builder-types.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { never, projectOf, twice, undoable } from "../testing/fixtures/seeded-sagas.ts";
+import { never, projectOf, twice, undoable } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { finish } from "./pausable.ts";
 import { verifyMachine } from "./verify-project.ts";
 

@@ -3,7 +3,7 @@ import { assign, createMachine, fromPromise, sendTo } from "xstate";
 import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { call, never, projectOf, undoable } from "../testing/fixtures/seeded-sagas.ts";
+import { call, never, projectOf, undoable } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import type { MachineVerification } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 

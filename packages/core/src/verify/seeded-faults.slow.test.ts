@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Project } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { reproducePath } from "../testing/fixtures/reproduce-path.ts";
+import { reproducePath } from "../testing/fixtures/sagas/reproduce-path.ts";
 import {
   FAULTY,
   never,
@@ -10,7 +10,7 @@ import {
   requestOf,
   twice,
   undoable,
-} from "../testing/fixtures/seeded-sagas.ts";
+} from "../testing/fixtures/sagas/seeded-sagas.ts";
 import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 

@@ -13,7 +13,7 @@ import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { never, projectOf, undoable } from "../testing/fixtures/seeded-sagas.ts";
+import { never, projectOf, undoable } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { verifyProject } from "./verify-project.ts";
 
 type Args = LogicArgs & {

@@ -16,7 +16,7 @@ import {
   REFUNDS,
   twice,
   undoable,
-} from "../testing/fixtures/seeded-sagas.ts";
+} from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { assertVerified } from "../testing/kit/assert-verified.ts";
 import { verifyProject } from "./verify-project.ts";
 

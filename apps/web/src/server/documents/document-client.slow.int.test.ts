@@ -11,19 +11,19 @@ import { toBroker } from "../../../../../packages/core/src/projects/intake.ts";
 import {
   openDocumentClient,
   type Transport,
-} from "../../../../../packages/core/src/testing/fixtures/document-client.ts";
-import { addNatsStream } from "../../../../../packages/core/src/testing/fixtures/nats-stream.ts";
+} from "../../../../../packages/core/src/testing/fixtures/asyncapi/document-client.ts";
 import {
   partnerProject,
   runPartnerOrder,
-} from "../../../../../packages/core/src/testing/fixtures/partner-order.ts";
-import { natsTransport } from "../../../../../packages/core/src/testing/fixtures/plain-transports.ts";
-import { skipReason } from "../../../../../packages/core/src/testing/fixtures/skip-reason.ts";
-import { startTestEngine } from "../../../../../packages/core/src/testing/fixtures/test-engine.ts";
+} from "../../../../../packages/core/src/testing/fixtures/asyncapi/partner-order.ts";
+import { natsTransport } from "../../../../../packages/core/src/testing/fixtures/asyncapi/plain-transports.ts";
+import { addNatsStream } from "../../../../../packages/core/src/testing/fixtures/brokers/nats-stream.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,
-} from "../../../../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
+import { startTestEngine } from "../../../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
+import { skipReason } from "../../../../../packages/core/src/testing/fixtures/skip-reason.ts";
 import { getDocument } from "../reads/asyncapi/get-document.ts";
 import { openTestDatabase } from "../testing/open-test-database.ts";
 

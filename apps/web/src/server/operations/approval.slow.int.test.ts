@@ -3,7 +3,7 @@ import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { tablesMentioning } from "../../../../../packages/core/src/testing/fixtures/tables-mentioning.ts";
+import { tablesMentioning } from "../../../../../packages/core/src/testing/fixtures/postgres/tables-mentioning.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import type { Actor } from "../access/actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

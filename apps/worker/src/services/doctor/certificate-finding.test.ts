@@ -4,8 +4,8 @@ import type { AddressInfo } from "node:net";
 import { createServer } from "node:tls";
 import { rabbitMqBroker, rabbitMqDeadLetters } from "@sagascope/core";
 import { expect, it } from "vitest";
-import { hasProgram } from "../../../../../packages/core/src/testing/fixtures/own-server.ts";
-import { makeTestCertificate } from "../../../../../packages/core/src/testing/fixtures/test-certificate.ts";
+import { hasProgram } from "../../../../../packages/core/src/testing/fixtures/network/own-server.ts";
+import { makeTestCertificate } from "../../../../../packages/core/src/testing/fixtures/network/test-certificate.ts";
 import { checkBroker, judgeBrokerError } from "./check-brokers.ts";
 
 it.skipIf(!(await hasProgram("openssl")))(

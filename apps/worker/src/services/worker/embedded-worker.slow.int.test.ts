@@ -15,7 +15,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import {
   isServerMissing,
   TEST_REDIS_URL,
-} from "../../../../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { runOnce, startWorker } from "../../index.ts";
 
 const WAIT = { timeout: 20_000 };

@@ -5,7 +5,7 @@ import { fromPgPool } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startRabbitService } from "../../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
-import { TEST_RABBITMQ_URL } from "../../../../../packages/core/src/testing/fixtures/test-servers.ts";
+import { TEST_RABBITMQ_URL } from "../../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { startWorker } from "./testing/start-worker.ts";
 
 const PROJECT = new URL(

@@ -16,7 +16,7 @@ import {
   isServerMissing,
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
-} from "../../../../../packages/core/src/testing/fixtures/test-servers.ts";
+} from "../../../../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { startWorker, type WorkerProcess } from "./testing/start-worker.ts";
 
 const PROJECT = new URL("./testing/intake-project.ts", import.meta.url);

@@ -7,7 +7,7 @@ import { saveProgress } from "../../kernel/save-progress.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 import type { SimulatedClock } from "../../testing/kit/simulated-clock.ts";
 

@@ -5,8 +5,8 @@ import { createPostgresClient } from "../../stores/postgres/client/postgres-clie
 import { listLimits } from "../../stores/postgres/effects/list-limits.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { refusal } from "../sagas/forward-shop.ts";
 

@@ -5,8 +5,8 @@ import { createPostgresClient } from "../../stores/postgres/client/postgres-clie
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { waitingCallsContract } from "./waiting-calls.contract.ts";
 
 const LEASE_MS = 300_000;

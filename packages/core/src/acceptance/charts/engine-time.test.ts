@@ -4,7 +4,7 @@ import type { LogicArgs } from "../../charts/logic.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 
 const HOUR_MS = 3_600_000;

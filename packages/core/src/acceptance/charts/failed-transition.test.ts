@@ -4,7 +4,7 @@ import type { SagaBuilder, SagaOptions } from "../../sagas/builder-types.ts";
 import { recommendedOptions } from "../../sagas/recommended-options.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { createProviders, refusal, startOrder } from "../sagas/forward-shop.ts";
 
 /** Reserve and charge, and then stop because the sleep's function throws. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { operate } from "../../testing/fixtures/operation-bench.ts";
+import { operate } from "../../testing/fixtures/operations/operation-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 /** A machine that reacts to `order.*`. Each route uses the envelope's type as the event name. */

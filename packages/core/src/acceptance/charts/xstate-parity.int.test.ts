@@ -2,9 +2,9 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { defineProject } from "../../projects/define-project.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import { createClient } from "../../stores/create-client.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { XSTATE_SAMPLES } from "../../testing/fixtures/xstate-samples.ts";
+import { XSTATE_SAMPLES } from "../../testing/fixtures/inputs/xstate-samples.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 /** The samples that depend on how a worker orders its lanes, or on how the database stores an envelope. */
 const SAMPLES = [

@@ -14,7 +14,7 @@ import { startInstance, stepInstance } from "../../instances/step.ts";
 import { silentLogger } from "../../kernel/logger.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { fromXState, type XStateOptions } from "../../projects/from-xstate.ts";
-import { XSTATE_SAMPLES } from "../../testing/fixtures/xstate-samples.ts";
+import { XSTATE_SAMPLES } from "../../testing/fixtures/inputs/xstate-samples.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 

@@ -6,8 +6,8 @@ import { archiveLetters } from "../../stores/postgres/dead-letters/archive-lette
 import { purgeLetters } from "../../stores/postgres/dead-letters/purge-letters.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createProviders, refusal } from "../sagas/forward-shop.ts";
 
 it("a cancelled parent compensates once its child's dead-lettered start is resolved, which cannot be archived or purged before", async () => {

@@ -6,8 +6,11 @@ import { createPostgresClient } from "../../stores/postgres/client/postgres-clie
 import { planErasure } from "../../stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../stores/postgres/erasure/run-erasure.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { HOUR_MS } from "../sagas/forward-shop.ts";
 
 let voidLabel = async (): Promise<void> => undefined;

@@ -7,7 +7,7 @@ import { fromXState } from "../../projects/from-xstate.ts";
 import { fromSaga } from "../../sagas/child-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";

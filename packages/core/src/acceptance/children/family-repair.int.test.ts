@@ -6,8 +6,11 @@ import { createPostgresClient } from "../../stores/postgres/client/postgres-clie
 import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createBank } from "./family-shop.ts";
 
 const PATIENT = { timeout: 60_000 };

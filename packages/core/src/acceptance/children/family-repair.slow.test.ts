@@ -3,7 +3,7 @@ import { setup } from "xstate";
 import { fromXState } from "../../projects/from-xstate.ts";
 import { fromSaga } from "../../sagas/child-saga.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
 

@@ -3,7 +3,7 @@ import { reportLateSuccess } from "../../effects/report-late-success.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { testPlanEnvironment } from "../../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../../testing/fixtures/sagas/plan-environment.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { HOUR_MS } from "../sagas/forward-shop.ts";
 import { createBank } from "./family-shop.ts";

@@ -3,7 +3,7 @@ import { decodeEnvelope } from "../../envelope/decode-envelope.ts";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { defineProject, type Project } from "../../projects/define-project.ts";
 import { createDirectSink, type DirectSinkOptions } from "../../runtime/outputs/direct-sink.ts";
-import { recordingLogger } from "../../testing/fixtures/relay-bench.ts";
+import { recordingLogger } from "../../testing/fixtures/outbox/relay-bench.ts";
 import { createMemoryEngine, type MemoryEngineOptions } from "../../testing/kit/memory-engine.ts";
 import { ANY_WAIT_MS, command, counter, counterProject } from "./counter.ts";
 

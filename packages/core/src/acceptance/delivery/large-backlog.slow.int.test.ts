@@ -5,8 +5,8 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { postgresEffectStore } from "../../stores/postgres/effects/postgres-effect-store.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const PATIENT = { timeout: 120_000 };
 const SUBJECTS = Array.from({ length: 40 }, (_subject, at) => `o-${at}`);

@@ -2,7 +2,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { VersionVerdict } from "../../operations/deploy/check-deploy.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
-import { verdictsOf } from "../../testing/fixtures/deploy-machine.ts";
+import { verdictsOf } from "../../testing/fixtures/sagas/deploy-machine.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import { createBank } from "../children/family-shop.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";

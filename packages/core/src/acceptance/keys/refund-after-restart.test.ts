@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { PendingError } from "../../kernel/pending-error.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import { createBank } from "../children/family-shop.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";

@@ -3,8 +3,12 @@ import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 it("on PostgreSQL, a restart reuses an item's key, and the replay of the last item publishes .compensated", async () => {
   const held = new Set<string>();

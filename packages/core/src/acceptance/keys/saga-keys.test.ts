@@ -4,7 +4,7 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import type { SagaBuilder } from "../../sagas/builder-types.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { publishedBy, type SagaBench, sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { publishedBy, type SagaBench, sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 
 const RESTART = { kind: "restart" } as const;
 const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 100, jitter: "none" });

@@ -6,13 +6,16 @@ import type { MonitoredEngine } from "../../runtime/engine.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { sized } from "../../testing/fixtures/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   startTestEngine,
   type TestEngineOptions,
-} from "../../testing/fixtures/test-engine.ts";
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
 import { createBank, failFor, payees, payroll } from "./payroll.ts";
 
 const PATIENCE_MS = 300_000;

@@ -6,8 +6,8 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { listHistory } from "../../stores/postgres/instances/list-history.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const PATIENT = { timeout: 120_000 };
 const WAIT = { timeoutMs: 120_000 };

@@ -6,8 +6,8 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { findShownInstance } from "../../stores/postgres/instances/show-instance.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { refusal } from "../sagas/forward-shop.ts";
 
 const PATIENT = { timeout: 120_000 };

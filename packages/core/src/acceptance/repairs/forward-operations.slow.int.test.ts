@@ -14,9 +14,12 @@ import { previewPurge } from "../../stores/postgres/retention/preview-purge.ts";
 import { purge } from "../../stores/postgres/retention/purge.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { tablesMentioning } from "../../testing/fixtures/tables-mentioning.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { tablesMentioning } from "../../testing/fixtures/postgres/tables-mentioning.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createProviders, HOUR_MS, lostAnswer, outage, refusal } from "../sagas/forward-shop.ts";
 
 const PATIENT = { timeoutMs: 60_000 };

@@ -4,7 +4,7 @@ import { type BulkAction, parseBulkAction } from "../../operations/jobs/bulk-act
 import { defineProject } from "../../projects/define-project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { operate as operateOn } from "../../testing/fixtures/operate-instance.ts";
+import { operate as operateOn } from "../../testing/fixtures/operations/operate-instance.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { createProviders, lostAnswer, outage, refusal, startOrder } from "../sagas/forward-shop.ts";
 

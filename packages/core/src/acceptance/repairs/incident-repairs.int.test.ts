@@ -16,8 +16,11 @@ import { requestCommand } from "../../stores/postgres/operations/request-command
 import { listInstanceTargets } from "../../stores/postgres/replay-jobs/list-instance-targets.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createBank } from "../children/family-shop.ts";
 
 const PATIENT = { timeout: 60_000, interval: 20 };

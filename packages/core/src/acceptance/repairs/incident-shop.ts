@@ -9,7 +9,7 @@ import { dispositionOf } from "../../ports/ledger-standing.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { requestCommand } from "../../stores/memory/operations/request-command.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import type { createBank } from "../children/family-shop.ts";

@@ -4,8 +4,8 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { lostAnswer } from "../sagas/forward-shop.ts";
 
 it("a replayed compensation runs the code of its instance's version", async () => {

@@ -3,7 +3,7 @@ import type { ServiceCall } from "../../charts/logic.ts";
 import { jsonLogger } from "../../kernel/logger.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { type SagaBench, sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { type SagaBench, sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 import type { SimulatedClock } from "../../testing/kit/simulated-clock.ts";
 

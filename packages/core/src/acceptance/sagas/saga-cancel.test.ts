@@ -5,7 +5,7 @@ import { defineProject } from "../../projects/define-project.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 

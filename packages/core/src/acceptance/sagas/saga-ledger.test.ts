@@ -5,7 +5,7 @@ import type { MachineDefinition } from "../../projects/project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { purgeLetters } from "../../stores/memory/dead-letters/purge-letters.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { startKeyShop } from "../keys/key-shop.ts";
 import { CHARGE } from "../repairs/incident-shop.ts";
 

@@ -3,7 +3,7 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import type { SagaOptions } from "../../sagas/builder-types.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 
 const DAY_MS = 86_400_000;
 const PAUSING: SagaOptions = { pauseOn: "programming-error" };

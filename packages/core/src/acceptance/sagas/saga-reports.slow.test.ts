@@ -4,7 +4,7 @@ import { defineProject } from "../../projects/define-project.ts";
 import type { SagaBuilder, SagaOptions } from "../../sagas/builder-types.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { publishedBy, type SagaBench, sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { publishedBy, type SagaBench, sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 import { verifyProject } from "../../verify/verify-project.ts";

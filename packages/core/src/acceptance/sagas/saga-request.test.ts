@@ -10,7 +10,7 @@ import { defineProject } from "../../projects/define-project.ts";
 import { projectWarningsOf } from "../../projects/project-warnings.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { letterKey } from "../../stores/memory/commit/write-letters.ts";
-import { publishedBy, sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { publishedBy, sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 
 const TIMEOUT_MS = 60_000;

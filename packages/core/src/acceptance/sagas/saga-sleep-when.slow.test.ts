@@ -2,7 +2,7 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { engineNow } from "../../kernel/engine-time.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
 
 const DAY_MS = 86_400_000;

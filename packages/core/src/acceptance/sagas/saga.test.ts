@@ -7,7 +7,7 @@ import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { readGolden } from "../../testing/fixtures/golden.ts";
-import { declareSaga, type SagaGolden } from "../../testing/fixtures/saga-golden.ts";
+import { declareSaga, type SagaGolden } from "../../testing/fixtures/sagas/saga-golden.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 import { failing, sagaBench, startOf } from "./saga-project.ts";

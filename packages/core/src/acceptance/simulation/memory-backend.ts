@@ -5,7 +5,7 @@ import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts"
 import { requestCommand } from "../../stores/memory/operations/request-command.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../../stores/memory/projects/register-project.ts";
-import { diagnoseInMemory } from "../../testing/fixtures/diagnose-in-memory.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
 import { createMemoryClient } from "../../testing/kit/memory-client.ts";
 import { PROJECT } from "./project.ts";

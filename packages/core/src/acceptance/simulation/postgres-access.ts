@@ -9,7 +9,7 @@ import { withDisplayStatus } from "../../stores/postgres/instances/read-statuses
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { postgresInspection } from "../../testing/fixtures/postgres-inspection.ts";
+import { postgresInspection } from "../../testing/fixtures/postgres/postgres-inspection.ts";
 import type { Access } from "./world.ts";
 
 const OPEN_LETTERS = `

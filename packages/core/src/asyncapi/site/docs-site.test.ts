@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
-import { asyncapiExamples } from "../../testing/fixtures/asyncapi-examples.ts";
+import { asyncapiExamples } from "../../testing/fixtures/asyncapi/asyncapi-examples.ts";
 import { asyncapiDocument } from "../asyncapi-document.ts";
 import { readForeignDocument } from "../foreign-document.ts";
 import { outlineOf } from "../outline.ts";

@@ -2,7 +2,11 @@ import { Queue, Worker } from "bullmq";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import { redisCommands } from "../redis-streams/redis-commands.ts";
 import { bullMqDeadLetters } from "./bullmq-dead-letters.ts";
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   type BrokerElsewhere,
   startDoomedConsumer,
-} from "../../testing/fixtures/doomed-consumer.ts";
+} from "../../testing/fixtures/brokers/doomed-consumer.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, newTopic, numberOf } from "./contract-bench.ts";

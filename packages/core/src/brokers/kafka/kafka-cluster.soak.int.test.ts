@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
-import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
-import { eventually } from "../../testing/fixtures/eventually.ts";
 import {
   isKafkaMissing,
   KAFKA_VERSION,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { field, sendKafkaRequest } from "../../testing/fixtures/kafka-requests.ts";
-import { type OwnKafka, startOwnKafka } from "../../testing/fixtures/own-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { field, sendKafkaRequest } from "../../testing/fixtures/brokers/kafka-requests.ts";
+import { type OwnKafka, startOwnKafka } from "../../testing/fixtures/brokers/own-kafka.ts";
+import { type TestKafka, testKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { type TestKafka, testKafka } from "../../testing/fixtures/test-kafka.ts";
 import type { Broker } from "../broker.ts";
 import { envelopeOf, numberOf, takeOne } from "../contract/contract-bench.ts";
 import { kafkaBroker } from "./kafka-broker.ts";

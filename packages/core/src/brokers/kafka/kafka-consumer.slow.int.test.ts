@@ -4,8 +4,8 @@ import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
 import { newTopic } from "../contract/contract-bench.ts";
 import type { KafkaError, KafkaPackage, KafkaPartition, KafkaSettings } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";

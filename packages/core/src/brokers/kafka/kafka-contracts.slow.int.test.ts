@@ -1,11 +1,11 @@
 import { describe } from "vitest";
-import { startKafkaService } from "../../testing/fixtures/failing-services/kafka-service.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { startKafkaService } from "../../testing/fixtures/failing-services/kafka-service.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
 import { kafkaBroker } from "./kafka-broker.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { isKafkaMissing, KAFKA_SKIP } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { startKafka } from "../../testing/fixtures/failing-services/kafka-service.ts";
-import { isKafkaMissing, KAFKA_SKIP } from "../../testing/fixtures/kafka-installation.ts";
 import type { DeadLetterReader } from "../dead-letter-queue.ts";
 import { type KafkaDeadLetterOptions, kafkaDeadLetters } from "./kafka-dead-letters.ts";
 

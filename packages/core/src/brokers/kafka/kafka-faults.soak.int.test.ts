@@ -1,14 +1,14 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { eventually } from "../../testing/fixtures/eventually.ts";
-import { faultsOf } from "../../testing/fixtures/fault-proxy.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { type KafkaProxy, startKafkaProxy } from "../../testing/fixtures/kafka-proxy.ts";
-import { type OwnKafka, startOwnKafka } from "../../testing/fixtures/own-kafka.ts";
-import { sharedKafka, testKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { type KafkaProxy, startKafkaProxy } from "../../testing/fixtures/brokers/kafka-proxy.ts";
+import { type OwnKafka, startOwnKafka } from "../../testing/fixtures/brokers/own-kafka.ts";
+import { sharedKafka, testKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { faultsOf } from "../../testing/fixtures/network/fault-proxy.ts";
 import type { Broker } from "../broker.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import type { BrokerOptions } from "../broker-options.ts";
@@ -60,8 +60,10 @@ function kafkaFaults(groupProtocol: "classic" | "consumer"): void {
     elsewhere: () => ({
       imports: {
         kafkaBroker: new URL("./kafka-broker.ts", import.meta.url).href,
-        loadTestKafka: new URL("../../testing/fixtures/kafka-installation.ts", import.meta.url)
-          .href,
+        loadTestKafka: new URL(
+          "../../testing/fixtures/brokers/kafka-installation.ts",
+          import.meta.url,
+        ).href,
       },
       broker: `kafkaBroker({ ...${JSON.stringify(settings())}, client: loadTestKafka() })`,
     }),

@@ -1,13 +1,13 @@
 import { describe, it, type TestContext } from "vitest";
-import { eventually } from "../../testing/fixtures/eventually.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { startKafkaProxy } from "../../testing/fixtures/kafka-proxy.ts";
-import { KAFKA_USER, type KafkaPorts } from "../../testing/fixtures/own-kafka.ts";
-import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { startKafkaProxy } from "../../testing/fixtures/brokers/kafka-proxy.ts";
+import { KAFKA_USER, type KafkaPorts } from "../../testing/fixtures/brokers/own-kafka.ts";
+import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import { envelopeOf, newTopic } from "../contract/contract-bench.ts";
 import { isOutage } from "../errors.ts";
 import { SettingProblem } from "../setting-problem.ts";

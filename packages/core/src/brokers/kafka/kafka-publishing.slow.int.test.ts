@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
-import { eventually } from "../../testing/fixtures/eventually.ts";
-import { startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { startKafkaProxy } from "../../testing/fixtures/kafka-proxy.ts";
-import { field } from "../../testing/fixtures/kafka-requests.ts";
-import { sharedKafka, type TestKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { startKafkaProxy } from "../../testing/fixtures/brokers/kafka-proxy.ts";
+import { field } from "../../testing/fixtures/brokers/kafka-requests.ts";
+import { sharedKafka, type TestKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
 import { envelopeOf, largeEnvelope, newTopic, takeOne } from "../contract/contract-bench.ts";
 import { kafkaBroker, kafkaSettingsOf } from "./kafka-broker.ts";
 import { kafkaConnection } from "./kafka-connection.ts";

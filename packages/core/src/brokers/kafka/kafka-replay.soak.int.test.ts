@@ -1,11 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { packMessage, unpackMessage } from "../../dead-letters/stored-message.ts";
 import { newId } from "../../kernel/ids.ts";
+import {
+  isKafkaMissing,
+  loadTestKafka,
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka, type TestRecord } from "../../testing/fixtures/brokers/test-kafka.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { isKafkaMissing, loadTestKafka } from "../../testing/fixtures/kafka-installation.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { sharedKafka, type TestRecord } from "../../testing/fixtures/test-kafka.ts";
 import type { FailedMessage } from "../dead-letter-queue.ts";
 import { decodeJson } from "../json-mapping.ts";
 import { kafkaBroker } from "./kafka-broker.ts";

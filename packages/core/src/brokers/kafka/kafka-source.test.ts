@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { MissingExtraError } from "../../kernel/errors.ts";
-import { IDLE_INFLOW } from "../../testing/fixtures/idle-inflow.ts";
+import { IDLE_INFLOW } from "../../testing/fixtures/brokers/idle-inflow.ts";
 import type { Arrival } from "../broker-driver.ts";
 import type { KafkaMessage } from "./kafka-client.ts";
 import type { ConsumerEvents, ConsumerSession } from "./kafka-consumer.ts";

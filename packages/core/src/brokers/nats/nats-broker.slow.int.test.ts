@@ -2,8 +2,8 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, headers } from "@nats-io/transport-node";
 import { describe } from "vitest";
 import { newId } from "../../kernel/ids.ts";
+import { isServerMissing, TEST_NATS_URL } from "../../testing/fixtures/network/test-servers.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { isServerMissing, TEST_NATS_URL } from "../../testing/fixtures/test-servers.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { natsBroker } from "./nats-broker.ts";
 

@@ -5,7 +5,11 @@ import { connect } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import type { DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
 import { natsDeadLetters } from "./nats-dead-letters.ts";
 

@@ -4,8 +4,12 @@ import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { freePort } from "../../testing/fixtures/free-port.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import { freePort } from "../../testing/fixtures/network/free-port.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { brokerOfUrl } from "../broker-of-url.ts";
 import { consume, envelopeOf, numberOf } from "../contract/contract-bench.ts";

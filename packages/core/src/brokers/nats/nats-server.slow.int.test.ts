@@ -4,7 +4,11 @@ import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import {
   consume,

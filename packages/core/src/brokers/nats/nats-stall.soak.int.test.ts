@@ -6,7 +6,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import type { BrokerDelivery, BrokerSubscription } from "../broker.ts";
 import { consume, envelopeOf, numberOf, takeOne } from "../contract/contract-bench.ts";

@@ -1,15 +1,15 @@
 import type { Channel } from "amqplib";
 import { afterAll, beforeAll, describe, it, type TestContext, vi } from "vitest";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { eventually } from "../../testing/fixtures/eventually.ts";
-import { closing } from "../../testing/fixtures/failing-services/ops-project.ts";
-import { rabbitTopology } from "../../testing/fixtures/failing-services/rabbitmq-topology.ts";
 import {
   isRabbitMissing,
   type OwnRabbit,
   startOwnRabbit,
-} from "../../testing/fixtures/own-rabbitmq.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+} from "../../testing/fixtures/brokers/own-rabbitmq.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { closing } from "../../testing/fixtures/failing-services/ops-project.ts";
+import { rabbitTopology } from "../../testing/fixtures/failing-services/rabbitmq-topology.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
 import type { CopySetting, DeadLetterQueue, FailedMessage } from "../dead-letter-queue.ts";
 import { textHeaders } from "../raw-headers.ts";
 import { rabbitMqDeadLetters } from "./rabbitmq-dead-letters.ts";

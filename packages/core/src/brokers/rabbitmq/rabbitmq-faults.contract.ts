@@ -1,12 +1,16 @@
 import { connect } from "amqplib";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { eventually } from "../../testing/fixtures/eventually.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
 import {
   OWN_RABBIT_BYTES_MAX,
   type OwnRabbit,
   startOwnRabbit,
-} from "../../testing/fixtures/own-rabbitmq.ts";
+} from "../../testing/fixtures/brokers/own-rabbitmq.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import {
+  type FaultProxy,
+  faultsOf,
+  startFaultProxy,
+} from "../../testing/fixtures/network/fault-proxy.ts";
 import type { Broker } from "../broker.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import {

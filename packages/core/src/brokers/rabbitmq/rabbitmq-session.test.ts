@@ -1,7 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { Channel, ChannelModel } from "amqplib";
 import { afterEach, expect, it, vi } from "vitest";
-import { IDLE_INFLOW } from "../../testing/fixtures/idle-inflow.ts";
+import { IDLE_INFLOW } from "../../testing/fixtures/brokers/idle-inflow.ts";
 import type { Arrival } from "../broker-driver.ts";
 import { startSession } from "./rabbitmq-session.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";

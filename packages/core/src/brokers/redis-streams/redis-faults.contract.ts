@@ -1,7 +1,11 @@
 import { afterAll, beforeAll } from "vitest";
 import { newId } from "../../kernel/ids.ts";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+import {
+  type FaultProxy,
+  faultsOf,
+  startFaultProxy,
+} from "../../testing/fixtures/network/fault-proxy.ts";
+import { type OwnServer, startOwnServer } from "../../testing/fixtures/network/own-server.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 

@@ -1,6 +1,6 @@
 import { describe } from "vitest";
+import { sqsContractServer } from "../../testing/fixtures/brokers/sqs-contract-server.ts";
 import { startSqs } from "../../testing/fixtures/failing-services/sqs-service.ts";
-import { sqsContractServer } from "../../testing/fixtures/sqs-contract-server.ts";
 import { brokerContract } from "../broker.contract.ts";
 
 describe("Amazon SQS [BRK-15]", () => {

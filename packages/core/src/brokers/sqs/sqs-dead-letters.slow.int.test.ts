@@ -1,9 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { startScriptedSqs } from "../../testing/fixtures/brokers/scripted-sqs.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
-import { startScriptedSqs } from "../../testing/fixtures/scripted-sqs.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import type { DeadLetterAdapter } from "../dead-letter-queue.ts";
 import { sqsDeadLetters } from "./sqs-dead-letters.ts";
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { isElasticMqMissing, startElasticMq } from "../../testing/fixtures/elasticmq.ts";
+import { isElasticMqMissing, startElasticMq } from "../../testing/fixtures/brokers/elasticmq.ts";
+import { sqsContractServer } from "../../testing/fixtures/brokers/sqs-contract-server.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { connectSqs, sqsServiceOn } from "../../testing/fixtures/failing-services/sqs-service.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { sqsContractServer } from "../../testing/fixtures/sqs-contract-server.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
 import { sqsProductionCases } from "./sqs-production.contract.ts";

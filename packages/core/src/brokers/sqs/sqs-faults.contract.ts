@@ -1,6 +1,10 @@
 import { buildApp } from "fauxqs";
 import { afterAll, beforeAll } from "vitest";
-import { type FaultProxy, faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
+import {
+  type FaultProxy,
+  faultsOf,
+  startFaultProxy,
+} from "../../testing/fixtures/network/fault-proxy.ts";
 import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import { sqsBroker } from "./sqs-broker.ts";
 

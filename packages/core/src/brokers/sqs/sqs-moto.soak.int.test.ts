@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe } from "vitest";
+import { isMotoMissing, startMoto } from "../../testing/fixtures/brokers/moto.ts";
+import { startMotoFifoProxy } from "../../testing/fixtures/brokers/moto-fifo-proxy.ts";
+import { sqsContractServer } from "../../testing/fixtures/brokers/sqs-contract-server.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { connectSqs, sqsServiceOn } from "../../testing/fixtures/failing-services/sqs-service.ts";
-import { isMotoMissing, startMoto } from "../../testing/fixtures/moto.ts";
-import { startMotoFifoProxy } from "../../testing/fixtures/moto-fifo-proxy.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { sqsContractServer } from "../../testing/fixtures/sqs-contract-server.ts";
 import { brokerContract } from "../broker.contract.ts";
 import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
 

@@ -7,19 +7,22 @@ import { defineProject } from "../../projects/define-project.ts";
 import { type IntakeDefinition, toBroker } from "../../projects/intake.ts";
 import type { ProjectDefinition } from "../../projects/project.ts";
 import { fromPgPool, publishEvents } from "../../stores/postgres/index.ts";
-import { eventually } from "../../testing/fixtures/eventually.ts";
-import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
-import { opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
-import { connectSqs } from "../../testing/fixtures/failing-services/sqs-service.ts";
 import {
   awsError,
   type SqsAnswer,
   type SqsCall,
   startSqsProxy,
-} from "../../testing/fixtures/sqs-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { watchedInputs } from "../../testing/fixtures/watched-inputs.ts";
+} from "../../testing/fixtures/brokers/sqs-proxy.ts";
+import { watchedInputs } from "../../testing/fixtures/brokers/watched-inputs.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
+import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
+import { opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
+import { connectSqs } from "../../testing/fixtures/failing-services/sqs-service.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { envelopeOf } from "../contract/contract-bench.ts";
 import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
 import { sqsDeadLetters } from "./sqs-dead-letters.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { startScriptedSqs } from "../../testing/fixtures/brokers/scripted-sqs.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { startScriptedSqs } from "../../testing/fixtures/scripted-sqs.ts";
 import { envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
 

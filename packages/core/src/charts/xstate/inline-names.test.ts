@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import * as xstate from "xstate";
 import { fromXState } from "../../projects/from-xstate.ts";
 import { keyOf } from "../../stores/memory/table.ts";
-import { deploy, objections, sent, started } from "../../testing/fixtures/deploy-machine.ts";
+import { deploy, objections, sent, started } from "../../testing/fixtures/sagas/deploy-machine.ts";
 import { compareFingerprints, fingerprintOf } from "./fingerprint.ts";
 
 function evaluate(source: string, minify: boolean) {

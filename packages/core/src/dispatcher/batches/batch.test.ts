@@ -8,7 +8,7 @@ import type { LaneStore } from "../../ports/engine-store.ts";
 import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
-import { testPlanEnvironment } from "../../testing/fixtures/plan-environment.ts";
+import { testPlanEnvironment } from "../../testing/fixtures/sagas/plan-environment.ts";
 import { createRedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import { runBatch } from "./batch.ts";
 import { createInstanceCache } from "./instance-cache.ts";

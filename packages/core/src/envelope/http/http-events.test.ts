@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { receivedJson } from "../../testing/fixtures/json-samples.ts";
+import { receivedJson } from "../../testing/fixtures/inputs/json-samples.ts";
 import { createEnvelope } from "../create-envelope.ts";
 import type { Envelope } from "../envelope.ts";
 import { EnvelopeCorruptError } from "../errors.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { InvalidJsonError } from "../../kernel/errors.ts";
 import { readGolden } from "../../testing/fixtures/golden.ts";
-import { receivedJson } from "../../testing/fixtures/json-samples.ts";
+import { receivedJson } from "../../testing/fixtures/inputs/json-samples.ts";
 import { createEnvelope } from "../create-envelope.ts";
 import { encodeEnvelope } from "../encode-envelope.ts";
 import { EnvelopeCorruptError, EnvelopeTooLargeError } from "../errors.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createMachine, fromPromise, fromTransition, raise, setup } from "xstate";
 import { fromXState } from "../../projects/from-xstate.ts";
-import { deploy, started } from "../../testing/fixtures/deploy-machine.ts";
-import { operate } from "../../testing/fixtures/operate-instance.ts";
+import { operate } from "../../testing/fixtures/operations/operate-instance.ts";
+import { deploy, started } from "../../testing/fixtures/sagas/deploy-machine.ts";
 import type { MemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 const DAY_MS = 86_400_000;

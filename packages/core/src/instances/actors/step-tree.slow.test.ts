@@ -5,7 +5,7 @@ import { type AnyActorRef, createActor } from "xstate";
 import { compileChart } from "../../charts/compile-chart.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
-import { RANDOM_EVENTS, randomMachine } from "../../testing/fixtures/random-machine.ts";
+import { RANDOM_EVENTS, randomMachine } from "../../testing/fixtures/inputs/random-machine.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { serviceDone, serviceFailed, timerFired } from "../machine-events.ts";
 import { startInstance, stepInstance } from "../step.ts";

@@ -8,13 +8,13 @@ import axios from "axios";
 import { createTransport } from "nodemailer";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
-import { freePort } from "../../testing/fixtures/free-port.ts";
+import { freePort } from "../../testing/fixtures/network/free-port.ts";
 import {
   expectOutcome,
   LOOPBACK,
   listenForTest,
   startReplyLosingProxy,
-} from "../../testing/fixtures/lost-replies.ts";
+} from "../../testing/fixtures/postgres/lost-replies.ts";
 
 const Charge = z.object({ id: z.string() });
 const urlOf = (port: number) => `http://${LOOPBACK}:${port}`;

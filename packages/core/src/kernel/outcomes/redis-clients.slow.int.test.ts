@@ -2,13 +2,17 @@ import type { Socket } from "node:net";
 import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { freePort } from "../../testing/fixtures/free-port.ts";
+import { freePort } from "../../testing/fixtures/network/free-port.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
 import {
   expectOutcome,
   LOOPBACK,
   startReplyLosingProxy,
-} from "../../testing/fixtures/lost-replies.ts";
-import { hasProgram, type OwnServer, startOwnServer } from "../../testing/fixtures/own-server.ts";
+} from "../../testing/fixtures/postgres/lost-replies.ts";
 
 const ignore = () => undefined;
 

@@ -4,7 +4,7 @@ import { Kysely, PostgresDialect, sql } from "kysely";
 import pg from "pg";
 import postgres from "postgres";
 import { DataSource } from "typeorm";
-import { describeSqlOutcomes } from "../../testing/fixtures/sql-client-outcomes.ts";
+import { describeSqlOutcomes } from "../../testing/fixtures/postgres/sql-client-outcomes.ts";
 
 const ignore = () => undefined;
 const poolOf = (connectionString: string) =>

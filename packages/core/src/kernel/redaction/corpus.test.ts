@@ -6,7 +6,7 @@ import {
   KNOWN_MISSES,
   SECRET,
   SECRET_SAMPLES,
-} from "../../testing/fixtures/redaction-corpus.ts";
+} from "../../testing/fixtures/inputs/redaction-corpus.ts";
 import { createRedactor, redact, redactErrorText } from "./redactor.ts";
 
 const redactSample = (sample: unknown) =>

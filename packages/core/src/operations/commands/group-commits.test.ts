@@ -4,7 +4,7 @@ import type { CommittedSteps, LaneStore } from "../../ports/engine-store.ts";
 import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
-import { commitOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import { groupCommits } from "./group-commits.ts";
 
 /** A store that records which commits are grouped, and keeps each transaction pending until `answer` is called. */

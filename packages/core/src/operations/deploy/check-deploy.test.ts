@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { createMachine, fromPromise, setup, spawnChild } from "xstate";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { XStateMachine } from "../../projects/machine-types.ts";
-import { deploy } from "../../testing/fixtures/deploy-machine.ts";
-import { operate } from "../../testing/fixtures/operate-instance.ts";
+import { operate } from "../../testing/fixtures/operations/operate-instance.ts";
+import { deploy } from "../../testing/fixtures/sagas/deploy-machine.ts";
 import type { MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { checkDeploy } from "./check-deploy.ts";
 

@@ -6,8 +6,11 @@ import { createPostgresClient } from "../../stores/postgres/client/postgres-clie
 import { listVersionsInUse } from "../../stores/postgres/projects/list-versions-in-use.ts";
 import { withSampledInstances } from "../../stores/postgres/projects/sample-instances.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import { checkDeploy, type VersionInUse } from "./check-deploy.ts";
 
 const plain = z.object({ amount: z.number() });

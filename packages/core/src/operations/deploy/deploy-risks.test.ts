@@ -5,7 +5,12 @@ import { defineProject, type Project } from "../../projects/define-project.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition, Route } from "../../projects/project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { objections, sent, started, verdictsOf } from "../../testing/fixtures/deploy-machine.ts";
+import {
+  objections,
+  sent,
+  started,
+  verdictsOf,
+} from "../../testing/fixtures/sagas/deploy-machine.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 const projectOf = (machine: MachineDefinition, routes?: readonly Route[]) =>

@@ -5,8 +5,8 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { operate } from "../../testing/fixtures/operation-bench.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { operate } from "../../testing/fixtures/operations/operation-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import type { InstanceReport } from "../instances/instance-report.ts";
 

@@ -19,15 +19,18 @@ import {
   ORDER_CHART,
   orderMachine,
   orderProject,
-} from "../../testing/fixtures/operation-bench.ts";
-import { tableChecksums } from "../../testing/fixtures/table-checksums.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+} from "../../testing/fixtures/operations/operation-bench.ts";
+import { tableChecksums } from "../../testing/fixtures/postgres/table-checksums.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   TEST_SEAL_KEYS,
-} from "../../testing/fixtures/test-engine.ts";
+} from "../../testing/fixtures/postgres/test-engine.ts";
 import { runCommand } from "../commands/run-command.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
 import type { InstanceAction } from "./instance-action.ts";

@@ -8,7 +8,7 @@ import {
   orderEvent,
   orderMachine,
   orderProject,
-} from "../../testing/fixtures/operation-bench.ts";
+} from "../../testing/fixtures/operations/operation-bench.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 

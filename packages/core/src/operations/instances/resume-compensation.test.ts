@@ -2,7 +2,11 @@ import { describe, expect, it } from "vitest";
 import { failing, sagaBench, startOf } from "../../acceptance/sagas/saga-project.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { everythingIn, onlyLetter, operate } from "../../testing/fixtures/operation-bench.ts";
+import {
+  everythingIn,
+  onlyLetter,
+  operate,
+} from "../../testing/fixtures/operations/operation-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
 

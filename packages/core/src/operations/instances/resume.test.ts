@@ -9,7 +9,7 @@ import {
   orderEvent,
   orderMachine,
   orderProject,
-} from "../../testing/fixtures/operation-bench.ts";
+} from "../../testing/fixtures/operations/operation-bench.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 const HOUR_MS = 3_600_000;

@@ -4,7 +4,7 @@ import {
   operate,
   orderBench,
   orderEvent,
-} from "../../testing/fixtures/operation-bench.ts";
+} from "../../testing/fixtures/operations/operation-bench.ts";
 
 const HOUR_MS = 3_600_000;
 /** How long the slow fake call takes; shorter than the call timeout. */

@@ -11,7 +11,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { sagaBench } from "../../testing/fixtures/saga-bench.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { compensationText } from "../diagnosis/failure-text.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import { type Till, tillProject } from "../../testing/fixtures/till-project.ts";
+import { type Till, tillProject } from "../../testing/fixtures/sagas/till-project.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { applyEdit, parseLetterEdit } from "./letter-edit.ts";
 import type { ReplayReport } from "./replay-report.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { seal } from "../../kernel/seal/seal.ts";
 import type { LetterRecord } from "../../ports/records.ts";
-import { TEST_SEAL_KEYS } from "../../testing/fixtures/test-engine.ts";
+import { TEST_SEAL_KEYS } from "../../testing/fixtures/postgres/test-engine.ts";
 import { openOriginal } from "./open-original.ts";
 
 const LETTER: LetterRecord = {

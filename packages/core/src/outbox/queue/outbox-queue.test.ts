@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
+import { queueBench, until } from "../../testing/fixtures/outbox/queue-bench.ts";
 import { NotAQueueOperationError } from "../errors.ts";
 import { DROP_ON_FAILURE_QUEUE } from "../presets.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
+import { queueBench, until } from "../../testing/fixtures/outbox/queue-bench.ts";
 import type { RelayHooks } from "../relay/relay-hooks.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError, StoreUnavailableError } from "../../kernel/errors.ts";
-import { queueBench, until } from "../../testing/fixtures/queue-bench.ts";
+import { queueBench, until } from "../../testing/fixtures/outbox/queue-bench.ts";
 import { DROP_ON_FAILURE_QUEUE, RETRY_THEN_DROP_QUEUE } from "../presets.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 import { forwardResult, type QueueDelivery } from "./handle-message.ts";

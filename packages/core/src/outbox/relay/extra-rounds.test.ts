@@ -1,6 +1,6 @@
 import { setImmediate as tick } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { relayBench } from "../../testing/fixtures/relay-bench.ts";
+import { relayBench } from "../../testing/fixtures/outbox/relay-bench.ts";
 import type { OutboxRelayOptions } from "./outbox-relay.ts";
 
 const POLL = { minMs: 50, maxMs: 50, factor: 1 };

@@ -6,15 +6,18 @@ import { outboxTableSql } from "../../stores/postgres/outbox/table/outbox-table-
 import { postgresOutbox } from "../../stores/postgres/outbox/table/postgres-outbox.ts";
 import { publishMessages } from "../../stores/postgres/outbox/table/publish-messages.ts";
 import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
-import { type MortalOutbox, mortalOutbox } from "../../testing/fixtures/mortal-outbox.ts";
-import { type LoggedLine, recordingLogger } from "../../testing/fixtures/relay-bench.ts";
 import {
   judgeSeen,
   raceProducers,
   type SeenEnvelope,
-} from "../../testing/fixtures/slow-producers.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually } from "../../testing/fixtures/test-engine.ts";
+} from "../../testing/fixtures/brokers/slow-producers.ts";
+import { type MortalOutbox, mortalOutbox } from "../../testing/fixtures/outbox/mortal-outbox.ts";
+import { type LoggedLine, recordingLogger } from "../../testing/fixtures/outbox/relay-bench.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../testing/fixtures/postgres/test-engine.ts";
 import { createOutboxQueue } from "../queue/outbox-queue.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 import { createOutboxRelay, type OutboxRelayOptions } from "./outbox-relay.ts";

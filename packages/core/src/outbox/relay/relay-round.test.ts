@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
-import { RETRY_MS, relayBench } from "../../testing/fixtures/relay-bench.ts";
+import { RETRY_MS, relayBench } from "../../testing/fixtures/outbox/relay-bench.ts";
 import type { PublishMessage } from "./relay-round.ts";
 
 const numbers = (count: number) => Array.from({ length: count }, (_n, at) => at);

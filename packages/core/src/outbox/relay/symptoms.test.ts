@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { relayBench } from "../../testing/fixtures/relay-bench.ts";
+import { relayBench } from "../../testing/fixtures/outbox/relay-bench.ts";
 import type { OutboxStorage } from "../outbox-storage.ts";
 import type { PublishMessage } from "./relay-round.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { readGolden } from "../../testing/fixtures/golden.ts";
-import { queueBench } from "../../testing/fixtures/queue-bench.ts";
+import { queueBench } from "../../testing/fixtures/outbox/queue-bench.ts";
 import {
   constantRetry,
   type ExponentialRetryOptions,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError, RetryAfterError } from "../../kernel/retry-errors.ts";
-import { queueBench } from "../../testing/fixtures/queue-bench.ts";
-import { RETRY_MS } from "../../testing/fixtures/relay-bench.ts";
+import { queueBench } from "../../testing/fixtures/outbox/queue-bench.ts";
+import { RETRY_MS } from "../../testing/fixtures/outbox/relay-bench.ts";
 import { MessageRejectedError } from "../errors.ts";
 import { constantRetry } from "../retry/retry-strategies.ts";
 

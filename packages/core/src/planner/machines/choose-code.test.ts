@@ -6,8 +6,8 @@ import type { MachineDefinition } from "../../projects/project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { keyOf } from "../../stores/memory/table.ts";
-import { deploy, objections, sent, started } from "../../testing/fixtures/deploy-machine.ts";
-import { operate } from "../../testing/fixtures/operate-instance.ts";
+import { operate } from "../../testing/fixtures/operations/operate-instance.ts";
+import { deploy, objections, sent, started } from "../../testing/fixtures/sagas/deploy-machine.ts";
 
 let startUp = 1_700_000_000_000; // simulates Date.now(), which differs in each new process
 

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { queueOf, type ServiceLimit } from "../../projects/service-limits.ts";
-import { commitOf, effectWrite, timerWrite } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite, timerWrite } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { PermitReport } from "../call-limits.ts";
 import { CommitConflictError } from "../errors.ts";
 import type { EffectRecord } from "../records.ts";

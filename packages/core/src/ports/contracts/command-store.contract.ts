@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
-import { commitOf, effectWrite, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 
 /** An upper bound on a command's lease in any implementation. */
 const LEASE_MAX_MS = 60_000;

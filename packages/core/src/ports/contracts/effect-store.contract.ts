@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, effectWrite } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { EffectRecord } from "../records.ts";
 import type { Settlement } from "../step-commit.ts";
 

@@ -1,4 +1,4 @@
-import type { EngineContractOptions } from "../../testing/fixtures/contract-stores.ts";
+import type { EngineContractOptions } from "../../testing/fixtures/stores/contract-stores.ts";
 import { callLimitsContract } from "./call-limits.contract.ts";
 import { commandStoreContract } from "./command-store.contract.ts";
 import { effectStoreContract } from "./effect-store.contract.ts";

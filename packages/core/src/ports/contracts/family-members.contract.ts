@@ -5,13 +5,13 @@ import {
   instanceWrite,
   letterOf,
   timerWrite,
-} from "../../testing/fixtures/commit-makers.ts";
+} from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_LEASE_MS,
   contractBench,
   type EngineContractOptions,
   joinAs,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { CommitConflictError, SHARD_LEASE } from "../errors.ts";
 import { ifUnchanged } from "../family-members.ts";
 import type { MemberKey, Settlement, StepCommit } from "../step-commit.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { pairWithTwins } from "../../intake/pair-copies.ts";
-import { commitOf, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { ImportedLetterStore } from "../imported-letter-store.ts";
 
 /**

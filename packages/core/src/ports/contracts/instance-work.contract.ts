@@ -6,11 +6,11 @@ import {
   instanceWrite,
   letterOf,
   timerWrite,
-} from "../../testing/fixtures/commit-makers.ts";
+} from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { StepCommit } from "../step-commit.ts";
 
 const KEY = { machineId: "order", subject: "o-1" };

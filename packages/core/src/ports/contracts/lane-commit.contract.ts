@@ -9,13 +9,13 @@ import {
   letterOf,
   receiptOf,
   timerWrite,
-} from "../../testing/fixtures/commit-makers.ts";
+} from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   type ContractBench,
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { StepCommit } from "../step-commit.ts";
 
 const KEY = { machineId: "order", subject: "o-1" };

@@ -6,13 +6,13 @@ import {
   instanceWrite,
   receiptOf,
   timerWrite,
-} from "../../testing/fixtures/commit-makers.ts";
+} from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_LEASE_MS,
   contractBench,
   type EngineContractOptions,
   joinAs,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { CommitConflictError } from "../errors.ts";
 import type { Settlement } from "../step-commit.ts";
 import { everythingIn, fullCommit } from "./lane-commit.contract.ts";

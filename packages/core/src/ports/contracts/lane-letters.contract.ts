@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, effectWrite, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 
 const error = (message: string, attempt = 1) => ({
   name: "Error",

@@ -5,7 +5,7 @@ import {
   type ContractBench,
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { DeliveryRequest, EnvelopeUse } from "../engine-store.ts";
 
 const SUBJECTS = ["o-1", "o-2", "o-3", "o-4", "o-5"];

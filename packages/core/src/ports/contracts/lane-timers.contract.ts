@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
-import { commitOf, timerWrite } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, timerWrite } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { TimerPlace } from "../engine-store.ts";
 import type { DeliveryRecord } from "../records.ts";
 

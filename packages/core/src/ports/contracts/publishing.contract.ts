@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
-import { commitOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 
 /** The contract for routing published events to consumers. */
 export function publishingContract(options: EngineContractOptions): void {

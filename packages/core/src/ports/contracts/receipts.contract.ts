@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, receiptOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, receiptOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { CommitConflictError } from "../errors.ts";
 
 const TTL_MS = 60_000;

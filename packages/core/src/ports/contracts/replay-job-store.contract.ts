@@ -4,11 +4,11 @@ import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import { advanceJobs } from "../../operations/jobs/advance-jobs.ts";
 import { decideJob } from "../../operations/jobs/decide-job.ts";
 import type { JobRequest } from "../../operations/jobs/job-request.ts";
-import { commitOf, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { ReplayJobRecord, ReplayJobStore } from "../replay-jobs.ts";
 
 const HASH_OF_NONE = createHash("sha256").digest("hex");

@@ -5,7 +5,7 @@ import {
   contractBench,
   type EngineContractOptions,
   joinAs,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { ScheduledEvent } from "../schedule-store.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,16 +1,16 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
 import { advanceJobs } from "../../operations/jobs/advance-jobs.ts";
-import { commitOf, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { seededRandom, textNoise } from "../../testing/fixtures/inputs/error-texts.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
+import { commitOf, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   CONTRACT_LEASE_MS,
   CONTRACT_PROJECT,
   type EngineContractOptions,
   joinAs,
-} from "../../testing/fixtures/contract-stores.ts";
-import { seededRandom, textNoise } from "../../testing/fixtures/error-texts.ts";
-import { sized } from "../../testing/fixtures/soak.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import type { LetterFilter } from "../replay-jobs.ts";
 
 const REASONS = ["max_attempts", "corrupt", "instance_done"] as const;

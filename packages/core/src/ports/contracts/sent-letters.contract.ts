@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, instanceWrite, letterOf } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, instanceWrite, letterOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 
 /** The contract for a dead letter whose replay publishes a compensating command. */
 export function sentLettersContract(options: EngineContractOptions): void {

@@ -7,11 +7,11 @@ import {
   instanceWrite,
   letterOf,
   receiptOf,
-} from "../../testing/fixtures/commit-makers.ts";
+} from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { CommitConflictError } from "../errors.ts";
 
 /** The contract that work is counted atomically with its commit. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, effectWrite } from "../../testing/fixtures/commit-makers.ts";
+import { commitOf, effectWrite } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   CONTRACT_LEASE_MS,
   contractBench,
   type EngineContractOptions,
   joinAs,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { CommitConflictError } from "../errors.ts";
 import { settleOnly } from "../step-commit.ts";
 

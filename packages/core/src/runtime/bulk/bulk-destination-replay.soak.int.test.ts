@@ -4,9 +4,16 @@ import { requestCommand } from "../../stores/postgres/operations/request-command
 import { freezeSelection } from "../../stores/postgres/replay-jobs/freeze-selection.ts";
 import { startReplayJob } from "../../stores/postgres/replay-jobs/start-job.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
-import { replayJobEnd } from "../../testing/fixtures/replay-job-end.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { replayJobEnd } from "../../testing/fixtures/operations/replay-job-end.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 const SUBJECTS = 6;

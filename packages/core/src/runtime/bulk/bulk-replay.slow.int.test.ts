@@ -6,17 +6,20 @@ import { freezeSelection } from "../../stores/postgres/replay-jobs/freeze-select
 import { listReplayItems } from "../../stores/postgres/replay-jobs/list-jobs.ts";
 import { startReplayJob } from "../../stores/postgres/replay-jobs/start-job.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
-import { replayJobEnd } from "../../testing/fixtures/replay-job-end.ts";
-import { sized } from "../../testing/fixtures/soak.ts";
-import { tableChecksums } from "../../testing/fixtures/table-checksums.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import { replayJobEnd } from "../../testing/fixtures/operations/replay-job-end.ts";
+import { tableChecksums } from "../../testing/fixtures/postgres/table-checksums.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   TEST_SEAL_KEYS,
-} from "../../testing/fixtures/test-engine.ts";
-import { type Till, tillProject } from "../../testing/fixtures/till-project.ts";
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { type Till, tillProject } from "../../testing/fixtures/sagas/till-project.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
 import type { Engine } from "../engine.ts";
 
 const till: Till = { isBroken: false };

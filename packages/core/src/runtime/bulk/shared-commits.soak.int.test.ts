@@ -4,11 +4,21 @@ import { listAudit } from "../../stores/postgres/audit/list-audit.ts";
 import { freezeSelection } from "../../stores/postgres/replay-jobs/freeze-selection.ts";
 import { startReplayJob } from "../../stores/postgres/replay-jobs/start-job.ts";
 import { fromPgPool, type SqlPool } from "../../stores/postgres/sql.ts";
-import { type CountingPool, makeCountingPool } from "../../testing/fixtures/counting-pool.ts";
-import { replayJobEnd } from "../../testing/fixtures/replay-job-end.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { type Till, tillProject } from "../../testing/fixtures/till-project.ts";
+import { replayJobEnd } from "../../testing/fixtures/operations/replay-job-end.ts";
+import {
+  type CountingPool,
+  makeCountingPool,
+} from "../../testing/fixtures/postgres/counting-pool.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { type Till, tillProject } from "../../testing/fixtures/sagas/till-project.ts";
 import type { Engine } from "../engine.ts";
 
 const SUBJECTS = 50;

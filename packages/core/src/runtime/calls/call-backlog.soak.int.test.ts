@@ -5,8 +5,11 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const CONCURRENCY = 50;
 const CALLS = WAITING_MAX + 1_000;

@@ -7,9 +7,12 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createClient } from "../../stores/create-client.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
-import { moveIntoThePast } from "../../testing/fixtures/move-into-the-past.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { moveIntoThePast } from "../../testing/fixtures/postgres/move-into-the-past.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const HOUR_MS = 3_600_000;
 const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1, jitter: "none" });

@@ -5,8 +5,8 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { readLedger } from "../../stores/postgres/instances/read-ledger.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 /** Fails the commit that starts a child as an outage would, so that the call stays in flight. */
 const BLOCK_CHILD_STARTS = `

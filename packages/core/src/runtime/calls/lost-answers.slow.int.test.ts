@@ -1,10 +1,20 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { type CuttingProxy, startCuttingProxy } from "../../testing/fixtures/cutting-proxy.ts";
-import { storyOf } from "../../testing/fixtures/story-of.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  type CuttingProxy,
+  startCuttingProxy,
+} from "../../testing/fixtures/network/cutting-proxy.ts";
+import { storyOf } from "../../testing/fixtures/operations/story-of.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 /** Far longer than any test, so that a test times out if anything waits for a lease to expire. */

@@ -14,9 +14,16 @@ import { postgresPreviewSource } from "../../stores/postgres/preview/postgres-pr
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const HOUR_MS = 3_600_000;
 const noRabbit = await isServerMissing(TEST_RABBITMQ_URL);

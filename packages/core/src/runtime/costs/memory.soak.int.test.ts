@@ -6,8 +6,11 @@ import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 const WARM_UP_SAGAS = 3_000;

@@ -13,10 +13,10 @@ import { groupFailures } from "../../stores/postgres/saga-failures/group-failure
 import { listFailureGroups } from "../../stores/postgres/saga-failures/list-failure-groups.ts";
 import { indexFields } from "../../stores/postgres/search/index-fields.ts";
 import { fromPgPool, type Sql, type SqlPool } from "../../stores/postgres/sql.ts";
-import { feedProject } from "../../testing/fixtures/feed-contract-stores.ts";
-import { promptFeedStores } from "../../testing/fixtures/prompt-feed-stores.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
+import { feedProject } from "../../testing/fixtures/stores/feed-contract-stores.ts";
+import { promptFeedStores } from "../../testing/fixtures/stores/prompt-feed-stores.ts";
 
 it("a feed ends its batches at the byte budget, skips nothing, and returns to full batches", async () => {
   const database = await createTestDatabase();

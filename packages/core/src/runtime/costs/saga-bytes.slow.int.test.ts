@@ -12,9 +12,15 @@ import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { RETRYING_WORK } from "../../stores/postgres/retries/retry-sql.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { type CountingPool, makeCountingPool } from "../../testing/fixtures/counting-pool.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  type CountingPool,
+  makeCountingPool,
+} from "../../testing/fixtures/postgres/counting-pool.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 const RESULT = 2_000;

@@ -21,10 +21,13 @@ import {
   type CountingPool,
   type Exchange,
   makeCountingPool,
-} from "../../testing/fixtures/counting-pool.ts";
-import { type CountingSql, countingSql } from "../../testing/fixtures/counting-sql.ts";
-import { promptFeedStores } from "../../testing/fixtures/prompt-feed-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+} from "../../testing/fixtures/postgres/counting-pool.ts";
+import { type CountingSql, countingSql } from "../../testing/fixtures/postgres/counting-sql.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { promptFeedStores } from "../../testing/fixtures/stores/prompt-feed-stores.ts";
 import { createEngineWith } from "../engine.ts";
 import { createOnceRunner, type OnceRunner } from "../single-runs/run-once.ts";
 

@@ -8,7 +8,7 @@ import {
   CONTRACT_EFFECT_LEASE_MS,
   CONTRACT_LEASE_MS,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { createOnceRunner } from "../single-runs/run-once.ts";
 
 const DELAY_MS = 60_000;

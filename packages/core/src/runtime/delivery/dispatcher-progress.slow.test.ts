@@ -13,7 +13,7 @@ import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import { registerProject } from "../../stores/memory/projects/register-project.ts";
-import { seededRandom } from "../../testing/fixtures/error-texts.ts";
+import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { assembleEngine } from "../engine-assembly.ts";
 

@@ -8,9 +8,12 @@ import { listHistory } from "../../stores/postgres/instances/list-history.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
-import { startCuttingProxy } from "../../testing/fixtures/cutting-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { startCuttingProxy } from "../../testing/fixtures/network/cutting-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const ENTRIES = 30;
 const CHILDREN = 60;

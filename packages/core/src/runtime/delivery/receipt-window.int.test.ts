@@ -2,8 +2,12 @@ import { expect, it, onTestFinished } from "vitest";
 import type { RetentionPolicy } from "../../ports/retention.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { fromPgPool, postgresRetentionStore } from "../../stores/postgres/index.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const DAY_MS = 86_400_000;
 const WINDOWS = Object.entries({ plain: undefined, long: 90 * DAY_MS, endless: null });

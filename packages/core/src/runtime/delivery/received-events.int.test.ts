@@ -7,11 +7,14 @@ import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { scheduleEvents } from "../../stores/postgres/outbox/schedule-events.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
-import { eventWithData, jsonSamples } from "../../testing/fixtures/json-samples.ts";
+import { eventWithData, jsonSamples } from "../../testing/fixtures/inputs/json-samples.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
+import { tillProject } from "../../testing/fixtures/sagas/till-project.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { tillProject } from "../../testing/fixtures/till-project.ts";
 
 const ID = "1234567890123456789";
 const relayed: string[] = [];

@@ -5,8 +5,8 @@ import type { EditStep } from "../../operations/letters/letter-edit.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { ProjectDefinition } from "../../projects/project.ts";
 import { revisionHashOf } from "../../projects/revision-hash.ts";
-import { eventWithData } from "../../testing/fixtures/json-samples.ts";
-import { tillProject } from "../../testing/fixtures/till-project.ts";
+import { eventWithData } from "../../testing/fixtures/inputs/json-samples.ts";
+import { tillProject } from "../../testing/fixtures/sagas/till-project.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 const ID = "1234567890123456789";

@@ -10,8 +10,8 @@ import {
   openFaultScene,
 } from "../../testing/fixtures/faults/fault-scene.ts";
 import { FAULT_STORIES } from "../../testing/fixtures/faults/fault-stories.ts";
+import type { SubjectStory } from "../../testing/fixtures/operations/subject-story.ts";
 import { IS_SOAK } from "../../testing/fixtures/soak.ts";
-import type { SubjectStory } from "../../testing/fixtures/subject-story.ts";
 
 /**
  * Timeout per fault story. A story is about 200 runs of a few hundred statements each, which takes minutes only on a

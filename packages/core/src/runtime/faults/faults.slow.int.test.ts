@@ -2,10 +2,20 @@ import { EventEmitter, once } from "node:events";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../../projects/define-project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
-import { makeFaultyPools, type StatementFault } from "../../testing/fixtures/faulty-pool.ts";
-import { storyOf } from "../../testing/fixtures/story-of.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { storyOf } from "../../testing/fixtures/operations/story-of.ts";
+import {
+  makeFaultyPools,
+  type StatementFault,
+} from "../../testing/fixtures/postgres/faulty-pool.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 /** The lease duration for service calls, so long that the test times out if anything waits for a lease to expire. */

@@ -9,9 +9,12 @@ import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { postgresEngineStores } from "../../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
 import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../testing/fixtures/postgres/test-engine.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually } from "../../testing/fixtures/test-engine.ts";
 import { createEngine, type Engine } from "../engine.ts";
 
 const WORKERS = sized(10, 20);

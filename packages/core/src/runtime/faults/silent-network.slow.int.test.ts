@@ -1,8 +1,15 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { defineProject } from "../../projects/define-project.ts";
-import { type FaultProxy, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { type FaultProxy, startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const project = defineProject({
   name: "silent",

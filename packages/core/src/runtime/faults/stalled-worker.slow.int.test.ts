@@ -8,15 +8,18 @@ import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
 import { endAbandonedSessions } from "../../stores/postgres/workers/end-abandoned-sessions.ts";
 import { listStalledWork } from "../../stores/postgres/workers/list-stalled-work.ts";
 import { listWorkers } from "../../stores/postgres/workers/list-workers.ts";
-import { startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { sized } from "../../testing/fixtures/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import { startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   type TestEngineOptions,
-} from "../../testing/fixtures/test-engine.ts";
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
 
 const project = defineProject({
   name: "stalls",

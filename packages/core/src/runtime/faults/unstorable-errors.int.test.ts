@@ -1,7 +1,11 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { tillProject } from "../../testing/fixtures/till-project.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { tillProject } from "../../testing/fixtures/sagas/till-project.ts";
 
 it.each([
   ["a NUL", "a\0b", "coin a\\u0000b is refused"],

@@ -11,9 +11,15 @@ import {
   removeMessageKeys,
   replayAll,
 } from "../../testing/fixtures/failing-services/related-letters.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, TEST_SEAL_KEYS } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_REDIS_URL as url } from "../../testing/fixtures/test-servers.ts";
+import {
+  isServerMissing,
+  TEST_REDIS_URL as url,
+} from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, TEST_SEAL_KEYS } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

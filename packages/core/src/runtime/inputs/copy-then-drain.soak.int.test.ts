@@ -3,8 +3,14 @@ import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { closing, opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
 import { rabbitTopology } from "../../testing/fixtures/failing-services/rabbitmq-topology.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { isServerMissing, TEST_RABBITMQ_URL as url } from "../../testing/fixtures/test-servers.ts";
+import {
+  isServerMissing,
+  TEST_RABBITMQ_URL as url,
+} from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

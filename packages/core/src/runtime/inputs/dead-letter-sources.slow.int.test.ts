@@ -11,10 +11,13 @@ import { closing, opsProject } from "../../testing/fixtures/failing-services/ops
 import { startOutboxService } from "../../testing/fixtures/failing-services/outbox-service.ts";
 import { startRabbitService } from "../../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { startSqsService } from "../../testing/fixtures/failing-services/sqs-service.ts";
-import { replayJobEnd } from "../../testing/fixtures/replay-job-end.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, TEST_SEAL_KEYS } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
+import { replayJobEnd } from "../../testing/fixtures/operations/replay-job-end.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, TEST_SEAL_KEYS } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -15,20 +15,23 @@ import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { connectionChecksOf } from "../../projects/connection-checks.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { toBroker } from "../../projects/intake.ts";
+import { isKafkaMissing } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { startKafka } from "../../testing/fixtures/failing-services/kafka-service.ts";
 import { startRabbitService } from "../../testing/fixtures/failing-services/rabbitmq-service.ts";
 import { startSqs } from "../../testing/fixtures/failing-services/sqs-service.ts";
-import { isKafkaMissing } from "../../testing/fixtures/kafka-installation.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,
   TEST_RABBITMQ_URL,
   TEST_REDIS_URL,
-} from "../../testing/fixtures/test-servers.ts";
+} from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const noRabbit = await isServerMissing(TEST_RABBITMQ_URL);
 const noNats = await isServerMissing(TEST_NATS_URL);

@@ -8,10 +8,13 @@ import { createSignalReader } from "../../stores/postgres/alerts/read-signals.ts
 import { listInputs } from "../../stores/postgres/workers/list-inputs.ts";
 import { closing, opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
 import { startRabbitService } from "../../testing/fixtures/failing-services/rabbitmq-service.ts";
-import { faultsOf, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import { faultsOf, startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -10,9 +10,15 @@ import {
   type RabbitTopology,
   rabbitTopology,
 } from "../../testing/fixtures/failing-services/rabbitmq-topology.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL as url } from "../../testing/fixtures/test-servers.ts";
+import {
+  isServerMissing,
+  TEST_RABBITMQ_URL as url,
+} from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -7,9 +7,12 @@ import { defineProject } from "../../projects/define-project.ts";
 import { acceptKeyLoss } from "../../stores/postgres/dead-letters/survey-originals.ts";
 import { closing, opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
 import { startRabbitService } from "../../testing/fixtures/failing-services/rabbitmq-service.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 const [FIRST, SECOND] = [`k1:${generateSealKey()}`, `k1:${generateSealKey()}`];
 const using = (text: string) => ({ keys: parseSealKeys(text) });

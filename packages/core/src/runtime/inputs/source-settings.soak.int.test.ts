@@ -3,8 +3,11 @@ import type { DeadLetterAdapter } from "../../brokers/dead-letter-queue.ts";
 import { failingServices } from "../../testing/fixtures/failing-services/failing-services.ts";
 import { closing, opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
 import { startRabbitService } from "../../testing/fixtures/failing-services/rabbitmq-service.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/test-servers.ts";
+import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -8,8 +8,15 @@ import { moveFeedCursor } from "../../stores/postgres/feeds/move-feed-cursor.ts"
 import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 import { createEngine, type Engine } from "../engine.ts";
 
 /** A polling interval far longer than any test, so that only a notification can trigger a delivery. */

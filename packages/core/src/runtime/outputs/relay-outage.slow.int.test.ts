@@ -5,8 +5,12 @@ import { createMemoryBrokerServer, memoryDriver } from "../../brokers/memory/mem
 import { jsonLogger } from "../../kernel/logger.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { toBroker } from "../../projects/intake.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const SUBJECTS = 12;
 

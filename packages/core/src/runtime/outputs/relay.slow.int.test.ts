@@ -7,8 +7,11 @@ import { findInstance } from "../../stores/postgres/instances/find-instance.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { toPostgresQueue } from "../../stores/postgres/outbox/queue-relay.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 const SUBJECTS = 5;

@@ -12,8 +12,12 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { fromPgPool, requestCommand, unsealLetter } from "../../stores/postgres/index.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine, TEST_SEAL_KEYS } from "../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  startTestEngine,
+  TEST_SEAL_KEYS,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const decode: DecodeMessage = ({ body, headers }) => {
   if (headers.token !== undefined) throw new Error(`rejected ${headers.token}`);

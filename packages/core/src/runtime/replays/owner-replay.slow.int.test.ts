@@ -16,16 +16,16 @@ import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
-} from "../../testing/fixtures/kafka-installation.ts";
-import { replayJobEnd } from "../../testing/fixtures/replay-job-end.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
+} from "../../testing/fixtures/brokers/kafka-installation.ts";
+import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
+import { replayJobEnd } from "../../testing/fixtures/operations/replay-job-end.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   TEST_SEAL_KEYS,
-} from "../../testing/fixtures/test-engine.ts";
-import { sharedKafka } from "../../testing/fixtures/test-kafka.ts";
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 const WAIT = { timeout: 60_000 };
 const OPERATOR = { actor: "mara", reason: "the producer is fixed" };

@@ -8,6 +8,7 @@ import { defineProject } from "../../projects/define-project.ts";
 import { findLetterView } from "../../stores/postgres/dead-letters/list-letters.ts";
 import { withSendStatus } from "../../stores/postgres/dead-letters/read-send-status.ts";
 import { findReplayJob } from "../../stores/postgres/replay-jobs/list-jobs.ts";
+import { isKafkaMissing } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { startKafka } from "../../testing/fixtures/failing-services/kafka-service.ts";
 import { closing, opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
@@ -17,10 +18,15 @@ import {
   removeMessageKeys,
   replayAll,
 } from "../../testing/fixtures/failing-services/related-letters.ts";
-import { isKafkaMissing } from "../../testing/fixtures/kafka-installation.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
-import { isServerMissing, TEST_NATS_URL as url } from "../../testing/fixtures/test-servers.ts";
+import {
+  isServerMissing,
+  TEST_NATS_URL as url,
+} from "../../testing/fixtures/network/test-servers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

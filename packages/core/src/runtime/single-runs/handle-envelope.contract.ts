@@ -12,7 +12,7 @@ import {
   CONTRACT_LEASE_MS,
   type EngineContractOptions,
   type StoresUnderTest,
-} from "../../testing/fixtures/contract-stores.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { createOnceRunner, type OnceRunnerOptions } from "./run-once.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);

@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { makeMemoryStores } from "../../testing/fixtures/memory-contract-stores.ts";
+import { makeMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 import { correlationContract } from "../delivery/correlation.contract.ts";
 import { handleContract } from "./handle-envelope.contract.ts";
 

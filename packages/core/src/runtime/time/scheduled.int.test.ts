@@ -4,8 +4,11 @@ import { defineProject } from "../../projects/define-project.ts";
 import { findInstance } from "../../stores/postgres/instances/find-instance.ts";
 import { scheduleEvents } from "../../stores/postgres/outbox/schedule-events.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 import type { Engine } from "../engine.ts";
 
 const project = defineProject({

@@ -1,14 +1,21 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { moveIntoThePast } from "../../testing/fixtures/move-into-the-past.ts";
 import {
   AFTER,
   BEFORE,
   READ_MAX,
   STRANDED,
   WAIT_MS,
-} from "../../testing/fixtures/stranded-timers.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+} from "../../testing/fixtures/operations/stranded-timers.ts";
+import { moveIntoThePast } from "../../testing/fixtures/postgres/move-into-the-past.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

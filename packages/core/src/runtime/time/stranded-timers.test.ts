@@ -14,7 +14,7 @@ import {
   READ_MAX,
   STRANDED,
   WAIT_MS,
-} from "../../testing/fixtures/stranded-timers.ts";
+} from "../../testing/fixtures/operations/stranded-timers.ts";
 import { manualClock } from "../../testing/kit/manual-clock.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";

@@ -6,12 +6,12 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { silentLogger } from "../../kernel/logger.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { defineProject } from "../../projects/define-project.ts";
+import { eventually } from "../../testing/fixtures/eventually.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   CONTRACT_LEASE_MS,
   type EngineContractOptions,
-} from "../../testing/fixtures/contract-stores.ts";
-import { eventually } from "../../testing/fixtures/eventually.ts";
+} from "../../testing/fixtures/stores/contract-stores.ts";
 import { createEngine } from "../engine.ts";
 import { createOnceRunner } from "../single-runs/run-once.ts";
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
-import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
+import type { StoresRequest } from "../../testing/fixtures/stores/contract-stores.ts";
+import { openPostgresContracts } from "../../testing/fixtures/stores/postgres-contract-stores.ts";
 import { timerOrderContract } from "./timer-order.contract.ts";
 
 describe("timer order over Postgres stores", () => {

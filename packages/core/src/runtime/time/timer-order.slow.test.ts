@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { makeMemoryStores } from "../../testing/fixtures/memory-contract-stores.ts";
+import { makeMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 import { timerOrderContract } from "./timer-order.contract.ts";
 
 describe("timer order over memory stores", () => {

@@ -2,10 +2,14 @@ import { expect, it, onTestFinished } from "vitest";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
 import { listStalledWork } from "../../stores/postgres/workers/list-stalled-work.ts";
-import { moveIntoThePast } from "../../testing/fixtures/move-into-the-past.ts";
-import { BEFORE, WAIT_MS } from "../../testing/fixtures/stranded-timers.ts";
-import { createTestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import { BEFORE, WAIT_MS } from "../../testing/fixtures/operations/stranded-timers.ts";
+import { moveIntoThePast } from "../../testing/fixtures/postgres/move-into-the-past.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../testing/fixtures/postgres/test-engine.ts";
 
 it("a due timer that waits for an earlier event's retry is explained in the diagnosis, and is not reported as stalled", async () => {
   const database = await createTestDatabase();

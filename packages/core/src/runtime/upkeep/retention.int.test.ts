@@ -6,8 +6,11 @@ import { defineProject } from "../../projects/define-project.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { postgresRetentionStore } from "../../stores/postgres/retention/postgres-retention-store.ts";
 import { fromPg, fromPgPool } from "../../stores/postgres/sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../testing/fixtures/postgres/test-engine.ts";
 
 let database: TestDatabase;
 

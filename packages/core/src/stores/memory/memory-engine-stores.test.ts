@@ -4,7 +4,7 @@ import { familyMembersContract } from "../../ports/contracts/family-members.cont
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
-import { makeMemoryStores } from "../../testing/fixtures/memory-contract-stores.ts";
+import { makeMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 
 describe("memoryEngineStores", () => {
   engineStoresContract({ makeStores: makeMemoryStores });

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { queueOf } from "../../projects/service-limits.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import { createSignalReader } from "./alerts/read-signals.ts";
 import { deleteExpiredCounts } from "./counts/fold-counts.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";

@@ -1,8 +1,11 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { silentLogger } from "../../kernel/logger.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import { startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import { type ListenOptions, listenOn } from "./listen-on.ts";
 
 const SESSIONS =

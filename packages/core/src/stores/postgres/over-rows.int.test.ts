@@ -1,7 +1,10 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { asPiece, concatTexts } from "../../kernel/pieced-text.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import { overRows, type Row } from "./over-rows.ts";
 import { fromPgPool } from "./sql.ts";
 import { toArrayLiteral } from "./statement.ts";

@@ -4,8 +4,8 @@ import { familyMembersContract } from "../../ports/contracts/family-members.cont
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
-import type { StoresRequest } from "../../testing/fixtures/contract-stores.ts";
-import { openPostgresContracts } from "../../testing/fixtures/postgres-contract-stores.ts";
+import type { StoresRequest } from "../../testing/fixtures/stores/contract-stores.ts";
+import { openPostgresContracts } from "../../testing/fixtures/stores/postgres-contract-stores.ts";
 
 describe("postgresEngineStores", () => {
   let contracts: Awaited<ReturnType<typeof openPostgresContracts>>;

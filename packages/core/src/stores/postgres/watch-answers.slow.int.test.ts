@@ -1,8 +1,11 @@
 import pg from "pg";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
-import { type FaultProxy, startFaultProxy } from "../../testing/fixtures/fault-proxy.ts";
-import { createTestDatabase, type TestDatabase } from "../../testing/fixtures/test-database.ts";
+import { type FaultProxy, startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../testing/fixtures/postgres/test-database.ts";
 import { type EnginePools, openEnginePools } from "./engine-pools.ts";
 import { fromPgPool, type SqlPool } from "./sql.ts";
 import { watchAnswers } from "./watch-answers.ts";

@@ -3,7 +3,7 @@ import { assign, raise } from "xstate";
 import type { LogicArgs, MachineLogic } from "../../charts/logic.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { FAMILY_ORDERS, familyProject } from "../fixtures/family-project.ts";
+import { FAMILY_ORDERS, familyProject } from "../fixtures/sagas/family-project.ts";
 import { createMemoryEngine, type MemoryEngine } from "./memory-engine.ts";
 import { ReplayDiffersError } from "./replay-errors.ts";
 import { assertReplayConsistent, replayInstance } from "./replay-instance.ts";

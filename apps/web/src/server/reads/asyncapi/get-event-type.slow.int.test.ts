@@ -1,7 +1,7 @@
 import { importDocument } from "@sagascope/core/internal";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { tradingProjects } from "../../../../../../packages/core/src/testing/fixtures/trading-projects.ts";
+import { tradingProjects } from "../../../../../../packages/core/src/testing/fixtures/asyncapi/trading-projects.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedEvent, seedLetter } from "../../testing/seed-rows.ts";
 import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";

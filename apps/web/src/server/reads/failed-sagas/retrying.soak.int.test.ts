@@ -13,7 +13,7 @@ import { createApiToken } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { withLastBackoff } from "../../../../../../packages/core/src/testing/fixtures/with-last-backoff.ts";
+import { withLastBackoff } from "../../../../../../packages/core/src/testing/fixtures/sagas/with-last-backoff.ts";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../../database/database.ts";
 import { liveHub } from "../../live/process-hub.ts";

@@ -6,9 +6,9 @@ import { connectRedis } from "../../../brokers/redis-streams/redis-connection.ts
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { FeedRecord, FeedSinkContext, OpenFeedSink } from "../../../projects/feed.ts";
-import { startFaultProxy } from "../../../testing/fixtures/fault-proxy.ts";
+import { isRedisMissing, TEST_REDIS_URL } from "../../../testing/fixtures/brokers/test-redis.ts";
+import { startFaultProxy } from "../../../testing/fixtures/network/fault-proxy.ts";
 import { skipReason } from "../../../testing/fixtures/skip-reason.ts";
-import { isRedisMissing, TEST_REDIS_URL } from "../../../testing/fixtures/test-redis.ts";
 import { stateChangeEncoding } from "../../encoding/state-change-encoding.ts";
 import { BatchRefusedError } from "../../errors.ts";
 import { ForeignStreamError } from "./errors.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, letterOf } from "../../../testing/fixtures/commit-makers.ts";
+import { commitOf, letterOf } from "../../../testing/fixtures/stores/commit-makers.ts";
 import { manualClock } from "../../../testing/kit/manual-clock.ts";
 import { createMemoryDatabase } from "../memory-database.ts";
 import { memoryEngineStores } from "../memory-engine-stores.ts";

@@ -5,8 +5,8 @@ import {
   numbered,
   partitionOf,
   partsOf,
-} from "../../../testing/fixtures/feed-contract-stores.ts";
-import { makeMemoryFeedStores } from "../../../testing/fixtures/memory-feed-contract.ts";
+} from "../../../testing/fixtures/stores/feed-contract-stores.ts";
+import { makeMemoryFeedStores } from "../../../testing/fixtures/stores/memory-feed-contract.ts";
 
 describe("memoryFeedStores", () => {
   feedStoresContract({ makeStores: makeMemoryFeedStores });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { outboxCrashesContract } from "../../../outbox/outbox-crashes.contract.ts";
 import { outboxLaterContract } from "../../../outbox/outbox-later.contract.ts";
 import { outboxStorageContract } from "../../../outbox/outbox-storage.contract.ts";
-import { makeMemoryOutbox } from "../../../testing/fixtures/memory-outbox-contract.ts";
+import { makeMemoryOutbox } from "../../../testing/fixtures/outbox/memory-outbox-contract.ts";
 import { createMemoryOutbox } from "./memory-outbox.ts";
 
 describe("an in-memory outbox [OBX-26] [OBX-45]", () => {

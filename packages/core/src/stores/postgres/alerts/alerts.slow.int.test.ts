@@ -7,7 +7,10 @@ import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import type { ProjectDefinition } from "../../../projects/project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
 import { deleteChannel, deleteRule, saveChannel, saveRule, testChannel } from "./edit-alerts.ts";

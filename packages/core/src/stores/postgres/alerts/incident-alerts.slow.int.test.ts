@@ -8,8 +8,11 @@ import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ri
 import { defineProject } from "../../../projects/define-project.ts";
 import { recommendedOptions } from "../../../sagas/recommended-options.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import { startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
 import { createPostgresClient } from "../client/postgres-client.ts";
 import { planErasure } from "../erasure/plan-erasure.ts";
 import { runErasure } from "../erasure/run-erasure.ts";

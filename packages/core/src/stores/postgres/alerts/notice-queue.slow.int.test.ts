@@ -3,7 +3,10 @@ import type { AlertStore } from "../../../alerts/alert-store.ts";
 import { evaluateAlerts } from "../../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool, type SqlPool } from "../sql.ts";
 import { recordConsoleUrl } from "./deployment.ts";
 import { saveChannel, testChannel } from "./edit-alerts.ts";

@@ -7,7 +7,10 @@ import { createAlertSender } from "../../../alerts/sending/create-sender.ts";
 import { type AlertWatchOptions, evaluateAlerts } from "../../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { saveChannel, saveRule } from "./edit-alerts.ts";
 import { postgresAlertStore } from "./postgres-alert-store.ts";

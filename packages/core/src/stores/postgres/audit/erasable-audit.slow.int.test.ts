@@ -4,7 +4,10 @@ import {
   auditHash,
   findBrokenRow,
 } from "../../../operations/audit/audit-chain.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { planErasure } from "../erasure/plan-erasure.ts";
 import { runErasure } from "../erasure/run-erasure.ts";
 import { fromPg, fromPgPool, type SqlPool } from "../sql.ts";

@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, instanceWrite, letterOf } from "../../../testing/fixtures/commit-makers.ts";
+import {
+  commitOf,
+  instanceWrite,
+  letterOf,
+} from "../../../testing/fixtures/stores/commit-makers.ts";
 import { createChangeNotification } from "./change-notification.ts";
 
 function payloadFor(subjects: readonly string[]) {

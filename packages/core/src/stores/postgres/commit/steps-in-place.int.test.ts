@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { commitOf, instanceWrite } from "../../../testing/fixtures/commit-makers.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import { commitOf, instanceWrite } from "../../../testing/fixtures/stores/commit-makers.ts";
 import type { Statement } from "../statement.ts";
 import { createSharedTexts } from "./shared-texts.ts";
 import { advanceInstances, createInstances } from "./write-instances.ts";

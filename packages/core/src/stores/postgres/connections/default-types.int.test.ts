@@ -1,6 +1,6 @@
 import pg from "pg";
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPg } from "../sql.ts";
 import { ConfiguredClient } from "./configured-client.ts";
 import { openPool } from "./open-pool.ts";

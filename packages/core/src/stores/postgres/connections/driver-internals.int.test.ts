@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { ConfiguredClient } from "./configured-client.ts";
 
 it("a client refuses to connect if pg no longer provides a private member that it depends on", async () => {

@@ -3,9 +3,12 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { StoreUnavailableError } from "../../../kernel/errors.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { eventually } from "../../../testing/fixtures/eventually.ts";
-import { startFaultProxy } from "../../../testing/fixtures/fault-proxy.ts";
-import { hasPgBouncer, startPgBouncer } from "../../../testing/fixtures/own-pgbouncer.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { startFaultProxy } from "../../../testing/fixtures/network/fault-proxy.ts";
+import { hasPgBouncer, startPgBouncer } from "../../../testing/fixtures/postgres/own-pgbouncer.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { listenOn } from "../listen-on.ts";
 import { fromPgPool } from "../sql.ts";
 import { openPool, type PoolOptions } from "./open-pool.ts";

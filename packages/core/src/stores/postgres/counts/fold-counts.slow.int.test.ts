@@ -1,5 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPg } from "../sql.ts";
 import { deleteExpiredCounts, foldCounts } from "./fold-counts.ts";
 import { readCounts, readTotals } from "./read-counts.ts";

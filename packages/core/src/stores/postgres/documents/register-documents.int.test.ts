@@ -2,7 +2,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareDocuments } from "../../../asyncapi/compare-documents.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import type { ProjectDefinition } from "../../../projects/project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
 import { findDocument, listCurrentDocuments, listDocumentVersions } from "./list-documents.ts";

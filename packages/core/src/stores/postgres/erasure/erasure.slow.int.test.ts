@@ -11,16 +11,19 @@ import type { ErasureTarget } from "../../../operations/erasure/erasure.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import { fromXState } from "../../../projects/from-xstate.ts";
 import type { MonitoredEngine } from "../../../runtime/engine.ts";
-import { letterOf } from "../../../testing/fixtures/commit-makers.ts";
-import { replayJobEnd } from "../../../testing/fixtures/replay-job-end.ts";
-import { tablesMentioning } from "../../../testing/fixtures/tables-mentioning.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { replayJobEnd } from "../../../testing/fixtures/operations/replay-job-end.ts";
+import { tablesMentioning } from "../../../testing/fixtures/postgres/tables-mentioning.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   TEST_SEAL_KEYS,
-} from "../../../testing/fixtures/test-engine.ts";
+} from "../../../testing/fixtures/postgres/test-engine.ts";
+import { letterOf } from "../../../testing/fixtures/stores/commit-makers.ts";
 import { createClient } from "../../create-client.ts";
 import { listAudit } from "../audit/list-audit.ts";
 import { searchAudit } from "../audit/search-audit.ts";

@@ -2,15 +2,18 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { FeedStores } from "../../../feeds/feed-stores.ts";
 import { findBrokenRow } from "../../../operations/audit/audit-chain.ts";
 import type { FeedDefinition } from "../../../projects/feed.ts";
-import { countingSql } from "../../../testing/fixtures/counting-sql.ts";
+import { countingSql } from "../../../testing/fixtures/postgres/counting-sql.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import {
   feedProject,
   numbered,
   partitionOf,
   partsOf,
-} from "../../../testing/fixtures/feed-contract-stores.ts";
-import { promptFeedStores } from "../../../testing/fixtures/prompt-feed-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+} from "../../../testing/fixtures/stores/feed-contract-stores.ts";
+import { promptFeedStores } from "../../../testing/fixtures/stores/prompt-feed-stores.ts";
 import { listAudit } from "../audit/list-audit.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";

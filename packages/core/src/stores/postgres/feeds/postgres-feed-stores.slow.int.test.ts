@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { feedStoresContract } from "../../../feeds/feed-stores.contract.ts";
-import { openPostgresFeedContract } from "../../../testing/fixtures/postgres-feed-contract.ts";
+import { openPostgresFeedContract } from "../../../testing/fixtures/stores/postgres-feed-contract.ts";
 
 describe("postgresFeedStores", () => {
   let contract: Awaited<ReturnType<typeof openPostgresFeedContract>>;

@@ -1,15 +1,18 @@
 import type pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { FeedRecord } from "../../../projects/feed.ts";
+import { judgeRace, raceProducers } from "../../../testing/fixtures/brokers/slow-producers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../../testing/fixtures/postgres/test-engine.ts";
 import {
   feedProject,
   numbered,
   partitionOf,
-} from "../../../testing/fixtures/feed-contract-stores.ts";
-import { unblocked } from "../../../testing/fixtures/prompt-feed-stores.ts";
-import { judgeRace, raceProducers } from "../../../testing/fixtures/slow-producers.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually } from "../../../testing/fixtures/test-engine.ts";
+} from "../../../testing/fixtures/stores/feed-contract-stores.ts";
+import { unblocked } from "../../../testing/fixtures/stores/prompt-feed-stores.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool } from "../sql.ts";

@@ -1,6 +1,9 @@
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { openPool } from "../connections/open-pool.ts";
 import { postgresEffectStore } from "../effects/postgres-effect-store.ts";
 import { PLANS_BY_KEY } from "../engine-pools.ts";

@@ -4,9 +4,16 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { HistoryCorruptError } from "../../../ports/errors.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
-import { commitOf, historyWrite, instanceWrite } from "../../../testing/fixtures/commit-makers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { sized } from "../../../testing/fixtures/soak.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  commitOf,
+  historyWrite,
+  instanceWrite,
+} from "../../../testing/fixtures/stores/commit-makers.ts";
 import { createSharedTexts } from "../commit/shared-texts.ts";
 import { writeHistory } from "../commit/write-history.ts";
 import { listHistory } from "../instances/list-history.ts";

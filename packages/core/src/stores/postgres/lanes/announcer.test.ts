@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { commitOf, instanceWrite } from "../../../testing/fixtures/commit-makers.ts";
+import { commitOf, instanceWrite } from "../../../testing/fixtures/stores/commit-makers.ts";
 import { createAnnouncer } from "./announcer.ts";
 
 const QUIET_MS = 20;

@@ -2,8 +2,14 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import type { DeliveryRequest } from "../../../ports/engine-store.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
-import { CONTRACT_LEASE_MS, CONTRACT_PROJECT } from "../../../testing/fixtures/contract-stores.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import {
+  CONTRACT_LEASE_MS,
+  CONTRACT_PROJECT,
+} from "../../../testing/fixtures/stores/contract-stores.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool, type Sql } from "../sql.ts";

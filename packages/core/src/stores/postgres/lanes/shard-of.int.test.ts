@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { predictShard } from "./shard-of.ts";
 
 it("predictShard agrees with the server for every length of subject, also outside ASCII", async () => {

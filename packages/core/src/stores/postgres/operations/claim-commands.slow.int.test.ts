@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { claimCommands } from "./claim-commands.ts";
 

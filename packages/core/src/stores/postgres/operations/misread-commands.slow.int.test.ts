@@ -3,7 +3,10 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { CommandRequest } from "../../../operations/commands/command-request.ts";
 import { emptyInstanceReport } from "../../../operations/instances/instance-report.ts";
 import { emptyReport } from "../../../operations/letters/replay-report.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { claimCommands } from "./claim-commands.ts";
 import { findCommand } from "./find-command.ts";

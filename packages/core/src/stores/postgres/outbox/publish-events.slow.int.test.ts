@@ -2,9 +2,12 @@ import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { makeCountingPool } from "../../../testing/fixtures/counting-pool.ts";
-import { makeFaultyPools } from "../../../testing/fixtures/faulty-pool.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { makeCountingPool } from "../../../testing/fixtures/postgres/counting-pool.ts";
+import { makeFaultyPools } from "../../../testing/fixtures/postgres/faulty-pool.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool, type Sql } from "../sql.ts";
 import { publishEvents } from "./publish-events.ts";

@@ -1,8 +1,11 @@
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
-import { makeCountingPool } from "../../../testing/fixtures/counting-pool.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { makeCountingPool } from "../../../testing/fixtures/postgres/counting-pool.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
 import { cancelScheduled } from "./cancel-scheduled.ts";
 import { postgresScheduleStore } from "./promote-scheduled.ts";

@@ -1,7 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPg, fromPgPool } from "../sql.ts";

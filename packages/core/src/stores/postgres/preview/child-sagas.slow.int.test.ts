@@ -2,9 +2,16 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { preparePreview } from "../../../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../../operations/preview/preview-history.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
-import { FAMILY_ORDERS, familyProject } from "../../../testing/fixtures/family-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../../testing/fixtures/postgres/test-engine.ts";
+import { FAMILY_ORDERS, familyProject } from "../../../testing/fixtures/sagas/family-project.ts";
 import { listVersionsToCompensate } from "../projects/list-versions-in-use.ts";
 import { fromPgPool } from "../sql.ts";
 import { postgresPreviewSource } from "./postgres-preview-source.ts";

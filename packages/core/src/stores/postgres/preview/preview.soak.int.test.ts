@@ -5,14 +5,17 @@ import { preparePreview } from "../../../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../../operations/preview/preview-history.ts";
 import { previewLetters } from "../../../operations/preview/preview-letters.ts";
 import { defineProject, type Project } from "../../../projects/define-project.ts";
-import { type Deploy, previewProject } from "../../../testing/fixtures/preview-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
   publish,
   startTestEngine,
   TEST_SEAL_KEYS,
-} from "../../../testing/fixtures/test-engine.ts";
+} from "../../../testing/fixtures/postgres/test-engine.ts";
+import { type Deploy, previewProject } from "../../../testing/fixtures/sagas/preview-project.ts";
 import { planErasure } from "../erasure/plan-erasure.ts";
 import { runErasure } from "../erasure/run-erasure.ts";
 import { requestCommand } from "../operations/request-command.ts";

@@ -6,7 +6,10 @@ import type {
   ObserverDefinition,
   ProjectDefinition,
 } from "../../../projects/project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
 import { findTopic } from "./find-topic.ts";

@@ -1,8 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPgPool } from "../sql.ts";
 import { keepRegistered } from "./keep-registered.ts";
 import { registerProject } from "./register-project.ts";

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { decideJob } from "../../../operations/jobs/decide-job.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { type EnginePools, openEnginePools } from "../engine-pools.ts";
 import { claimCommands } from "../operations/claim-commands.ts";
 import { fromPgPool, type SqlPool } from "../sql.ts";

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { selectionsContract } from "../../../ports/contracts/selections.contract.ts";
-import type { StoresRequest } from "../../../testing/fixtures/contract-stores.ts";
-import { openPostgresContracts } from "../../../testing/fixtures/postgres-contract-stores.ts";
 import { sized } from "../../../testing/fixtures/soak.ts";
+import type { StoresRequest } from "../../../testing/fixtures/stores/contract-stores.ts";
+import { openPostgresContracts } from "../../../testing/fixtures/stores/postgres-contract-stores.ts";
 
 const SEEDS = Array.from({ length: sized(1, 10) }, (_seed, at) => at + 1_001);
 

@@ -1,7 +1,10 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { ReplayRefusedError } from "../../../operations/errors.ts";
-import { countingSql } from "../../../testing/fixtures/counting-sql.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { countingSql } from "../../../testing/fixtures/postgres/counting-sql.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { archiveLetters } from "../dead-letters/archive-letters.ts";
 import { startReplayJob } from "../replay-jobs/start-job.ts";

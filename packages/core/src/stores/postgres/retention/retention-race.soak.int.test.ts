@@ -1,9 +1,12 @@
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
-import { raceProducers } from "../../../testing/fixtures/slow-producers.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually, startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import { raceProducers } from "../../../testing/fixtures/brokers/slow-producers.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import { eventually, startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPgPool } from "../sql.ts";
 import { purgeBefore } from "./purge.ts";
 

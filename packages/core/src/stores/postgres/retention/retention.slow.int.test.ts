@@ -3,8 +3,11 @@ import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { checkRetention, type RetentionPolicy } from "../../../ports/retention.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually } from "../../../testing/fixtures/test-engine.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../../testing/fixtures/postgres/test-engine.ts";
 import { postgresFeedStores } from "../feeds/postgres-feed-stores.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { registerProject } from "../projects/register-project.ts";

@@ -2,7 +2,10 @@ import type pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Purged } from "../../../ports/retention.ts";
 import { SAGA_STATES } from "../../../sagas/saga-names.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { previewPurge } from "./preview-purge.ts";
 import { purge, purgeSome } from "./purge.ts";

@@ -1,7 +1,10 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { listDueWork } from "../alerts/list-due-work.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool, type SqlPool } from "../sql.ts";

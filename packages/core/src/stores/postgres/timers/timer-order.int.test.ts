@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { openEnginePools } from "../engine-pools.ts";
 import { waitsForDelivery, waitsForTimer } from "./timer-order.ts";
 

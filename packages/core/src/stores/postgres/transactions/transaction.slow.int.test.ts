@@ -10,7 +10,10 @@ import type { Client } from "../../../client/client.ts";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { createClient } from "../../create-client.ts";
 import { cancelScheduled } from "../outbox/cancel-scheduled.ts";
 import { publishEvents } from "../outbox/publish-events.ts";

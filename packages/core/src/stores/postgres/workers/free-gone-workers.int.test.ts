@@ -1,8 +1,11 @@
 import pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
-import { moveIntoThePast } from "../../../testing/fixtures/move-into-the-past.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import { moveIntoThePast } from "../../../testing/fixtures/postgres/move-into-the-past.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { registerProject } from "../projects/register-project.ts";
 import { fromPgPool } from "../sql.ts";
 import { DEFAULT_SESSION_GRACE_MS, freeGoneWorkers } from "./free-gone-workers.ts";

@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { LeasesNotHandedBackError } from "../../../ports/errors.ts";
-import { createTestDatabase, type TestDatabase } from "../../../testing/fixtures/test-database.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../sql.ts";
 import { releaseWorkerLeases } from "./release-worker-leases.ts";
 

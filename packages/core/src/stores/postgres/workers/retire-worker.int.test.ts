@@ -2,8 +2,12 @@ import { expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
-import { createTestDatabase } from "../../../testing/fixtures/test-database.ts";
-import { eventually, publish, startTestEngine } from "../../../testing/fixtures/test-engine.ts";
+import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+} from "../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPgPool } from "../sql.ts";
 import { retireWorker } from "./retire-worker.ts";
 

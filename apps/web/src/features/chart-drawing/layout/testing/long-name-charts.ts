@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/random-chart.ts";
+import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/inputs/random-chart.ts";
 
 /** Realistically long replacements for the short names in random charts. */
 const NAMES: readonly (readonly [RegExp, string])[] = [

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import charts from "../../../../../../../packages/core/golden/charts.json" with { type: "json" };
 import sagas from "../../../../../../../packages/core/golden/sagas.json" with { type: "json" };
-import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/random-chart.ts";
+import { randomCharts } from "../../../../../../../packages/core/src/testing/fixtures/inputs/random-chart.ts";
 
 interface Fixture {
   readonly name: string;

@@ -7,11 +7,11 @@ import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
 import { closedAfterTest } from "../../../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../../../testing/fixtures/eventually.ts";
-import { claimOf } from "../../../../testing/fixtures/outbox-contract-bench.ts";
+import { claimOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../../sql.ts";
 import { listDeadLetters } from "./list-dead-letters.ts";
 import { outboxDeadLetters } from "./outbox-dead-letters.ts";

@@ -3,12 +3,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createMessage, createMessages } from "../../../../envelope/messages/message.ts";
 import { StoreUnavailableError } from "../../../../kernel/errors.ts";
 import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
-import { explainingSql, pagesOf } from "../../../../testing/fixtures/explaining-sql.ts";
-import { claimOf } from "../../../../testing/fixtures/outbox-contract-bench.ts";
+import { claimOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";
+import { explainingSql, pagesOf } from "../../../../testing/fixtures/postgres/explaining-sql.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPg, fromPgPool } from "../../sql.ts";
 import { claimDue } from "./claim-due.ts";
 import { claimInOrder } from "./claim-in-order.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
-import { HOSTILE_TEXTS } from "../../../../testing/fixtures/hostile-values.ts";
+import { HOSTILE_TEXTS } from "../../../../testing/fixtures/inputs/hostile-values.ts";
 import { quoteIdentifier, quoteTable } from "./identifiers.ts";
 
 describe("SQL identifiers", () => {

@@ -5,7 +5,7 @@ import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../../sql.ts";
 import { findLayoutWarnings } from "./inspect-layout.ts";
 import { listDeadLetters } from "./list-dead-letters.ts";

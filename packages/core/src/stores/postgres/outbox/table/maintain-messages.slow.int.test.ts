@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { countingSql } from "../../../../testing/fixtures/counting-sql.ts";
+import { countingSql } from "../../../../testing/fixtures/postgres/counting-sql.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../../sql.ts";
 import { defineOutboxTable } from "./outbox-table.ts";
 import { postgresOutbox } from "./postgres-outbox.ts";

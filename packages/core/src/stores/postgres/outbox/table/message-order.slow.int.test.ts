@@ -7,7 +7,7 @@ import { connectionChecksOf } from "../../../../projects/connection-checks.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../../sql.ts";
 import { listDeadLetters } from "./list-dead-letters.ts";
 import { outboxDeadLetters } from "./outbox-dead-letters.ts";

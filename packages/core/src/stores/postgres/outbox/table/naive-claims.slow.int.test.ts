@@ -2,12 +2,12 @@ import pg from "pg";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createMessage } from "../../../../envelope/messages/message.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
-import { claimOf, textsOf } from "../../../../testing/fixtures/outbox-contract-bench.ts";
+import { claimOf, textsOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
-import { eventually } from "../../../../testing/fixtures/test-engine.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPg, fromPgPool } from "../../sql.ts";
 import { claimInOrder } from "./claim-in-order.ts";
 import { defineOutboxTable } from "./outbox-table.ts";

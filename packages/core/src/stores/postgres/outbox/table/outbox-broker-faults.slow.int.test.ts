@@ -6,16 +6,16 @@ import {
   type FaultProxy,
   faultsOf,
   startFaultProxy,
-} from "../../../../testing/fixtures/fault-proxy.ts";
-import {
-  createTestDatabase,
-  type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/network/fault-proxy.ts";
 import {
   BROKER_TABLE,
   openCalmPool,
   outboxBrokerOn,
-} from "../../../../testing/fixtures/test-outbox-broker.ts";
+} from "../../../../testing/fixtures/outbox/test-outbox-broker.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 
 /**
@@ -53,8 +53,10 @@ describe("a broker on a PostgreSQL table, under faults", () => {
   brokerFaultsContract({ restarts: SHARED }, () => ({
     connect: (options) => outboxBrokerOn(pool, { ...LEASE, ...options }),
     elsewhere: () => {
-      const bench = new URL("../../../../testing/fixtures/test-outbox-broker.ts", import.meta.url)
-        .href;
+      const bench = new URL(
+        "../../../../testing/fixtures/outbox/test-outbox-broker.ts",
+        import.meta.url,
+      ).href;
       return {
         imports: { openCalmPool: bench, outboxBrokerOn: bench },
         broker: `outboxBrokerOn(openCalmPool(${JSON.stringify(settings())}), ${JSON.stringify(LEASE)})`,

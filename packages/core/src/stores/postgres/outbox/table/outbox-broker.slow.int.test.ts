@@ -1,7 +1,10 @@
 import { describe } from "vitest";
 import { brokerContract } from "../../../../brokers/broker.contract.ts";
-import { createTestDatabase } from "../../../../testing/fixtures/test-database.ts";
-import { BROKER_TABLE, outboxBrokerOn } from "../../../../testing/fixtures/test-outbox-broker.ts";
+import {
+  BROKER_TABLE,
+  outboxBrokerOn,
+} from "../../../../testing/fixtures/outbox/test-outbox-broker.ts";
+import { createTestDatabase } from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPg } from "../../sql.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 import { publishMessages } from "./publish-messages.ts";

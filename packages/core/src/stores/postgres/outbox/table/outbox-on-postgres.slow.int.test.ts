@@ -3,13 +3,13 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vites
 import { createMessage, createMessages } from "../../../../envelope/messages/message.ts";
 import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
-import { countingSql } from "../../../../testing/fixtures/counting-sql.ts";
-import { claimOf } from "../../../../testing/fixtures/outbox-contract-bench.ts";
+import { claimOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";
+import { countingSql } from "../../../../testing/fixtures/postgres/counting-sql.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
-import { eventually } from "../../../../testing/fixtures/test-engine.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPg, fromPgPool } from "../../sql.ts";
 import { defineOutboxTable, DEFAULT_OUTBOX_TABLE as table } from "./outbox-table.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";

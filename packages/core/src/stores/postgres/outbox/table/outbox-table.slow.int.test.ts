@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createMessage } from "../../../../envelope/messages/message.ts";
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
-import { claimOf } from "../../../../testing/fixtures/outbox-contract-bench.ts";
+import { claimOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 import { fromPgPool } from "../../sql.ts";
 import { listDeadLetters } from "./list-dead-letters.ts";
 import { DEFAULT_OUTBOX_TABLE, defineOutboxTable } from "./outbox-table.ts";

@@ -2,12 +2,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createMessage } from "../../../../envelope/messages/message.ts";
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
-import { recordingLogger } from "../../../../testing/fixtures/relay-bench.ts";
+import { recordingLogger } from "../../../../testing/fixtures/outbox/relay-bench.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
-import { eventually } from "../../../../testing/fixtures/test-engine.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
+import { eventually } from "../../../../testing/fixtures/postgres/test-engine.ts";
 import { fromPg, fromPgPool } from "../../sql.ts";
 import { defineOutboxTable, DEFAULT_OUTBOX_TABLE as table } from "./outbox-table.ts";
 import { outboxWakeUps } from "./outbox-wake-ups.ts";

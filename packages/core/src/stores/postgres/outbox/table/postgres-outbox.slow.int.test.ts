@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe } from "vitest";
 import { outboxCrashesContract } from "../../../../outbox/outbox-crashes.contract.ts";
 import { outboxLaterContract } from "../../../../outbox/outbox-later.contract.ts";
 import { outboxStorageContract } from "../../../../outbox/outbox-storage.contract.ts";
-import { postgresOutboxContract } from "../../../../testing/fixtures/postgres-outbox-contract.ts";
+import { postgresOutboxContract } from "../../../../testing/fixtures/outbox/postgres-outbox-contract.ts";
 import {
   createTestDatabase,
   type TestDatabase,
-} from "../../../../testing/fixtures/test-database.ts";
+} from "../../../../testing/fixtures/postgres/test-database.ts";
 
 let database: TestDatabase;
 
