@@ -1,9 +1,9 @@
 import { isIdentifierName } from "./harmless-values.ts";
 import { MASK } from "./mask.ts";
+import { orUuid } from "./skipping-uuids.ts";
 
 /** Groups of digits separated by single spaces or dashes. UUIDs are matched first so that they can be skipped. */
-const DIGITS_OR_UUID =
-  /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|(?<![A-Za-z\d]|\d\.)\d{2,}(?:[ -]\d{2,})*(?![A-Za-z\d])/gi;
+const digitsOrUuid = orUuid(/(?<![A-Za-z\d]|\d\.)\d{2,}(?:[ -]\d{2,})*(?![A-Za-z\d])/gi);
 const UUID_LENGTH_DIGITS = 32;
 const LABEL_LENGTH_MAX = 24;
 const CARD_DIGITS_MIN = 13;
@@ -30,7 +30,7 @@ export function isCardNumber(digits: string): boolean {
  */
 export function maskCardNumbers(text: string, field = ""): string {
   let isIdField: boolean | undefined;
-  return text.replace(DIGITS_OR_UUID, (match, at: number) => {
+  return text.replace(digitsOrUuid(text), (match, at: number) => {
     if (match.length < CARD_DIGITS_MIN || /[a-z]/i.test(match) || isAllDigitUuid(match))
       return match;
     // A field named like an id counts as one only if its text has no whitespace: the `subject` of an email, for

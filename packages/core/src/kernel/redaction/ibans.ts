@@ -1,4 +1,5 @@
 import { MASK } from "./mask.ts";
+import { orUuid } from "./skipping-uuids.ts";
 
 /** IBAN length by country, from the SWIFT registry. */
 const LENGTHS =
@@ -14,14 +15,14 @@ const LENGTH_BY_COUNTRY: ReadonlyMap<string, number> = new Map(
 );
 
 /** UUIDs are matched first so that they can be skipped: the last groups of about one in 8,500 form a valid IBAN. */
-const START_OR_UUID = /[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}|(?<![a-z0-9])([a-z]{2})\d{2}/gi;
+const startOrUuid = orUuid(/(?<![a-z0-9])([a-z]{2})\d{2}/gi);
 const ALPHANUMERIC = /^[A-Za-z0-9]$/;
 
 /** Mask IBANs with a valid checksum (ISO 13616), including those written in groups. */
 export function maskIbans(text: string): string {
   let out = "";
   let copied = 0;
-  for (const { 1: country = "", index } of text.matchAll(START_OR_UUID)) {
+  for (const { 1: country = "", index } of text.matchAll(startOrUuid(text))) {
     const end = index < copied ? undefined : ibanEnd(text, index, country.toUpperCase());
     if (end === undefined) continue;
     out += text.slice(copied, index) + MASK;
