@@ -11,6 +11,7 @@ import { deferRequires } from "./deferred-requires.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
+const BUNDLER_HINT = /webpackIgnore|turbopackIgnore|@vite-ignore/;
 
 /**
  * Compile the `targets` of a package's `exports`, with their imports, file by file, into a folder that mirrors the
@@ -113,7 +114,11 @@ function toCommonjs(text) {
   const { outputText } = ts.transpileModule(text, {
     fileName: "module.cts",
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
-    compilerOptions: { target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.NodeNext },
+    compilerOptions: {
+      target: ts.ScriptTarget.ES2023,
+      module: ts.ModuleKind.NodeNext,
+      removeComments: !BUNDLER_HINT.test(text), // the declarations keep them
+    },
   });
   return outputText;
 }

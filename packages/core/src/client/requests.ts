@@ -3,7 +3,6 @@ import { isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
-import { machineIdOf } from "../projects/machine-names.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
@@ -15,8 +14,11 @@ export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
 export function idOfMachine(machine: MachineRef): string {
   if (typeof machine === "string") return machine;
   if (typeof machine === "object" && machine !== null) {
-    if ("chart" in machine) return machineIdOf(machine);
-    if (typeof machine.id === "string") return durableIdOf(machine);
+    if ("chart" in machine) {
+      // Not `machineIdOf`, which would add a project's checks to the bundle of the HTTP client.
+      const id = (machine.chart as { readonly id?: unknown } | null)?.id;
+      if (typeof id === "string") return id;
+    } else if (typeof machine.id === "string") return durableIdOf(machine);
   }
   throw new InvalidConfigError(
     "machine",

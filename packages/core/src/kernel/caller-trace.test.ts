@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { findActiveTraceparent, findRequestTraceparent } from "./caller-trace.ts";
+import { findActiveTraceparent } from "./caller-trace.ts";
+import { findRequestTraceparent } from "./request-trace.ts";
 
 const IDS = "0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331";
 const OTHER = `00-${"1".repeat(32)}-${"2".repeat(16)}-01`;

@@ -1,7 +1,5 @@
 /** W3C Trace Context, version 00: a trace id and a span id that are not all zero, and flags. */
 const TRACEPARENT = /^00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}$/;
-/** A later version, which a receiver reads as version 00, ignoring any further fields. */
-const LATER_VERSION = /^(?!00|ff)[0-9a-f]{2}(-.{52})(?:-.*)?$/;
 
 /**
  * The header in which the HTTP client sends its caller's trace. It is not `traceparent`, because an instrumented `fetch`
@@ -39,17 +37,10 @@ export function findActiveTraceparent(): string | undefined {
 /** Undefined for the ids of a no-op span. */
 export function traceparentOf({ traceId, spanId, traceFlags }: SpanIds): string | undefined {
   const flags = (traceFlags & 0xff).toString(16).padStart(2, "0");
-  return readTraceparent(`00-${traceId}-${spanId}-${flags}`.toLowerCase());
+  return validTraceparent(`00-${traceId}-${spanId}-${flags}`.toLowerCase());
 }
 
-/** The trace of an HTTP request. An invalid header is ignored, as the W3C standard requires. */
-export function findRequestTraceparent(headers: {
-  get(name: string): string | null | undefined;
-}): string | undefined {
-  return readTraceparent(headers.get(TRACE_HEADER)) ?? readTraceparent(headers.get("traceparent"));
-}
-
-function readTraceparent(text: string | null | undefined): string | undefined {
-  const traceparent = text?.replace(LATER_VERSION, "00$1");
-  return traceparent !== undefined && TRACEPARENT.test(traceparent) ? traceparent : undefined;
+/** The text if it is a valid `traceparent`, and otherwise undefined. */
+export function validTraceparent(text: string): string | undefined {
+  return TRACEPARENT.test(text) ? text : undefined;
 }
