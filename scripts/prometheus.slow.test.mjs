@@ -179,15 +179,15 @@ describe.skipIf(!process.env.CI && spawnSync(PROMTOOL, ["--version"]).error)(
       const dashboard = readFileSync(DASHBOARD_FILE, "utf8");
       const metrics = new Set(dashboard.match(/(?<=sagascope_)\w+/g));
       const queries = JSON.parse(dashboard).panels.flatMap(({ targets }) => targets);
-      const seriesOf = (metric, outcome) => [
-        ...scraped(metric, { outcome }, "1+60x10"),
-        ...scraped(`alone_${metric}`, { outcome }, "1+60x10", ["a"]),
+      const seriesOf = (metric, labels) => [
+        ...scraped(metric, labels, "1+60x10"),
+        ...scraped(`alone_${metric}`, labels, "1+60x10", ["a"]),
       ];
       expectToPass([
         {
           input_series: [...metrics].flatMap((metric) => [
-            ...seriesOf(metric, "completed"),
-            ...seriesOf(metric, "compensated"),
+            ...seriesOf(metric, { outcome: "completed", topic: "events" }),
+            ...seriesOf(metric, { outcome: "compensated" }),
           ]),
           promql_expr_test: queries.map(({ expr }) => ({
             expr: `sum(${expr}) / sum(${expr.replaceAll("sagascope_", "sagascope_alone_")})`,
