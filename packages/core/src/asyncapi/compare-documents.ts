@@ -8,6 +8,7 @@ import { type Contract, type ContractChannel, contractOf } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
 import { formatOf, hasCurrentFormat, inFirstFormat, inSecondFormat } from "./document-format.ts";
 import { pathOf } from "./document-path.ts";
+import { mapObjects } from "./generated-messages.ts";
 import { withoutProducerSchemas } from "./with-other-projects.ts";
 import { without, withTraits } from "./with-traits.ts";
 
@@ -58,12 +59,20 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
 /** Without what is derived: broker channels repeat `x-endpoints`, and a producer's schema is compared in its own document. */
 function comparableDocuments(before: JsonObject, after: JsonObject): [JsonObject, JsonObject] {
   const isCurrent = hasCurrentFormat(before) && hasCurrentFormat(after);
+  const isMixed = hasCurrentFormat(before) !== hasCurrentFormat(after);
   const reduce = (document: JsonObject): JsonObject => {
     const isOurs = hasCurrentFormat(document);
     const own = isOurs ? withoutProducerSchemas(withoutBrokerChannels(document)) : document;
-    return isCurrent ? own : inSecondFormat(own);
+    if (isCurrent) return own;
+    // Format 2 put a broker's server on every channel of its topic, in either direction. The bindings still show a change.
+    return inSecondFormat(isMixed ? withoutChannelServers(own) : own);
   };
   return [reduce(before), reduce(after)];
+}
+
+function withoutChannelServers(document: JsonObject): JsonObject {
+  const channels = mapObjects(document.channels, (channel) => without(channel, ["servers"]));
+  return { ...document, channels };
 }
 
 function comparableContracts(before: JsonObject, after: JsonObject): readonly [Contract, Contract] {
