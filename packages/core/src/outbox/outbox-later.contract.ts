@@ -85,9 +85,9 @@ export function outboxLaterContract(makeStorage: () => Promise<OutboxLaterUnderT
       expect(await under.setTimers([timer("in flight")], KEEP_EXISTING_TIMERS)).toEqual([]);
       expect(await under.storage().complete(rows)).toBe(1);
       expect(
-        await under.setTimers([timer("anew", { delayMs: 0 })], KEEP_EXISTING_TIMERS),
+        await under.setTimers([timer("next", { delayMs: 0 })], KEEP_EXISTING_TIMERS),
       ).toHaveLength(1);
-      expect(await texts()).toEqual(["anew"]);
+      expect(await texts()).toEqual(["next"]);
     });
 
     it("stays scheduled if its timer id is set again while the earlier message is being handled [INB-21]", async () => {
