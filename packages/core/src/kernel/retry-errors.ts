@@ -25,6 +25,9 @@ const DATE = /^((Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,? |\d{4}-\d\d-\d\dT)/;
 /** Matches the obsolete asctime date format, which has no time zone and means GMT. */
 const ASCTIME = /^\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}$/;
 
+/** Marks a `RetryAfterError` whose delay came from a header. It is a registered symbol, so that every copy of the library reads it. */
+const FROM_HEADER = Symbol.for("sagascope.retryAfterHeader");
+
 interface RetryAfterOptions extends ErrorOptions {
   /** A `Retry-After` header: seconds or an HTTP date. If it is missing or malformed, the retry policy decides. */
   readonly retryAfter?: string | number | Date | null | undefined;
@@ -34,7 +37,7 @@ interface RetryAfterOptions extends ErrorOptions {
 
 /**
  * Throw this from a service to choose the delay before its next attempt, up to 7 days. The failure uses an attempt like any other.
- * Any error with a numeric `retryAfterMs` works as well.
+ * Any error with a numeric `retryAfterMs` works as well. In an outbox, `retryAfter` can only lengthen the backoff.
  */
 export class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";
@@ -50,7 +53,13 @@ export class RetryAfterError extends Error {
     const text = String(retryAfter).trim();
     this.retryAfterMs = retryAfterMs ?? (SECONDS.test(text) ? Number(text) * 1_000 : undefined);
     this.retryAt = isDate(retryAfter) ? retryAfter : parseDate(text);
+    Object.defineProperty(this, FROM_HEADER, { value: typeof retryAfterMs !== "number" });
   }
+}
+
+/** Whether the delay that a thrown value requests is that of a `Retry-After` header, rather than one that the code chose. */
+export function isRetryAfterHeader(error: unknown): boolean {
+  return (error as { readonly [FROM_HEADER]?: unknown } | null | undefined)?.[FROM_HEADER] === true;
 }
 
 /** The retry delay in milliseconds that a thrown value requests, if any. */

@@ -20,7 +20,7 @@ export class RowUnreadableError extends SagascopeError {
   }
 }
 
-/** Throw this from a queue's handler or a table relay's `publish` to reject a message, so that it is not retried. */
+/** Throw this from a queue's handler or a table relay's `publish` to dead-letter a message without a retry, unless `onPoison` is `block`. */
 export class MessageRejectedError extends SagascopeError {
   readonly code = "MESSAGE_REJECTED";
   readonly fault = "message";

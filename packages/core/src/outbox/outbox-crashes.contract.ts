@@ -55,7 +55,8 @@ export function outboxCrashesContract(options: OutboxContractOptions): void {
         await passTime(LEASE_MS);
         if (run < RUNS) written.push(`new ${run}`);
         if (run < RUNS) await addTexts([`new ${run}`]);
-        if (crashes === 3) expect(delivered).toEqual(expect.arrayContaining(["a", "b", "c", "d"]));
+        // Two crashes make suspects of all, and the poison message is the first to run alone.
+        if (crashes === 4) expect(delivered).toEqual(expect.arrayContaining(["a", "b", "c", "d"]));
       }
 
       expect(crashes).toBe(DELIVERIES_MAX);
@@ -63,7 +64,7 @@ export function outboxCrashesContract(options: OutboxContractOptions): void {
       expect(await look(poisonId)).toMatchObject({ state: "dead", attempts: 0 });
       expect(await bench().first.stats()).toMatchObject({ pending: 0, dead: 1 });
       expect([...new Set(delivered)].sort()).toEqual(written.sort());
-      for (const [text, count] of tries) if (text !== POISON) expect(count).toBeLessThanOrEqual(2);
+      for (const [text, count] of tries) if (text !== POISON) expect(count).toBeLessThanOrEqual(3);
       for (const id of neighbours) expect((await look(id))?.state ?? "delivered").toBe("delivered");
     });
   });

@@ -145,7 +145,7 @@ export function createQueueSubscriber<Body>(
     const rows = await claim(limit);
     const waitMs = poll.after(rows.length, limit);
     if (rows.length === 0) return { found: 0, waitMs };
-    const plan = planClaim(order === "strict" ? toRuns(rows) : rows.map((row) => [row]));
+    const plan = planClaim(order === "strict" ? toRuns(rows) : rows.map((row) => [row]), settings);
     const { together, back, reclaimCount } = withoutAlone(plan); // `tryAlone` claims the suspects again
     back.forEach(line.add);
     if (back.length > 0) await line.flush();

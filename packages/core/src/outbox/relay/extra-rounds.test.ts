@@ -68,7 +68,7 @@ describe("a running relay with a busy key", () => {
   });
 
   it("runs a suspected poison message only when nothing else is in flight", async () => {
-    const { add, relay, started, release, run, outbox } = busyRelay();
+    const { add, relay, started, release, run, outbox } = busyRelay({ deliveriesMax: 2 });
     add(["suspect"]);
     await outbox.storage.claim({ owner: "crashed", limit: 1, leaseMs: 60, order: "strict" });
     add(["slow"], { key: "busy" });

@@ -35,8 +35,10 @@ describe("a relay handling failures in a batch", () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["bad", "good", "fine"]);
     const claim = { owner: "dying", limit: 1, leaseMs: 1_000, order: "strict" } as const;
-    await outbox.storage.claim(claim);
-    clock.advance(1_000);
+    for (let crashes = 0; crashes < 2; crashes += 1) {
+      await outbox.storage.claim(claim);
+      clock.advance(1_000);
+    }
     const settledBefore: number[] = [];
     const isDelivered = ({ status }: { readonly status: string }) => status === "delivered";
     const one = relay({

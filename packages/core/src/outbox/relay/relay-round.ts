@@ -173,13 +173,13 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
       if (rows.length < batchSize) options.onCaughtUp();
       if (rows.length === 0) return EMPTY_ROUND;
       const round = beginRound(signal, startedAtMs);
-      const plan = planClaim(toRuns(rows));
+      const plan = planClaim(toRuns(rows), settings);
       await work(rows, plan, round);
       let claimed = rows.length - plan.back.length;
       for (let left = plan.reclaimCount; left > 0 && !round.crew.isStopping(); left -= 1) {
         const one = await claim(1);
         if (one.length === 0) break;
-        await work(one, planClaim([one]), round);
+        await work(one, planClaim([one], settings), round);
         claimed += 1;
       }
       return round.end(claimed);
@@ -189,7 +189,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
       const rows = await claim(batchSize);
       if (rows.length === 0) return { claimed: 0, finished: Promise.resolve() };
       const round = beginRound(signal, startedAtMs);
-      const plan = withoutAlone(planClaim(toRuns(rows)));
+      const plan = withoutAlone(planClaim(toRuns(rows), settings));
       const claimed = rows.length - plan.back.length;
       const finished = work(rows, plan, round);
       if (claimed > 0) return { claimed, finished: finished.then(() => void round.end(claimed)) };

@@ -1,6 +1,7 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
-import { isNonRetryable, retryAfterMsOf } from "../../kernel/retry-errors.ts";
+import { isError } from "../../kernel/realm.ts";
+import { isNonRetryable, isRetryAfterHeader, retryAfterMsOf } from "../../kernel/retry-errors.ts";
 import { MessageRejectedError } from "../errors.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
@@ -42,12 +43,11 @@ export interface Failure {
 
 /**
  * Decide a failed message's outcome. An outage is retried and never counted as an attempt. If the retry strategy itself
- * throws, the message is retried. An error may rule out a retry, or replace the delay that the strategy chose.
+ * throws, the message is retried. A thrown error may ask for a delay or a dead letter, but it never releases a key that
+ * `block` holds, and never makes `drop` delete a message early.
  */
 export function decideFailure(row: ClaimedRow, failure: Failure, policy: FailurePolicy): Outcome {
-  const { error, failingForMs } = failure;
-  const isRejection = error instanceof MessageRejectedError || isNonRetryable(error);
-  const permanentReason = failure.permanentReason ?? (isRejection ? "rejected" : undefined);
+  const { error, permanentReason, failingForMs } = failure;
   if (permanentReason !== undefined) {
     return applyPoisonPolicy(
       row,
@@ -55,22 +55,30 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
       policy,
     );
   }
+  const { longestWaitMs, onPoison } = policy;
+  if (onPoison !== "block" && (error instanceof MessageRejectedError || isNonRetryable(error))) {
+    const isResolved = onPoison === "skip";
+    return { kind: "dead", row, reason: "rejected", error, counts: true, isResolved };
+  }
   const attempts = row.attempts + 1;
-  const { longestWaitMs } = policy;
   let delayMs: number | undefined;
   try {
     delayMs = checkDelay(policy.retry({ attempts, error, failingForMs }));
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
-  const askedMs = retryAfterMsOf(error, new Date());
+  const isOutage = isInfrastructureError(error) || policy.isOutage?.(error);
+  const cause = isOutage && isError(error) ? error.cause : undefined;
+  const askedMs = retryAfterMsOf(error, new Date()) ?? retryAfterMsOf(cause, new Date());
   // Where no attempt limit ends the retries, an error may only lengthen the delay.
   const atLeast = (ms: number) => Math.max(ms, askedMs ?? 0);
-  if (isInfrastructureError(error) || policy.isOutage?.(error)) {
+  if (isOutage) {
     return { kind: "retry", row, delayMs: atLeast(delayMs ?? longestWaitMs), error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {
-    return { kind: "retry", row, delayMs: askedMs ?? delayMs, error, counts: true };
+    // A header that replaced the backoff would let the destination use up all attempts within seconds.
+    const exactMs = isRetryAfterHeader(error) ? undefined : askedMs;
+    return { kind: "retry", row, delayMs: exactMs ?? atLeast(delayMs), error, counts: true };
   }
   return applyPoisonPolicy(
     row,
@@ -93,7 +101,7 @@ function applyPoisonPolicy(
   },
   { onPoison, longestWaitMs }: FailurePolicy,
 ): Outcome {
-  const isRejected = why.reason === "rejected"; // the handler ruled out a retry, so `block` does not apply
+  const isRejected = why.reason === "rejected"; // the handler has settled it, so `block` does not apply
   switch (isRejected && onPoison === "block" ? "dead_letter" : onPoison) {
     case "block":
       return { kind: "retry", row, delayMs: longestWaitMs, error: why.error, counts: why.counts };

@@ -1,4 +1,5 @@
 import type { ClaimedRow } from "../outbox-storage.ts";
+import type { FailurePolicy } from "./decide-failure.ts";
 import type { Outcome } from "./outcome.ts";
 
 /**
@@ -6,6 +7,8 @@ import type { Outcome } from "./outcome.ts";
  * first.
  */
 export const REPEAT_SUSPECT_DELAY_MS = 5_000;
+
+type DeliveryLimit = Pick<FailurePolicy, "deliveriesMax" | "onPoison">;
 
 /** How to process the messages of one claim. */
 export interface ClaimPlan {
@@ -22,13 +25,16 @@ export interface ClaimPlan {
 /**
  * Plan how to process a claim. A suspected poison message runs alone, after the other messages are settled, and the
  * messages after it in its sequence wait with it. A poison message therefore uses up only its own deliveries, plus at
- * most one delivery of each message that was not yet a suspect.
+ * most two deliveries of each message that was not yet a suspect.
  *
  * @param runs - sequences of messages that must stay in order
  */
-export function planClaim(runs: readonly (readonly ClaimedRow[])[]): ClaimPlan {
+export function planClaim(
+  runs: readonly (readonly ClaimedRow[])[],
+  limit: DeliveryLimit,
+): ClaimPlan {
   const cut = runs.map((run) => {
-    const at = run.findIndex((row) => crashCount(row) > 0);
+    const at = run.findIndex((row) => isSuspect(row, limit));
     return at < 0 ? [run, []] : [run.slice(0, at), run.slice(at)];
   });
   const together = cut.flatMap(([fresh = []]) => (fresh.length === 0 ? [] : [fresh]));
@@ -60,6 +66,25 @@ export function withoutAlone(plan: ClaimPlan): ClaimPlan {
     back: [...back, { kind: "untried", row }],
     reclaimCount: reclaimCount + 1,
   };
+}
+
+/**
+ * How many more times a message may be claimed after this claim; negative once it is over the limit. `block` retries
+ * forever, so there only crashes count.
+ */
+export function deliveriesLeft(
+  row: ClaimedRow,
+  { deliveriesMax, onPoison }: DeliveryLimit,
+): number {
+  return deliveriesMax - (onPoison === "block" ? crashCount(row) + 1 : row.deliveries);
+}
+
+/**
+ * One crash is no evidence, since any kill leaves every claimed message with one. It suffices only for a message's last
+ * delivery, which another message's crash must not use.
+ */
+function isSuspect(row: ClaimedRow, limit: DeliveryLimit): boolean {
+  return crashCount(row) >= (deliveriesLeft(row, limit) > 0 ? 2 : 1);
 }
 
 /** The number of earlier claims that were never settled, presumably because of a crash. */

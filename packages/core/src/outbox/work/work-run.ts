@@ -6,6 +6,7 @@ import type { ClaimedRow } from "../outbox-storage.ts";
 import { readClaimed } from "../read-claimed.ts";
 import { decideFailure, type FailurePolicy } from "./decide-failure.ts";
 import type { Outcome } from "./outcome.ts";
+import { deliveriesLeft } from "./suspects.ts";
 
 /** A handler's result. */
 export type Verdict =
@@ -74,7 +75,7 @@ async function workOne<Body>(row: ClaimedRow, crew: MessageRunContext<Body>): Pr
   if (crew.isStopping()) return { kind: "untried", row };
   const { deliveriesMax } = policy;
   const { failingForMs } = row;
-  if (row.deliveries > deliveriesMax) {
+  if (deliveriesLeft(row, policy) < 0) {
     const error = new DeliveriesSpentError(row.deliveries, deliveriesMax);
     return decideFailure(row, { error, permanentReason: "max_deliveries", failingForMs }, policy);
   }
