@@ -1,20 +1,71 @@
+import { InvalidConfigError } from "../../../../kernel/errors.ts";
+import { groupBy } from "../../../../kernel/group-by.ts";
 import type { Sql } from "../../sql.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { idInHeaders } from "./row-values.ts";
 
-/** The row ids of the dead letters whose consumers received one of `messageIds`. This lookup has no index. */
+interface LetterIds {
+  readonly id: string;
+  /** The id that its consumers received. */
+  readonly messageId: string;
+  readonly isOpen: boolean;
+}
+
+/**
+ * The row ids of the dead letters that `ids` select. Only `by: "id"` avoids a scan of the dead letters.
+ *
+ * @throws {InvalidConfigError} if `by` is invalid, or is missing and an id fits two dead letters
+ */
 export async function findLetterRows(
   sql: Sql,
-  { table, deadLetterTable, columns: c }: OutboxTable,
-  messageIds: readonly string[],
+  { table, deadLetterTable, columns: c, idType }: OutboxTable,
+  ids: readonly string[],
+  { by, withResolved }: { readonly by: string | undefined; readonly withResolved: boolean },
 ): Promise<readonly string[]> {
-  if (messageIds.length === 0) return [];
+  if (by !== undefined && by !== "id" && by !== "messageId")
+    throw new InvalidConfigError("by", `must be 'id' or 'messageId', got '${by}'`);
+  if (by === "id" || ids.length === 0) return ids;
+  const given = ids.map(String);
+  const asRowId = (id: string): string => (idType === "uuid" ? id.toLowerCase() : id);
   const isDead = deadLetterTable === undefined ? `o.${c.status} = 'dead'` : "true";
-  const rows = await sql.query<{ readonly id: string }>(
+  const resolvedAt = deadLetterTable === undefined ? c.settledAt : "resolved_at";
+  const letters = await sql.query<LetterIds>(
     "find outbox dead letters",
-    `SELECT o.${c.id}::text AS id FROM ${deadLetterTable ?? table} o
-     WHERE ${isDead} AND coalesce(${idInHeaders(`o.${c.headers}`)}, o.${c.id}::text) = ANY ($1::text[])`,
-    [messageIds],
+    `SELECT * FROM (
+       SELECT o.${c.id}::text AS id, coalesce(${idInHeaders(`o.${c.headers}`)}, o.${c.id}::text) AS "messageId",
+              o.${resolvedAt} IS NULL AS "isOpen"
+       FROM ${deadLetterTable ?? table} o WHERE ${isDead}) l
+     WHERE ("messageId" = ANY ($1::text[]) OR id = ANY ($2::text[])) AND ("isOpen" OR $3::boolean)`,
+    [given, by === undefined ? given.map(asRowId) : [], withResolved],
   );
-  return rows.map(({ id }) => id);
+  return (by === undefined ? selectByEitherId(given, letters, asRowId) : letters).map(
+    ({ id }) => id,
+  );
+}
+
+/** One dead letter for each id that fits any. A serial row id can be the id that another message's publisher chose. */
+function selectByEitherId(
+  ids: readonly string[],
+  letters: readonly LetterIds[],
+  asRowId: (id: string) => string,
+): readonly LetterIds[] {
+  const byRow = groupBy(letters, ({ id }) => id);
+  const byMessage = groupBy(letters, ({ messageId }) => messageId);
+  const readings = ids
+    .map((id) => ({ id, rows: byRow.get(asRowId(id)) ?? [], messages: byMessage.get(id) ?? [] }))
+    .filter(({ rows, messages }) => rows.length + messages.length > 0);
+  const rows = new Set(readings.flatMap((reading) => reading.rows));
+  // The row ids of a listing are not ambiguous if reading them as message ids would select no further dead letter.
+  if (readings.every((reading) => reading.rows.length > 0) && rows.size === letters.length)
+    return letters;
+  return readings.flatMap(({ id, rows, messages }) => {
+    const fitting = [...new Set([...rows, ...messages])];
+    // A message that was replayed and failed again can have left a resolved dead letter too.
+    const open = new Set(fitting.filter(({ isOpen }) => isOpen).map(({ messageId }) => messageId));
+    const current = fitting.filter(({ isOpen, messageId }) => isOpen || !open.has(messageId));
+    if (current.length === 1) return current;
+    const rowIds = current.map((letter) => letter.id).join(", ");
+    const problem = `must be 'id' or 'messageId', because '${id}' fits the dead letters in rows ${rowIds}`;
+    throw new InvalidConfigError("by", problem);
+  });
 }

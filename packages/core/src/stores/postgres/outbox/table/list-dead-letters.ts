@@ -7,7 +7,7 @@ import { idInHeaders, pastTime } from "./row-values.ts";
 
 /** A dead-lettered message, without its body. */
 export interface OutboxLetterView {
-  /** The row's id, which `requeueDeadLetters` and `resolveDeadLetters` take by default. */
+  /** The row's id, which changes with each replay. */
   readonly id: string;
   /** The id that consumers receive. It differs from `id` if the publisher chose it, or after a replay. */
   readonly messageId?: string;

@@ -1,4 +1,3 @@
-import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import { newId } from "../../../../kernel/ids.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
@@ -11,9 +10,10 @@ import { headersWithId } from "./row-values.ts";
 /**
  * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key. Each keeps its message id.
  *
- * @param ids - row ids, the `id` of `listDeadLetters`; any that is not a dead letter is ignored
- * @param options - with `by: "messageId"`, `ids` are the ids that consumers received, and each selects every dead letter that has it
+ * @param ids - the ids that consumers received, or row ids, the `id` of `listDeadLetters`; any that is not a dead letter is ignored
+ * @param options - `by` says which kind `ids` are. With `"messageId"`, each selects every dead letter that has it.
  * @returns the number requeued
+ * @throws {InvalidConfigError} without `by`, if an id fits two dead letters; nothing is then requeued
  */
 export async function requeueDeadLetters(
   target: Sql | Transaction,
@@ -22,7 +22,7 @@ export async function requeueDeadLetters(
   options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  const rowIds = await rowIdsOf(sql, outbox, ids, options.by);
+  const rowIds = await findLetterRows(sql, outbox, ids, { by: options.by, withResolved: true });
   if (rowIds.length === 0) return 0;
   const rows = await sql.query(
     "requeue dead letters",
@@ -35,9 +35,10 @@ export async function requeueDeadLetters(
 /**
  * Mark dead letters as resolved. They are kept, but no longer counted.
  *
- * @param ids - row ids, the `id` of `listDeadLetters`; any that is not an open dead letter is ignored
- * @param options - with `by: "messageId"`, `ids` are the ids that consumers received, and each selects every dead letter that has it
+ * @param ids - the ids that consumers received, or row ids, the `id` of `listDeadLetters`; any that is not an open dead letter is ignored
+ * @param options - `by` says which kind `ids` are. With `"messageId"`, each selects every dead letter that has it.
  * @returns the number resolved
+ * @throws {InvalidConfigError} without `by`, if an id fits two dead letters; nothing is then resolved
  */
 export async function resolveDeadLetters(
   target: Sql | Transaction,
@@ -46,19 +47,8 @@ export async function resolveDeadLetters(
   options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  return resolveLetterRows(sql, outbox, await rowIdsOf(sql, outbox, ids, options.by));
-}
-
-/** The caller says which kind `ids` are, because one dead letter's row id can be another's message id. */
-async function rowIdsOf(
-  sql: Sql,
-  outbox: OutboxTable,
-  ids: readonly string[],
-  by = "id",
-): Promise<readonly string[]> {
-  if (by === "id") return ids;
-  if (by === "messageId") return findLetterRows(sql, outbox, ids);
-  throw new InvalidConfigError("by", `must be 'id' or 'messageId', got '${by}'`);
+  const rowIds = await findLetterRows(sql, outbox, ids, { by: options.by, withResolved: false });
+  return resolveLetterRows(sql, outbox, rowIds);
 }
 
 /** Like {@link resolveDeadLetters}, for row ids only. */
