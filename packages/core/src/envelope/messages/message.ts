@@ -9,7 +9,10 @@ import { encodeBody } from "./encode-body.ts";
 export const CONTENT_TYPE_HEADER = "content-type";
 /** The header that holds a message's correlation id. Every message has it. */
 const CORRELATION_HEADER = "correlation_id";
-/** The property in which a message records an id that its creator did not choose. Spreading a message copies it. */
+/**
+ * Records an id that a message's creator did not choose. It is a hidden property of the message's `text` function, so
+ * that a spread copy keeps it, and a comparison of the fields does not see it.
+ */
 const GENERATED_ID = Symbol.for("sagascope.generatedId");
 
 /** A queue or broker message: a byte payload, string headers and an ordering key. */
@@ -75,16 +78,17 @@ export function createMessage(fields: NewMessage, mintId: MintId = newId): Messa
   if (!hasHeader(headers, CORRELATION_HEADER)) {
     addHeader(headers, CORRELATION_HEADER, fields.correlationId ?? mintId());
   }
+  const text = (): string => decodeUtf8(payload);
+  if (fields.id === undefined) Object.defineProperty(text, GENERATED_ID, { value: id });
   return {
     id,
-    ...(fields.id === undefined && { [GENERATED_ID]: id }),
     topic,
     ...(key === undefined ? {} : { key }),
     payload,
     headers: Object.freeze(headers),
     attempts,
     ...(createdAt === undefined ? {} : { createdAt }),
-    text: () => decodeUtf8(payload),
+    text,
     json: () =>
       parseExact(
         decodeUtf8(payload),
@@ -109,9 +113,10 @@ export function createMessages(
 /** The id that a message's creator chose; undefined if it has none, or a generated one. */
 export function chosenIdOf(message: {
   readonly id?: string;
-  readonly [GENERATED_ID]?: string;
+  readonly text?: (() => string) & { readonly [GENERATED_ID]?: string };
 }): string | undefined {
-  return message.id === message[GENERATED_ID] ? undefined : String(message.id ?? "") || undefined;
+  const { id, text } = message;
+  return id === text?.[GENERATED_ID] ? undefined : String(id ?? "") || undefined;
 }
 
 function addHeader(headers: Record<string, string>, name: string, value: string | undefined): void {

@@ -7,7 +7,7 @@ import { createEnvelope } from "../create-envelope.ts";
 import { encodeEnvelope } from "../encode-envelope.ts";
 import { EnvelopeCorruptError, EnvelopeTooLargeError } from "../errors.ts";
 import { envelopeOfMessage, messageOf } from "./envelope-message.ts";
-import { createMessage, createMessages } from "./message.ts";
+import { chosenIdOf, createMessage, createMessages } from "./message.ts";
 
 const golden = readGolden<{ cases: Record<string, unknown>[] }>("faststream_vectors").cases;
 /** The expected behaviour that faststream-outbox's test vectors record for a case. */
@@ -21,6 +21,14 @@ class Order {
 const text = (payload: Uint8Array) => Buffer.from(payload).toString("utf8");
 
 describe("createMessage", () => {
+  it.each([undefined, "o-1"])("makes a message that equals its fields, with the id %s", (id) => {
+    const message = createMessage({ topic: "t", body: {}, id });
+    expect(message).toStrictEqual(Object.fromEntries(Object.entries(message)));
+    const copy = { ...message, delayMs: 5, headers: {} };
+    expect([copy.id, chosenIdOf(copy)]).toEqual([message.id, id]);
+    expect(chosenIdOf({ ...copy, id: "o-2" })).toBe("o-2");
+  });
+
   it("stores bytes as they are, and text and JSON as UTF-8 [ENV-49][ENV-52]", () => {
     const bytes = new Uint8Array([0, 0x72, 0xff]);
     const message = createMessage({ topic: "t", body: bytes });
