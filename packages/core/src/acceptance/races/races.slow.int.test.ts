@@ -67,7 +67,8 @@ describe("a repair that crosses another writer ends as if one had followed the o
   });
   afterAll(() => backend.close());
 
-  for (const trouble of TROUBLES.filter((_, at) => at % SLICE.count === SLICE.index)) {
+  const troubles = TROUBLES.filter((_, at) => at % SLICE.count === SLICE.index);
+  for (const trouble of troubles) {
     const wanted = listCells(trouble).filter(isWanted);
     if (wanted.length === 0) continue;
     it(trouble.name, async () => {
@@ -84,7 +85,7 @@ describe("a repair that crosses another writer ends as if one had followed the o
   it("has raced every state, command and writer, at the port and inside a transaction", () => {
     const raced = verdicts.filter(({ races }) => races.length > 0).map(({ cell }) => cell);
     expect(raced).not.toEqual([]);
-    if (chosen !== undefined || SLICE.count > 1) return;
+    if (chosen !== undefined) return;
     const found = raced.flatMap(({ name, moves, writer }) => [
       name,
       name.replace(/( in a child)? \/.*/, ""),
@@ -93,15 +94,13 @@ describe("a repair that crosses another writer ends as if one had followed the o
       writer,
     ]);
     const kinds = [...COMMANDS, ...WRITERS].map(({ kind }) => kind);
-    const states = TROUBLES.flatMap(({ name, isInChild }) => (isInChild ? [] : name));
+    // A slice requires its own states and sample cells. The whole sample has every kind, so the slices together do too.
     const required = [
-      ...SAMPLE,
-      ...states,
-      ...kinds,
-      "job",
-      "command",
-      "relative's command",
-      "hand-over",
+      ...SAMPLE.filter((cell) => troubles.some(({ name }) => cell.startsWith(`${name} / `))),
+      ...troubles.map(({ name }) => name.replace(" in a child", "")),
+      ...(SLICE.count > 1
+        ? []
+        : [...SAMPLE, ...kinds, "job", "command", "relative's command", "hand-over"]),
     ];
     expect(required.filter((one) => !found.includes(one))).toEqual([]);
     expect(verdicts.some(({ races }) => races.some(({ isInside }) => isInside))).toBe(true);
