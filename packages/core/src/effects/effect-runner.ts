@@ -24,6 +24,7 @@ import { noteLate } from "./record-late.ts";
 import { isPoisonCall, policyOf, runCall, unknownVersionOf } from "./run-call.ts";
 import type { EffectRunnerDependencies } from "./runner-dependencies.ts";
 import { createRunningCallbacks } from "./running-callbacks.ts";
+import { createSlotTurns, type SlotTurns } from "./slot-turns.ts";
 import { createSuspectCalls, isSuspectCall } from "./suspect-calls.ts";
 import { createWaitingCalls } from "./waiting-calls.ts";
 
@@ -36,6 +37,9 @@ export interface EffectRunner extends EffectCalls {
   /** The number of calls that run or wait for a slot. */
   activeCount(): number;
   readonly backlog: Pick<CallBacklog, "written" | "beginClaim">;
+  readonly turns: Pick<SlotTurns, "serve" | "reserve" | "release">;
+  /** Start up to `slots` of the calls that wait in memory, in their turn. @returns how many were started */
+  startWaiting(slots: number): number;
   /** Whether calls wait in the store for which there is room now. */
   shouldClaim(): boolean;
   /** Report to the store which limited calls have been sent or have ended; call it before each claim. */
@@ -159,8 +163,22 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     return Math.min(freeSlots(), memory.roomFor(need));
   };
 
+  const turns = createSlotTurns({
+    limits: deps.limits ?? [],
+    freeSlots,
+    roomOf: room,
+    onRelease: () => pump(),
+    onServed: () => askForBacklog(),
+  });
+
+  /** While the worker awaits results, it asks for no claim that could use a reserved slot. */
+  const hasUnreservedSlot = (): boolean =>
+    freeSlots() > (memory.awaitsResults() ? 0 : turns.reservedSlots());
+
   const shouldClaim = (): boolean =>
-    ((backlog.hasMore(false) && room() > 0) || (backlog.hasMore(true) && room(LARGE_QUEUE) > 0)) &&
+    ((backlog.hasMore(false) && room() > 0) ||
+      (backlog.hasMore(true) && room(LARGE_QUEUE) > 0) ||
+      turns.shouldServe()) &&
     !memory.awaitsResults();
 
   const askForBacklog = (): void => {
@@ -203,6 +221,12 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     return backlog.isAhead(isLarge) || isWaitingFull() || waiting.count() >= WAITING_MAX;
   };
 
+  /** A limited call was claimed in its limit's turn, so it follows only the waiting calls of its own instance. */
+  const mayPassWaiting = (effect: EffectRecord, isLarge: boolean): boolean =>
+    waiting.count() === 0 ||
+    waitsInStore(effect, isLarge) ||
+    (effect.permitId !== undefined && !waiting.hasCallOf(effect));
+
   const launchOrQueue = (effect: EffectRecord): void => {
     if (endsWithoutAttempt(effect) && !suspects.isAlone()) return void launch(effect);
     const bytes = estimateBytes(effect.call);
@@ -213,9 +237,10 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     if (isLarge || effect.queue === LARGE_QUEUE) needs.set(LARGE_QUEUE, need);
     // Sagas that have begun finish first, unless slots are short too: small calls that wait for one must get it.
     const isFirst = isLarge && memory.continuesSaga(effect) && running.size < deps.concurrency / 2;
-    const overtakes = effect.token === "1" && backlog.isAhead(isLarge) && !isFirst;
+    const overtakes =
+      effect.token === "1" && ((backlog.isAhead(isLarge) && !isFirst) || !hasUnreservedSlot());
     const mayStart = freeSlots() > 0 && memory.roomFor(need) > 0;
-    if (mayStart && !overtakes && (waiting.count() === 0 || waitsInStore(effect, isLarge)))
+    if (mayStart && !overtakes && mayPassWaiting(effect, isLarge))
       return void launch(effect, bytes);
     if (waitsInStore(effect, isLarge)) backlog.add(effect, isLarge);
     else waiting.push(effect, bytes);
@@ -223,6 +248,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
   };
 
   const launch = (effect: EffectRecord, bytes = estimateBytes(effect.call)): Promise<void> => {
+    if (effect.permitId === undefined) turns.noteUnlimitedStart();
     const freeMemory = memory.begin(effect, bytes);
     const controller = new CallControl();
     const ended = runCall(callDeps, effect, controller)
@@ -242,12 +268,15 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     return ended;
   };
 
+  /** @returns whether a call that waits in memory fitted */
+  const launchNext = (): boolean => {
+    const next = waiting.shift(fits);
+    if (next !== undefined) void launch(next.effect, next.bytes);
+    return next !== undefined;
+  };
+
   const pump = (): void => {
-    while (waiting.count() > 0 && freeSlots() > 0) {
-      const next = waiting.shift(fits);
-      if (next === undefined) return;
-      void launch(next.effect, next.bytes);
-    }
+    while (waiting.count() > 0 && hasUnreservedSlot()) if (!launchNext()) return;
   };
 
   /** An aborted call that ignores its signal stays in `running` until its timeout, too long for a suspect to wait. */
@@ -357,6 +386,12 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
       return hasBacklog ? holdings : { ...holdings, spareBytes: 0 };
     },
     backlog,
+    turns,
+    startWaiting(slots) {
+      let count = 0;
+      while (count < slots && freeSlots() > 0 && launchNext()) count += 1;
+      return count;
+    },
     shouldClaim,
     reportLimited: admission.report,
 

@@ -6,6 +6,7 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
+import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { CallAdmission } from "./call-admission.ts";
 import type { CallLog } from "./call-log.ts";
 import type { MailboxDependencies } from "./callback-mailboxes.ts";
@@ -33,6 +34,8 @@ export interface EffectRunnerDependencies {
   readonly findOpenCalls: MailboxDependencies["findOpenCalls"];
   readonly logger: Logger;
   readonly concurrency: number;
+  /** The limits whose calls take turns with the others for free slots. */
+  readonly limits?: readonly ServiceLimit[];
   /** The worker's memory for work in flight; see `CallMemory`. Unlimited if absent. */
   readonly inFlightBytes?: number | undefined;
   /** The calls whose results are not committed yet. */

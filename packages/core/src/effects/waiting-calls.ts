@@ -1,4 +1,5 @@
 import { laneKey } from "../planner/work/work.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
 interface Waiting {
@@ -12,6 +13,7 @@ export interface WaitingCalls {
   /** Take the first call that fits, and that follows no other call of its instance. */
   shift(fits: (effect: EffectRecord, bytes: number) => boolean): Waiting | undefined;
   remove(isMeant: (effect: EffectRecord) => boolean): readonly EffectRecord[];
+  hasCallOf(instance: InstanceKey): boolean;
   effects(): readonly EffectRecord[];
   count(): number;
   bytes(): number;
@@ -46,6 +48,8 @@ export function createWaitingCalls(): WaitingCalls {
       }
       return removed;
     },
+    hasCallOf: ({ machineId, subject }) =>
+      waiting.some(({ effect }) => effect.subject === subject && effect.machineId === machineId),
     effects: () => waiting.map(({ effect }) => effect),
     count: () => waiting.length,
     bytes: () => total,

@@ -1,3 +1,4 @@
+import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
 import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts";
@@ -8,7 +9,6 @@ import { LARGE_QUEUE } from "../ports/call-limits.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
-import { claimLimitedCalls } from "./calls/limited-calls.ts";
 import { createEngineParts, type EngineParts, type EnginePartsOptions } from "./engine-parts.ts";
 import { announceLetters } from "./outputs/announce-letters.ts";
 import { followStoreClock } from "./time/store-clock.ts";
@@ -70,6 +70,7 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
   const effects = lost.startThrough(
     createEffectRunner({
       ...calls,
+      limits,
       heldEffectIds,
       env: parts.env,
       prepareCharts: parts.prepareCharts,
@@ -90,17 +91,34 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
   const claimStored = async (shards: readonly number[]): Promise<number> => {
     await effects.backlog.written();
     const noteClaim = effects.backlog.beginClaim();
-    const admitted = await claimLimitedCalls(stores.effects, effects, limits, claimIn, bytesMax);
-    const room = effects.room();
-    if (room === 0) return admitted;
-    const largeRoom = effects.room(LARGE_QUEUE);
-    const claimed = await stores.effects.claimEffects(shards, room, limits, bytesMax, largeRoom);
-    noteClaim({
-      isFull: claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
-      isLargeFull: claimed.filter(({ queue }) => queue === LARGE_QUEUE).length >= largeRoom,
+    if (limits.length > 0) await effects.reportLimited();
+    return effects.turns.serve({
+      async limited(limit, slots) {
+        const claimed = await claimLimitedFrom(stores.effects, limit, slots, claimIn, bytesMax);
+        effects.start(claimed);
+        return claimed.length;
+      },
+      async unlimited(slots) {
+        const started = effects.startWaiting(slots);
+        const room = Math.min(slots - started, effects.room());
+        if (room === 0) return started;
+        const largeRoom = Math.min(room, effects.room(LARGE_QUEUE));
+        const claimed = await stores.effects.claimEffects(
+          shards,
+          room,
+          limits,
+          bytesMax,
+          largeRoom,
+        );
+        noteClaim({
+          isFull:
+            claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
+          isLargeFull: claimed.filter(({ queue }) => queue === LARGE_QUEUE).length >= largeRoom,
+        });
+        effects.start(claimed);
+        return started + claimed.length;
+      },
     });
-    effects.start(claimed);
-    return admitted + claimed.length;
   };
 
   // Until its lease is given up, a waiting call looks to the store like a running one, whose timeout may fire.

@@ -217,11 +217,17 @@ export function createEngineWith(
     await effects.releaseCallbacksOutside(shards.held());
   };
   const claimEffects = async (): Promise<void> => {
-    // After an outage our own leases may have expired. Renew them first, so that we do not claim our own running calls
-    // again.
-    if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
-    await startLostCalls();
-    if (shards.held().length > 0) await claimCalls(shards.held());
+    try {
+      // After an outage our own leases may have expired. Renew them first, so that we do not claim our own running calls
+      // again.
+      if (performance.now() - renewedAtMs > timings.effectLeaseMs / 2) await renewEffects();
+      await startLostCalls();
+      if (shards.held().length > 0) await claimCalls(shards.held());
+      else effects.turns.release();
+    } catch (error) {
+      effects.turns.release();
+      throw error;
+    }
   };
   const claims: PeriodicTask = every(
     timings.claimMs,

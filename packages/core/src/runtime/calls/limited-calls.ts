@@ -1,32 +1,6 @@
 import type { BatchResult } from "../../dispatcher/batches/batch-result.ts";
-import { claimLimitedFrom } from "../../effects/claim-limited.ts";
-import type { EffectRunner } from "../../effects/effect-runner.ts";
-import type { EffectStore } from "../../ports/engine-store.ts";
 import { itemSettlementsOf } from "../../ports/item-groups.ts";
 import type { ServiceLimit } from "../../projects/service-limits.ts";
-
-/**
- * Start as many calls of each limited service as its limit and this worker allow.
- *
- * @returns how many were started
- */
-export async function claimLimitedCalls(
-  store: EffectStore,
-  effects: Pick<EffectRunner, "room" | "start" | "reportLimited">,
-  limits: readonly ServiceLimit[],
-  onNext?: (delayMs: number) => void,
-  bytesMax?: number,
-): Promise<number> {
-  if (limits.length > 0) await effects.reportLimited();
-  let started = 0;
-  for (const limit of limits) {
-    const room = effects.room(limit);
-    const claimed = room === 0 ? [] : await claimLimitedFrom(store, limit, room, onNext, bytesMax);
-    effects.start(claimed);
-    started += claimed.length;
-  }
-  return started;
-}
 
 /** Whether a commit queued a call of a limited service, or ended one. */
 export function changesLimited(limits: readonly ServiceLimit[], result: BatchResult): boolean {

@@ -17,6 +17,7 @@ import { runCommand } from "../../operations/commands/run-command.ts";
 import { advanceJobs } from "../../operations/jobs/advance-jobs.ts";
 import { isToRelay, type Work } from "../../planner/work/work.ts";
 import { abortEnded } from "../calls/abort-ended.ts";
+import { changesLimited } from "../calls/limited-calls.ts";
 import type { EngineAssembly } from "../engine-assembly.ts";
 import type { EngineParts } from "../engine-parts.ts";
 import { promoteScheduled } from "../time/promote-scheduled.ts";
@@ -158,7 +159,7 @@ async function commit(
   tally: Tally,
   batch: readonly BatchWork[],
 ): Promise<void> {
-  const { parts, stores, lanes, stock, effects, nowMs, notify, loadBytesMax } = context;
+  const { parts, stores, lanes, stock, effects, limits, nowMs, notify, loadBytesMax } = context;
   const { env, prepareCharts } = parts;
   const offered = await offerRelays(parts, batch);
   const deps = { env, store: stores.lanes, prepareCharts, loadBytesMax, ...UNCACHED };
@@ -172,6 +173,9 @@ async function commit(
   }
   for (const work of outcome.leftOver ?? []) lanes.putBack(work, AT_ONCE);
   effects.start(outcome.effects);
+  // A round does not poll, so it would otherwise claim limited calls only after the calls in its memory had all ended.
+  if (effects.room() === 0 && outcome.results.some((result) => changesLimited(limits, result)))
+    effects.turns.reserve();
 }
 
 /** Publish the batch's relay deliveries, and return the batch with each of them replaced by its relay result. */
