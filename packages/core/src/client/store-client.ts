@@ -12,6 +12,7 @@ import { withLettersOfCauses } from "../ports/ledger-standing.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
+import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
 import { isSaga, stateOf } from "./instance-outcome.ts";
 import {
   cancelJson,
@@ -28,8 +29,6 @@ import { readTimeout, retryingLedgers, throwFailure, waitForStep } from "./waits
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
-/** The maximum length of a default correlation id, which is the limit for an indexed CloudEvents attribute. */
-const CORRELATION_MAX = 512;
 
 /**
  * The key of the option by which the console passes on a request's `traceparent`. It is a registered symbol, because a
@@ -64,8 +63,7 @@ export function createStoreClient(
     { type, data }: ClientEvent,
     { id, correlationId, [REQUEST_TRACE]: traceparent }: TracedOptions = {},
   ): Envelope => {
-    const correlationid =
-      correlationId ?? [...`${machineId}/${subject}`].slice(0, CORRELATION_MAX).join("");
+    const correlationid = correlationId ?? defaultCorrelationIdOf({ machineId, subject });
     const envelope = keepingNumbers(
       createEnvelope({ type, data, id, subject, correlationid, source: CLIENT_SOURCE }, sources),
     );

@@ -44,7 +44,7 @@ import { withSkipAnswers } from "./saga/skip-answers.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
 import { stateLetter } from "./state-letter.ts";
 import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";
-import { storedCorrelationOf } from "./work-correlation.ts";
+import { storedCorrelationOf, withSagaCorrelation } from "./work-correlation.ts";
 
 /** The cause of a step, recorded in its history row and in the causation of the events that it publishes. */
 export interface StepCause {
@@ -82,10 +82,11 @@ export function buildStepCommit(
   subject: string,
   instance: InstanceRecord | undefined,
   step: StepResult,
-  cause: StepCause,
+  givenCause: StepCause,
   settlements: readonly Settlement[],
   extras: StepExtras = {},
 ): StepCommit {
+  const cause = withSagaCorrelation(runtime, instance, givenCause);
   const { receipt, audit = [], unconfirmed, refusedRef, repeatedKeys } = extras;
   const { carried, parent, answers } = extras;
   const revision = (instance?.revision ?? 0) + 1;

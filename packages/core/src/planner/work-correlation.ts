@@ -1,10 +1,29 @@
 // A call or timer remembers the correlation id of its cause, so that an instance that serves many conversations
 // publishes each result in the right one.
+import { defaultCorrelationIdOf } from "../client/default-correlation-id.ts";
+import { parentOf } from "../ports/child-calls.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 
 interface Correlated {
   readonly correlationId?: string | undefined;
+}
+
+/**
+ * The cause as a step records it. A client's default id names no conversation, so a saga keeps its own id instead. That
+ * includes the default for its parent, which passes the id on when it cancels the saga.
+ */
+export function withSagaCorrelation<Cause extends { readonly correlationId: string }>(
+  { saga }: MachineRuntime,
+  instance: InstanceRecord | undefined,
+  cause: Cause,
+): Cause {
+  if (saga === undefined || instance === undefined) return cause;
+  if (cause.correlationId === instance.correlationId) return cause;
+  const isDefault = [instance, parentOf(instance.snapshot)].some(
+    (key) => key !== undefined && defaultCorrelationIdOf(key) === cause.correlationId,
+  );
+  return isDefault ? { ...cause, correlationId: instance.correlationId } : cause;
 }
 
 /**
