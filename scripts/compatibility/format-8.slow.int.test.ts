@@ -54,6 +54,8 @@ beforeAll(async () => {
     "UPDATE sagascope.alert_channel SET settings = regexp_replace(settings::text, 'http://[^/]+', $1)::json",
     `http://${RECEIVER_HOST}:${(receiver.address() as AddressInfo).port}`,
   );
+  // A sent notification is deleted after 90 days, and its open alert is then sent again. The fixture must not reach that age.
+  await rows("UPDATE sagascope.alert_notice SET ended_at = now() WHERE ended_at IS NOT NULL");
 });
 afterAll(() => receiver.close().closeAllConnections());
 
