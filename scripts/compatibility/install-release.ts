@@ -22,8 +22,8 @@ export interface InstalledRelease {
     settings: Settings,
   ): Promise<{ readonly code: number; readonly stdout: string; readonly stderr: string }>;
   /**
-   * Like `startWorker`. The project must import the engine by its package name. The release starts only on a database
-   * that it has migrated itself, and keeps running through later migrations.
+   * Like `startWorker`. The project must import the engine by its package name. A release up to 0.7.0 does not start
+   * on a newer schema, but keeps running through later migrations.
    */
   startWorker(
     databaseUrl: string,
@@ -31,7 +31,7 @@ export interface InstalledRelease {
     project: URL,
     settings?: Settings,
   ): WorkerProcess;
-  /** Delete the release's migration files, which a bundled worker lacks too. Its workers then start on a newer schema. */
+  /** Delete the release's migration files, which a bundled worker lacks too. A worker of 0.7.0 or older then starts on a newer schema. */
   dropMigrations(): void;
   /** Kill the release's workers, and delete the folder. */
   remove(): Promise<void>;

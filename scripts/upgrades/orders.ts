@@ -7,7 +7,7 @@ import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import type { Bank, Fault } from "./bank.ts";
 import { SERVICES } from "./shop-project.ts";
 
-const IN_FLIGHT_MAX = sized(12, 48);
+const IN_FLIGHT_MAX = sized(6, 48);
 /** Long enough for a command to outlast the crash of its worker. */
 const REPAIR_WAIT_MS = 240_000;
 

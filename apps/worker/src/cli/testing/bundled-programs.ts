@@ -26,6 +26,7 @@ const ENTRIES = [
   path.join(WORKER, "src/services/up/testing/fake-stack.ts"),
   path.join(WORKER, "../../scripts/faults/fault-project.ts"),
   path.join(WORKER, "../../scripts/faults/application.ts"),
+  path.join(WORKER, "../../scripts/upgrades/shop-project.ts"),
   ...readdirSync(PROJECTS)
     .filter((name) => name.endsWith("project.ts"))
     .map((name) => path.join(PROJECTS, name)),

@@ -1,35 +1,39 @@
+// An upgrade under load, a rollback and a second upgrade, judged by the bank's books.
 import { createRequire } from "node:module";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { createTestDatabase } from "@sagascope/core/testing";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { createOperator } from "../../apps/worker/src/services/operator/create-operator.ts";
 import type { Operator } from "../../apps/worker/src/services/operator/operator.ts";
 import {
   startWorker,
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { RELEASE } from "../../packages/core/src/kernel/release.ts";
+import { isReleaseBefore, RELEASE } from "../../packages/core/src/kernel/release.ts";
 import type { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
-import { migrate } from "../../prisma/src/migrate.ts";
-import { PREVIOUS_RELEASE } from "../compatibility/build-release.ts";
+import type { Release } from "../compatibility/build-release.ts";
 import { installRelease } from "../compatibility/install-release.ts";
 import { runCommand, SETTINGS } from "../compatibility/released-database.ts";
 import { awaitProgress, findStalls } from "../faults/progress.ts";
 import { startBank } from "./bank.ts";
+import { LATER_MIGRATION, migrateAhead } from "./migrate-ahead.ts";
 import { createOrders, KINDS } from "./orders.ts";
 
 const PROJECT = new URL("./shop-project.ts", import.meta.url);
+/** The first release that starts on a newer schema. It logs the migrations that it does not know. */
+const NEWER_SCHEMA_RELEASE: Release = "0.8.0";
 const BANK_LATENCY_MS = 50;
 const WORKER_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "5000", SAGASCOPE_SWEEP_MS: "1000" };
 /** The orders that start and settle on each set of workers. */
 const ORDERS_PER_STAGE = KINDS.length * sized(1, 20);
 
-it(`orders keep the bank's books right through an upgrade from ${PREVIOUS_RELEASE}, a rollback and a second upgrade`, {
-  timeout: sized(900_000, 2_400_000),
-}, async () => {
-  const previous = await installRelease(PREVIOUS_RELEASE);
+export const UPGRADE_TIMEOUT_MS: number = sized(900_000, 2_400_000);
+
+/** Run the upgrade from a packed release inside a test, and assert that no order was harmed. */
+export async function expectRollingUpgrade(from: Release): Promise<void> {
+  const previous = await installRelease(from);
   const bank = await startBank(BANK_LATENCY_MS);
   const database = await createTestDatabase({ migrated: false });
   const databaseUrl = database.url;
@@ -47,6 +51,8 @@ it(`orders keep the bank's books right through an upgrade from ${PREVIOUS_RELEAS
   });
   const operators = [oldOperator];
   const orders = createOrders({ bank, client, operators, pool: database.pool });
+  const listMigrations = async (): Promise<unknown[]> =>
+    (await database.pool.query("SELECT * FROM sagascope._prisma_migrations ORDER BY id")).rows;
 
   /** Orders keep starting, and operators keep repairing, while a change is made. */
   async function during(change: Promise<unknown>): Promise<void> {
@@ -74,39 +80,43 @@ it(`orders keep the bank's books right through an upgrade from ${PREVIOUS_RELEAS
   /** Wait until orders of every kind have settled, and each of these releases has made calls. */
   async function serve(...releases: string[]): Promise<void> {
     const names = orders.next(ORDERS_PER_STAGE);
-    const from = bank.requests.length;
+    const requestCount = bank.requests.length;
     await awaitProgress(deployment, async () => {
       await orders.advance();
-      const callers = new Set(bank.requests.slice(from).map(({ release }) => release));
+      const callers = new Set(bank.requests.slice(requestCount).map(({ release }) => release));
       const idle = releases.filter((release) => !callers.has(release));
       return [...names.filter((name) => !orders.settled.has(name)), ...idle];
     });
   }
 
-  let old = await start(PREVIOUS_RELEASE); // it creates the schema of its release
-  await serve(PREVIOUS_RELEASE);
-  await during(migrate(databaseUrl));
+  let old = await start(from); // it creates the schema of its release
+  await serve(from);
+  await during(migrateAhead(databaseUrl));
+  const migrations = await listMigrations();
   operators.push(newOperator);
-  await serve(PREVIOUS_RELEASE);
+  await serve(from);
 
   const fresh = await start(RELEASE);
-  await serve(PREVIOUS_RELEASE, RELEASE);
-  await end(old, PREVIOUS_RELEASE, "stop");
+  await serve(from, RELEASE);
+  await end(old, from, "stop");
   await serve(RELEASE);
 
-  previous.dropMigrations();
-  old = await start(PREVIOUS_RELEASE);
-  await serve(PREVIOUS_RELEASE, RELEASE);
+  const refusesNewerSchema = isReleaseBefore(from, NEWER_SCHEMA_RELEASE);
+  if (refusesNewerSchema) previous.dropMigrations();
+  old = await start(from);
+  if (!refusesNewerSchema) expect(old.output()).toContain(LATER_MIGRATION);
+  await serve(from, RELEASE);
   await end(fresh, RELEASE, "kill");
-  await serve(PREVIOUS_RELEASE);
+  await serve(from);
 
   await start(RELEASE);
-  await serve(PREVIOUS_RELEASE, RELEASE);
-  await end(old, PREVIOUS_RELEASE, "kill");
+  await serve(from, RELEASE);
+  await end(old, from, "kill");
   await serve(RELEASE);
   await awaitProgress(deployment, orders.finish);
 
   expect(await orders.findViolations()).toEqual([]);
+  expect(await listMigrations()).toEqual(migrations);
   expect(findStalls(deployment)).toEqual([]);
   expect(await runCommand(database, ["dlq", "list"])).toMatchObject({ dead_letters: [] });
   expect(await runCommand(database, ["audit", "verify"])).toMatchObject({ intact: true });
@@ -114,9 +124,9 @@ it(`orders keep the bank's books right through an upgrade from ${PREVIOUS_RELEAS
   const paths = [...orders.settled].map((name) =>
     bank.requests.flatMap(({ order, release }) => (order === name ? release : [])).join(" "),
   );
-  for (const handOver of [`${PREVIOUS_RELEASE} ${RELEASE}`, `${RELEASE} ${PREVIOUS_RELEASE}`])
+  for (const handOver of [`${from} ${RELEASE}`, `${RELEASE} ${from}`])
     expect(
       paths.some((releases) => releases.includes(handOver)),
       handOver,
     ).toBe(true);
-});
+}
