@@ -1,5 +1,8 @@
 import type { ServiceLimit } from "../projects/service-limits.ts";
 
+/** How long a worker keeps slots free for a slow claim, before its other calls may take them. */
+export const RESERVATION_MAX_MS = 1_000;
+
 const UNLIMITED = "unlimited";
 
 type Source = ServiceLimit | typeof UNLIMITED;

@@ -2,6 +2,7 @@ import type { InputReport } from "../dead-letters/input-report.ts";
 import type { BatchResult } from "../dispatcher/batches/batch-result.ts";
 import { createDispatcher, type Dispatcher } from "../dispatcher/dispatcher.ts";
 import { type DispatcherLimits, withDefaultLimits } from "../dispatcher/dispatcher-limits.ts";
+import { RESERVATION_MAX_MS } from "../effects/slot-turns.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { every, type PeriodicTask } from "../kernel/every.ts";
@@ -217,6 +218,7 @@ export function createEngineWith(
     await effects.releaseCallbacksOutside(shards.held());
   };
   const claimEffects = async (): Promise<void> => {
+    const slow = setInterval(effects.turns.release, RESERVATION_MAX_MS);
     try {
       // After an outage our own leases may have expired. Renew them first, so that we do not claim our own running calls
       // again.
@@ -227,6 +229,8 @@ export function createEngineWith(
     } catch (error) {
       effects.turns.release();
       throw error;
+    } finally {
+      clearInterval(slow);
     }
   };
   const claims: PeriodicTask = every(

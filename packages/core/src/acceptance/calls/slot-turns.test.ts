@@ -140,6 +140,29 @@ describe("a worker whose slots are taken", () => {
     expect([started.length, worker.claims()]).toEqual([6, count]);
   });
 
+  it("still starts the calls in its memory while a limit's claim hangs", async () => {
+    const { started, callOf, endOldest } = heldCalls();
+    const machines = {
+      mail: machineOf("mail", callOf("mail")),
+      bill: machineOf("bill", callOf("bill")),
+    };
+    const worker = await openWorker(projectOf(machines), 4);
+    await worker.begin([startsOf("mail", 10), startsOf("bill", 1)]);
+    let endClaim = (): void => undefined;
+    vi.spyOn(worker.stores.effects, "claimLimited").mockReturnValueOnce(
+      new Promise((_, reject) => {
+        endClaim = () => reject(new Error("lock timeout"));
+      }),
+    );
+    await endOldest(worker, 1);
+    await vi.advanceTimersByTimeAsync(1_000);
+    await endOldest(worker, 5);
+    const startedMeanwhile = [...started];
+    endClaim();
+    await worker.close();
+    expect(startedMeanwhile).toEqual(Array(10).fill("mail"));
+  });
+
   it.each(["fails to claim", "loses its shards"])(
     "still starts the calls in its memory if it %s during a limit's turn",
     async (trouble) => {
