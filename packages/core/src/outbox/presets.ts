@@ -48,7 +48,7 @@ export const ORDERED_RETRY_RELAY: RelaySettings = {
   reclaimsOwn: false,
 };
 
-/** Queue settings compatible with faststream-outbox 0.1.0: a message whose handler fails is dropped. */
+/** Queue settings compatible with faststream-outbox 0.1.0: a message whose handler fails is dropped, unless it throws `MessageRejectedError` or `NonRetryableError`. */
 export const DROP_ON_FAILURE_QUEUE: QueueSettings = {
   concurrency: 1,
   fetchBatchSize: 10,

@@ -40,7 +40,7 @@ export interface QueueSettings {
    * The delay before each retry, and when to stop retrying. Default: 1 second, doubling up to 5 minutes, with jitter.
    */
   readonly retry: RetryStrategy;
-  /** Maximum claims of one message, whatever their outcome; `Infinity` for no limit. Default: 20. */
+  /** Maximum claims of one message; `Infinity` for no limit. With `onPoison: "block"`, only crashes count. Default: 20. */
   readonly deliveriesMax: number;
   /**
    * What happens to a message that is no longer retried: `dead_letter`, `skip`, `block` or `drop`. Default:

@@ -38,7 +38,7 @@ export interface RelaySettings {
   readonly attemptsMax: number;
   /**
    * Maximum claims per message; `Infinity` for no limit. A message has more claims than attempts if a relay crashes on
-   * it. Default: 20.
+   * it. With `onPoison: "block"`, only crashes count. Default: 20.
    */
   readonly deliveriesMax: number;
   /**
