@@ -14,12 +14,13 @@ export const SUITES = {
   unit: /(?<!\.int)\.test\./,
   int: /\.int\.test\./,
   sql: /(^prisma\/|stores\/postgres\/|runtime\/engine(?=\.)|server\/reads\/|access\/limited-role|separate-roles|compatibility\/|read-plans).*\.int\./,
-  rabbitmq: /(brokers\/rabbitmq\/|brokers\/dead-letter-queue\.slow|rabbitmq-round-trip).*\.int\./,
+  rabbitmq:
+    /(brokers\/rabbitmq\/|brokers\/dead-letter-queue\.(slow|soak)|rabbitmq-round-trip).*\.int\./,
   clients: /(core\/src\/brokers\/|rabbitmq-round-trip).*\.int\./,
   versions:
-    /\/(src\/migrate|separate-roles|postgres-engine-stores|due-work-plans|runtime\/engine|instances\/list-instances|rabbitmq-broker)(\.slow)?\.int\./,
+    /\/(src\/migrate|separate-roles|postgres-engine-stores|due-work-plans|runtime\/engine|instances\/list-instances|rabbitmq-broker)(\.slow|\.soak)?\.int\./,
   "newest-node":
-    /\/(sending|kernel\/json|read-json|read-envelope|runtime\/engine\.int|own-sources\.slow|web\/src\/ui\/[\w-]+)\.test\./,
+    /\/(sending|kernel\/json|read-json|read-envelope|runtime\/engine\.int|own-sources\.soak|web\/src\/ui\/[\w-]+)\.test\./,
 };
 /** These suites are small, so they run whole in any tier. */
 const SAMPLES = ["versions", "newest-node"];
@@ -28,7 +29,7 @@ const SAMPLES = ["versions", "newest-node"];
 const SLICES = {
   "packages/core/src/acceptance/simulation/families.slow.test.ts": 25,
   "packages/core/src/acceptance/races/races.slow.int.test.ts": 15,
-  "apps/web/src/app/hostile-input.slow.test.tsx": 20,
+  "apps/web/src/app/hostile-input.soak.test.tsx": 20,
 };
 /** Marks a file whose size or seed the soak changes. One that gets its size from an import says `@soak` in a comment. */
 const VARIED = /\bsized[(<]|\bIS_SOAK\b|\bfc\.(assert|sample)\(|@soak\b/;

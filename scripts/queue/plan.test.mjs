@@ -20,6 +20,7 @@ describe("the plan of a run", () => {
   it("has files for every suite, and the whole sample for other server versions", () => {
     for (const suite of Object.keys(SUITES)) expect(planTests([suite], TIERS, all)).not.toEqual([]);
     expect(filesOf(planTests(["versions"], ["quick"], all))).toHaveLength(7);
+    expect(filesOf(planTests(["newest-node"], ["quick"], all)).join()).toContain("own-sources");
   });
 
   it("has no job without files, which would run every file", () => {
@@ -45,7 +46,7 @@ describe("the plan of the soak", () => {
     const files = filesOf(jobs.filter(({ suite }) => MAIN.includes(suite)));
     const isSoak = (file) => file.includes(".soak.");
     expect(files.filter(isSoak)).toEqual(FILES.filter(isSoak));
-    expect(files).toContain("packages/core/src/brokers/broker-faults.slow.int.test.ts");
+    expect(files).toContain("packages/core/src/runtime/faults/race.slow.int.test.ts");
     expect(files).not.toContain("scripts/steps/one-line.test.mjs");
   });
 

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { needsOwnModules } from "./own-modules.ts";
 
 /** Short files that run long suites. Vitest starts short files last, so the other workers would wait for these. */
-const LONG_RUNNING = /(broker-faults|dead-letter-queue|engine-stores)(\.slow)?\.int/;
+const LONG_RUNNING = /(broker-faults|dead-letter-queue|engine-stores)(\.slow|\.soak)?\.int/;
 /** Longer files go before {@link LONG_RUNNING}, whose brokers have short timeouts, because a run is busiest at its start. */
 const SHORT_FILE_LENGTH_MAX = 4_000;
 

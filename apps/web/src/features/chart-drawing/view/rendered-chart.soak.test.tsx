@@ -12,7 +12,7 @@ import { renderCanvas } from "./testing/render-canvas.tsx";
 
 afterEach(cleanup);
 
-const RUNS = 12; // runs per chart; marks-match-snapshot.slow.test.ts does thousands without rendering
+const RUNS = 12; // runs per chart; marks-match-snapshot.soak.test.ts does thousands without rendering
 const STEPS_MAX = 8;
 const TIMEOUT_MS = 300_000; // rendering is slow on a loaded machine
 const AT = new Date(0);

@@ -126,7 +126,7 @@ test("every page shows HTML and scripts in an event as plain text, without execu
   }
 });
 
-// This test checks only the instances; `hostile-input.slow.test.tsx` renders the dead letters and envelopes of such
+// This test checks only the instances; `hostile-input.soak.test.tsx` renders the dead letters and envelopes of such
 // requests.
 test("the server survives malformed and malicious event requests, and shows the resulting instances without executing their content", async ({
   page,
