@@ -43,7 +43,8 @@ describe("the plan of the soak", () => {
   const jobs = planSoak(all);
 
   it("holds the soak tier once, and the files whose size it changes", () => {
-    const files = filesOf(jobs.filter(({ suite }) => MAIN.includes(suite)));
+    const firstSlices = jobs.filter(({ slice = "1/1" }) => slice.startsWith("1/"));
+    const files = filesOf(firstSlices.filter(({ suite }) => MAIN.includes(suite)));
     const isSoak = (file) => file.includes(".soak.");
     expect(files.filter(isSoak)).toEqual(FILES.filter(isSoak));
     expect(files).toContain("packages/core/src/runtime/faults/race.slow.int.test.ts");
