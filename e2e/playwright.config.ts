@@ -17,7 +17,7 @@ const { SAGASCOPE_E2E_URL, SAGASCOPE_E2E_DATA = "" } = process.env;
 
 /** The specs that install the packed product, and start servers of their own. */
 const INSTALLED = "**/installed-*.spec.ts";
-/** The project that creates the admin and saves the session. In the slow tier, the global setup does that instead. */
+/** The project that creates the admin and saves the session. In the other tiers, the global setup does that instead. */
 const firstStart = SKIPS_FIRST_START
   ? []
   : [{ name: "first start", testMatch: "first-start.spec.ts" }];

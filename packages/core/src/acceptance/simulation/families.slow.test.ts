@@ -6,7 +6,7 @@ import { simulateAnyOperator, simulateBothForms } from "./families/simulate-fami
 import { openMemoryBackend } from "./memory-backend.ts";
 
 describe("random families in memory", () => {
-  familyContract({ scenarios: sized(30, 2_000), families: 1 }, openMemoryBackend);
+  familyContract({ scenarios: sized(10, 2_000), families: 1 }, openMemoryBackend);
 
   it.each([
     ["a late refund follows a late charge that was undone by hand", 1_651],

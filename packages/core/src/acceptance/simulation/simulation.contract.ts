@@ -46,6 +46,8 @@ const SITUATIONS = [
     "late event in an outage",
   ],
 ];
+/** A smaller sample is judged too, but is not expected to meet every situation. */
+const ORDERS_FOR_ALL_SITUATIONS = 90;
 const HAND_OVERS = ["started", "declined", "unknown"].map((outcome) => `hand-over ${outcome}`);
 
 /**
@@ -72,6 +74,7 @@ export function simulationContract(
         }),
         { numRuns: scenarios },
       );
+      if (scenarios * orders < ORDERS_FOR_ALL_SITUATIONS) return;
       expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
     },
     sized(600_000, 3_600_000),

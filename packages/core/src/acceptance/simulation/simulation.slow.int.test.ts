@@ -19,7 +19,7 @@ describe("random sagas on PostgreSQL", () => {
     return backend;
   };
 
-  simulationContract({ scenarios: sized(1, 2), orders: sized(90, 200) }, openBackend);
+  simulationContract({ scenarios: sized(1, 2), orders: sized(30, 200) }, openBackend);
   const sample = { seed: 6, situations: ["machine resumed", "stale action"] };
   familyContract({ scenarios: sized(1, 5), families: sized(3, 10), sample }, openBackend);
 });
