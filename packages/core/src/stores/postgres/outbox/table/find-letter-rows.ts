@@ -20,7 +20,7 @@ export async function findLetterRows(
   sql: Sql,
   { table, deadLetterTable, columns: c, idType }: OutboxTable,
   ids: readonly string[],
-  { by, withResolved }: { readonly by: string | undefined; readonly withResolved: boolean },
+  by: string | undefined,
 ): Promise<readonly string[]> {
   if (by !== undefined && by !== "id" && by !== "messageId")
     throw new InvalidConfigError("by", `must be 'id' or 'messageId', got '${by}'`);
@@ -35,8 +35,8 @@ export async function findLetterRows(
        SELECT o.${c.id}::text AS id, coalesce(${idInHeaders(`o.${c.headers}`)}, o.${c.id}::text) AS "messageId",
               o.${resolvedAt} IS NULL AS "isOpen"
        FROM ${deadLetterTable ?? table} o WHERE ${isDead}) l
-     WHERE ("messageId" = ANY ($1::text[]) OR id = ANY ($2::text[])) AND ("isOpen" OR $3::boolean)`,
-    [given, by === undefined ? given.map(asRowId) : [], withResolved],
+     WHERE "messageId" = ANY ($1::text[]) OR id = ANY ($2::text[])`,
+    [given, by === undefined ? given.map(asRowId) : []],
   );
   return (by === undefined ? selectByEitherId(given, letters, asRowId) : letters).map(
     ({ id }) => id,

@@ -149,6 +149,7 @@ it.each([true, false])(
       for (const settle of [requeueDeadLetters, resolveDeadLetters])
         await expect(settle(sql, table, ["1"])).rejects.toThrow(/^by must .*'1' fits .* rows 1, 2/);
       expect(await resolveDeadLetters(sql, table, ["1"], options)).toBe(1);
+      await expect(resolveDeadLetters(sql, table, ["1"])).rejects.toThrow("fits the dead letters");
       expect(await listDeadLetters(sql, table, { limit: 5 })).toMatchObject([{ messageId: other }]);
       expect(await requeueDeadLetters(sql, table, ["1"], options)).toBe(1);
       expect(idsOf(await relay())).toEqual([selected]);

@@ -22,7 +22,7 @@ export async function requeueDeadLetters(
   options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  const rowIds = await findLetterRows(sql, outbox, ids, { by: options.by, withResolved: true });
+  const rowIds = await findLetterRows(sql, outbox, ids, options.by);
   if (rowIds.length === 0) return 0;
   const rows = await sql.query(
     "requeue dead letters",
@@ -47,7 +47,7 @@ export async function resolveDeadLetters(
   options: { readonly by?: "id" | "messageId" } = {},
 ): Promise<number> {
   const sql = toSql(target);
-  const rowIds = await findLetterRows(sql, outbox, ids, { by: options.by, withResolved: false });
+  const rowIds = await findLetterRows(sql, outbox, ids, options.by);
   return resolveLetterRows(sql, outbox, rowIds);
 }
 
