@@ -12,10 +12,8 @@ import {
   judgeLateSuccess,
   judgeLateUndo,
 } from "../planner/saga/late-answers.ts";
-import {
-  reportUnknownOutcome,
-  type UnknownOutcome,
-} from "../planner/saga/report-unknown-outcome.ts";
+import type { UnknownOutcome } from "../planner/saga/outcome-reports.ts";
+import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
 import {
   attemptsOf,
   hasReachedCompensation,

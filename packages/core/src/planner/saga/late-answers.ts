@@ -6,7 +6,7 @@ import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
 import type { PastLetter } from "../../ports/records.ts";
 import { decideStep, type StepHistory } from "../../ports/step-history/step-decision.ts";
 import { wasUndoneByHand } from "../../ports/step-history/undone-by-hand.ts";
-import type { Judgement, UnknownOutcome } from "./report-unknown-outcome.ts";
+import type { Judgement, UnknownOutcome } from "./outcome-reports.ts";
 
 /** A step's success that its saga no longer waited for. Reopening a dead letter discards its answer, which a replay needs to know of. */
 export function judgeLateSuccess(entry: LedgerEntry | undefined): Judgement {

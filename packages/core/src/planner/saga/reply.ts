@@ -15,7 +15,8 @@ import { positionOf } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
 import { laneOfDelivery } from "../work/delivery-work.ts";
-import { type Judgement, reportUnknownOutcome } from "./report-unknown-outcome.ts";
+import type { Judgement } from "./outcome-reports.ts";
+import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 
 /** The handling of a delivery whose machine version and envelope are known. */

@@ -3,54 +3,12 @@ import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import type { EffectRecord } from "../../ports/records.ts";
-import { type RequestLetterKey, requestWorkKey } from "../../ports/saga-work-keys.ts";
-import type { UndoReport } from "../../ports/step-history/step-decision.ts";
+import { requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-
-/** Why a saga cannot account for a call or request. */
-export type Evidence =
-  /** No answer showed whether it took effect. */
-  | { readonly kind: "unconfirmed"; readonly why: string }
-  /** It succeeded after the saga had abandoned it. */
-  | { readonly kind: "late" }
-  /** A lookup has found that it took effect. */
-  | { readonly kind: "found" }
-  /** It succeeded late, after an operator had answered that it was undone by hand. */
-  | { readonly kind: "late-after-undo" }
-  /** One attempt gave the result, and another succeeded after the compensation had started. */
-  | { readonly kind: "overtaken" }
-  /** Its service refused it, although an operator had answered that it took effect. */
-  | { readonly kind: "late-refusal" }
-  /** Its compensation was confirmed late. */
-  | { readonly kind: UndoReport }
-  /** The saga has compensated it under a key that may have been used up before. */
-  | { readonly kind: "undo-spent" }
-  /** A replay has sent its compensating command, which is not confirmed or was rejected. */
-  | { readonly kind: "undo-sent" | "undo-rejected"; readonly why: string };
-
-/** What to write in a step's dead letter. */
-export interface Judgement {
-  readonly evidence: Evidence;
-  /** Set if the evidence settles the step, so that the dead letter is only its record. */
-  readonly resolution?: string;
-}
-
-/** A call or request that may have taken effect, although its saga neither keeps nor compensates it. */
-export type UnknownOutcome = Judgement &
-  (
-    | {
-        /** `revision` is that of the first attempt with the call's idempotency key, and `attempts` counts them all. */
-        readonly call: Pick<EffectRecord, "ref" | "src" | "revision" | "attempts" | "causeEventId">;
-      }
-    | {
-        readonly request: RequestLetterKey & { readonly step: string };
-        readonly cause: Pick<LetterFacts, "eventType" | "envelopeId" | "envelope">;
-      }
-  );
+import type { Evidence, UnknownOutcome } from "./outcome-reports.ts";
 
 /**
  * The dead letter of an unknown outcome, or none if the step is `readOnly`. Reporting the same call again reopens its

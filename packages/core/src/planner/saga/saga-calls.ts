@@ -20,7 +20,7 @@ import { attemptField } from "../../sagas/saga-names.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
-import type { UnknownOutcome } from "./report-unknown-outcome.ts";
+import type { UnknownOutcome } from "./outcome-reports.ts";
 
 /** Facts about a step that its `StepResult` lacks. */
 export interface CallFacts {

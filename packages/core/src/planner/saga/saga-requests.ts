@@ -15,7 +15,7 @@ import { findStep } from "../../sagas/saga-model.ts";
 import { SLEEP_MAX_MS } from "../../sagas/wake-time.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-import type { UnknownOutcome } from "./report-unknown-outcome.ts";
+import type { UnknownOutcome } from "./outcome-reports.ts";
 import { type CallFacts, newStepCall } from "./saga-calls.ts";
 
 /** An event to publish. If it is a saga's command, `attributes` holds its request attributes. */
