@@ -17,6 +17,7 @@ const SLICES = [
   "choreography",
   "dead-letters",
   "ports",
+  "ledger",
   "client",
   "outbox",
   "feeds",

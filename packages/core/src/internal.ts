@@ -73,6 +73,24 @@ export { isTracing, outsideTrace } from "./kernel/tracing.ts";
 export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
+export { maskLedger, ownerOfCall } from "./ledger/entries/ledger-of.ts";
+export { type Remainder, remainderOf } from "./ledger/entries/ledger-summary.ts";
+export {
+  progressOf,
+  type SagaPosition,
+  type StepProgress,
+} from "./ledger/entries/saga-progress.ts";
+export {
+  DISPOSITIONS,
+  type Disposition,
+  dispositionOf,
+  isKnownInEffect,
+  isNotSent,
+  leavesOf,
+  remainsInEffect,
+  standingOf,
+  withLettersOfCauses,
+} from "./ledger/ledger-standing.ts";
 export { findBrokenRow } from "./operations/audit/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts";
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";
@@ -120,13 +138,6 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
-export { maskLedger, ownerOfCall } from "./operations/ledger/ledger-of.ts";
-export { type Remainder, remainderOf } from "./operations/ledger/ledger-summary.ts";
-export {
-  progressOf,
-  type SagaPosition,
-  type StepProgress,
-} from "./operations/ledger/saga-progress.ts";
 export {
   type DifferenceGroup,
   type HistoryReport,
@@ -147,17 +158,6 @@ export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
 export { type LastLookup, maskLastLookup } from "./ports/last-lookup.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";
-export {
-  DISPOSITIONS,
-  type Disposition,
-  dispositionOf,
-  isKnownInEffect,
-  isNotSent,
-  leavesOf,
-  remainsInEffect,
-  standingOf,
-  withLettersOfCauses,
-} from "./ports/ledger-standing.ts";
 export type { Seen } from "./ports/records.ts";
 export { isReferring } from "./ports/referring-form.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";

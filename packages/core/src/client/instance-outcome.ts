@@ -1,10 +1,10 @@
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { awaitsOperator, leavesOf, remainsInEffect } from "../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { awaitsOperator, leavesOf, remainsInEffect } from "../ports/ledger-standing.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";

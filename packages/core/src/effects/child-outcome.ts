@@ -1,10 +1,10 @@
 import type { ChildCall } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { awaitsOperator, remainsInEffect, standingOf } from "../ledger/ledger-standing.ts";
 import { withChildReport } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { PARTLY_UNDONE, parentOf } from "../ports/child-calls.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { awaitsOperator, remainsInEffect, standingOf } from "../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { ChildFailure, SagaContext } from "../sagas/saga-types.ts";

@@ -1,10 +1,10 @@
+import { keyOutcomeOf } from "../ledger/key-history.ts";
+import { isAnswered } from "../ledger/key-statements.ts";
+import { wasUndoneByHand } from "../ledger/step-history/undone-by-hand.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { CALL_INTERRUPTED } from "../ports/errors.ts";
-import { keyOutcomeOf } from "../ports/key-history.ts";
 import type { Found } from "../ports/key-notes.ts";
-import { isAnswered } from "../ports/key-statements.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { wasUndoneByHand } from "../ports/step-history/undone-by-hand.ts";
 import { type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
 import { type GuardedAttempt, stillPending } from "./guard-key.ts";

@@ -3,6 +3,9 @@
 import type { KeyPolicy, PendingPolicy } from "../charts/logic.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
+import { type Asked, decideKey } from "../ledger/key-decision.ts";
+import { type KeyHistory, keyHistoryOf } from "../ledger/key-history.ts";
+import { wasTurnedAway } from "../ledger/key-statements.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
 import {
   bugOf,
@@ -13,11 +16,8 @@ import {
   PendingExpiredError,
   withBug,
 } from "../planner/errors.ts";
-import { type Asked, decideKey } from "../planner/saga/key-decision.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import { type KeyHistory, keyHistoryOf } from "../ports/key-history.ts";
 import type { KeyNote } from "../ports/key-notes.ts";
-import { wasTurnedAway } from "../ports/key-statements.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { keyFactsOf } from "../projects/declared-keys.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";

@@ -1,12 +1,12 @@
 // Ends a call without an attempt if `decideStep` says so.
 
+import { keyHistoryOf } from "../ledger/key-history.ts";
+import { decideStep } from "../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../ledger/step-history/step-history.ts";
 import { contradictionOf } from "../planner/saga/contradicted-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { awaitedChildOf } from "../ports/child-calls.ts";
-import { keyHistoryOf } from "../ports/key-history.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { decideStep } from "../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../ports/step-history/step-history.ts";
 import { readStepRecords } from "./read-step-records.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 

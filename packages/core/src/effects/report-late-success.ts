@@ -1,18 +1,23 @@
 import { readLine } from "../dispatcher/batches/read-line.ts";
 import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
-import { eventsOf } from "../planner/build-step-commit.ts";
-import { positionOf } from "../planner/instance-letter.ts";
-import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
-import type { PlanEnvironment } from "../planner/plan-environment.ts";
-import { isItem } from "../planner/saga/item-groups.ts";
+import { keyOutcomeOf } from "../ledger/key-history.ts";
+import { isAnswered } from "../ledger/key-statements.ts";
 import {
   judgeFinding,
   judgeLateRefusal,
   judgeLateSuccess,
   judgeLateUndo,
-} from "../planner/saga/late-answers.ts";
-import type { UnknownOutcome } from "../planner/saga/outcome-reports.ts";
+} from "../ledger/late-answers.ts";
+import type { UnknownOutcome } from "../ledger/outcome-reports.ts";
+import { decideStep } from "../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../ledger/step-history/step-history.ts";
+import { wasUndoneByHand } from "../ledger/step-history/undone-by-hand.ts";
+import { eventsOf } from "../planner/build-step-commit.ts";
+import { positionOf } from "../planner/instance-letter.ts";
+import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
+import type { PlanEnvironment } from "../planner/plan-environment.ts";
+import { isItem } from "../planner/saga/item-groups.ts";
 import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
 import {
   attemptsOf,
@@ -26,16 +31,11 @@ import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
-import { keyOutcomeOf } from "../ports/key-history.ts";
-import { isAnswered } from "../ports/key-statements.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
 import { abandonedCallOf } from "../ports/saga-work-keys.ts";
 import { type StepCommit, settleOnly } from "../ports/step-commit.ts";
-import { decideStep } from "../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../ports/step-history/step-history.ts";
-import { wasUndoneByHand } from "../ports/step-history/undone-by-hand.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import { readStepRecords } from "./read-step-records.ts";

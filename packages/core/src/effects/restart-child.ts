@@ -1,10 +1,10 @@
 import { atEngineTime } from "../kernel/engine-time.ts";
+import { awaitsOperator, leavesOf, mayStillChange } from "../ledger/ledger-standing.ts";
 import type { MachineRuntime } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { restartSaga, type SagaRestart } from "../planner/saga/restart-saga.ts";
 import { awaitedChildOf } from "../ports/child-calls.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { awaitsOperator, leavesOf, mayStillChange } from "../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 

@@ -2,10 +2,10 @@
 
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { isKnownInEffect, isNotSent } from "../ledger/ledger-standing.ts";
 import type { Answer } from "../ports/answer.ts";
 import type { LastLookup } from "../ports/last-lookup.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
-import { isKnownInEffect, isNotSent } from "../ports/ledger-standing.ts";
 import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
 import type { ReplayOutcome } from "./letters/replay-report.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
-import { keyHistoryOf } from "../../ports/key-history.ts";
+import { keyHistoryOf } from "../../ledger/key-history.ts";
 import type { KeyCall } from "../../ports/records.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";

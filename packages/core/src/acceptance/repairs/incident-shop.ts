@@ -1,11 +1,11 @@
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
+import { dispositionOf } from "../../ledger/ledger-standing.ts";
 import { type SuggestedAction, withAnswer } from "../../operations/diagnosis/advice.ts";
 import type { Diagnosis } from "../../operations/diagnosis/diagnosis.ts";
 import type { CommandReport } from "../../operations/instances/instance-report.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import { dispositionOf } from "../../ports/ledger-standing.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { requestCommand } from "../../stores/memory/operations/request-command.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { decideStep } from "../../ports/step-history/step-decision.ts";
+import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { historyOf, isInEffect, listMoves, listStarts, type Rules, type World } from "./model.ts";
 
 const MOVES_MAX = 6;

@@ -2,12 +2,12 @@
 // the engine would, and take each decision from the engine's own functions.
 
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { judgeLateUndo } from "../../ledger/late-answers.ts";
+import type { StepDecision, StepHistory } from "../../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { replayUndoOf } from "../../operations/letters/replay-undo.ts";
-import { judgeLateUndo } from "../../planner/saga/late-answers.ts";
 import { ANSWER_RESOLUTIONS, type Answer } from "../../ports/ledger-entry.ts";
 import type { EarlierCall, PastCall, PastLetter } from "../../ports/records.ts";
-import type { StepDecision, StepHistory } from "../../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 
 const KEY = "order/o-1/charge/1";
 const ERROR = { name: "Error", message: "", at: "", attempt: 1 };

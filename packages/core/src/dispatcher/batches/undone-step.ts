@@ -1,8 +1,8 @@
+import { remainsInEffect } from "../../ledger/ledger-standing.ts";
 import type { PreparedWork } from "../../planner/work/work.ts";
 import { leavesEffects } from "../../ports/child-calls.ts";
 import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { parseRequestId, REQUEST_ID } from "../../sagas/request-id.ts";
 

@@ -1,18 +1,18 @@
 // A repair applies to the facts that its operator saw, and to nothing that the operator's role hides.
 
 import { isLateReport } from "../../dead-letters/saga-errors.ts";
-import type { InstanceKey } from "../../ports/engine-store.ts";
-import type { ChildLedger, LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import {
   awaitsOperator,
   DISPOSITIONS,
   dispositionOf,
   mostSerious,
-} from "../../ports/ledger-standing.ts";
+} from "../../ledger/ledger-standing.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
+import type { ChildLedger, LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, Seen } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { CheckedTarget } from "../instances/action-context.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { type Repairing, seenOf, targetsOf } from "./seen-facts.ts";
 

@@ -1,4 +1,5 @@
 import { parseChart } from "../../charts/parse-chart.ts";
+import { sagaLedgerOf } from "../../ledger/entries/saga-ledger.ts";
 import { versionOf } from "../../planner/machines/machine-runtime.ts";
 import { laneKey } from "../../planner/work/work.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
@@ -8,7 +9,6 @@ import type { CommandRecord, FamilyMember, LetterRecord } from "../../ports/reco
 import type { MemberKey } from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { consumersOfRestart } from "../failures/restart-consumers.ts";
-import { sagaLedgerOf } from "../ledger/saga-ledger.ts";
 import { isOfFailedStep } from "../letters/lost-timeouts.ts";
 import { parentCommandIn } from "../letters/parent-command-letter.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";

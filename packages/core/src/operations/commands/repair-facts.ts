@@ -1,8 +1,8 @@
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */
 export interface Member extends FamilyMember {

@@ -1,17 +1,17 @@
 // The name of the facts on which an action is offered. A diagnosis, a dry run and the real run all compute it here.
 
 import { createHash } from "node:crypto";
+import { ownerOfCall } from "../../ledger/entries/ledger-of.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { dispositionOf, mostSerious } from "../../ledger/ledger-standing.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { dispositionOf, mostSerious } from "../../ports/ledger-standing.ts";
 import type { Seen } from "../../ports/records.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { failureIn } from "../failures/step-failure.ts";
 import { hasStopped, stoppedIn } from "../instances/deepest-cause.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
-import { ownerOfCall } from "../ledger/ledger-of.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 
 /** An action on a saga, or the id of the dead letter that a command is for. */

@@ -2,12 +2,12 @@ import { START_EVENT } from "../../envelope/event-names.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../../kernel/json.ts";
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { parseInput } from "../../planner/take-step.ts";
 import type { ChartRecord } from "../../ports/records.ts";
 import type { DataParserOf } from "../../projects/data-schemas.ts";
 import { DataMismatchError } from "../../schemas/errors.ts";
-import { contextOf } from "../ledger/saga-progress.ts";
 import type { ContextCheck, SampledInstance } from "./check-context.ts";
 
 const ADVICE = "the schema runs only at a start";

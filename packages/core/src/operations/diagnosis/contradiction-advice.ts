@@ -1,4 +1,4 @@
-import { findContradicted } from "../../ports/ledger-standing.ts";
+import { findContradicted } from "../../ledger/ledger-standing.ts";
 import { isHeldBack } from "../ledger/contradiction-findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";

@@ -1,6 +1,6 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { keyOfChild } from "../../kernel/share.ts";
-import { isConfirmed, remainsInEffect } from "../../ports/ledger-standing.ts";
+import { isConfirmed, remainsInEffect } from "../../ledger/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { successorOf } from "../ledger/answer-findings.ts";

@@ -1,10 +1,10 @@
 // The facts of a diagnosis, which each interface words for itself. Errors are masked. Steps have their declared names.
 
 import type { Retry, Stop } from "../../kernel/display-status.ts";
+import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
-import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
 import type { LimitFacts, ToleratedStep } from "./subject-facts.ts";
 

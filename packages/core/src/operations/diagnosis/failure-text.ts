@@ -1,7 +1,7 @@
 // How an instance has ended and what it has left, as sentences of a diagnosis.
 
+import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
 import { countOfItems } from "../../ports/item-groups.ts";
-import type { LedgerSummary } from "../ledger/ledger-summary.ts";
 import type { Ending, Problem, ProblemOf, Situation } from "./explanation.ts";
 
 import { because, clauseOf, stepText, whereText } from "./problem-text.ts";

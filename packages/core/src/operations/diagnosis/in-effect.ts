@@ -1,5 +1,4 @@
 import type { JsonValue } from "../../kernel/json.ts";
-import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
   type Disposition,
   dispositionOf,
@@ -9,7 +8,8 @@ import {
   remainsInEffect,
   type Standing,
   standingOf,
-} from "../../ports/ledger-standing.ts";
+} from "../../ledger/ledger-standing.ts";
+import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PathLevel, Position } from "./place.ts";
 
 /** A step of a saga, or of one of its descendants, that is or may be in effect. */

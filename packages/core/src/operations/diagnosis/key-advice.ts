@@ -1,8 +1,8 @@
 // How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
 
-import { needsOperator } from "../../planner/saga/key-decision.ts";
+import { needsOperator } from "../../ledger/key-decision.ts";
+import { findKeyHistory } from "../../ledger/key-history.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
-import { findKeyHistory } from "../../ports/key-history.ts";
 import type { PastCall } from "../../ports/records.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";

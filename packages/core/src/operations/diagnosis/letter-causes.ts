@@ -1,8 +1,8 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import { answersOf } from "../../ports/key-statements.ts";
-import { awaitsDecision, remainsInEffect } from "../../ports/ledger-standing.ts";
-import { decideStep } from "../../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
+import { answersOf } from "../../ledger/key-statements.ts";
+import { awaitsDecision, remainsInEffect } from "../../ledger/ledger-standing.ts";
+import { decideStep } from "../../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";

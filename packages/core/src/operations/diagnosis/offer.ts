@@ -1,12 +1,12 @@
 // Advice is offered only if its dry run would allow it. The checks here are the dry run's own functions.
 
 import { whyTooLate } from "../../instances/cancel-saga.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
 import { seenOf, targetsOf } from "../commands/seen-facts.ts";
 import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
 import { undoFindings } from "../letters/undo-findings.ts";

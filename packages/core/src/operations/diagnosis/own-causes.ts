@@ -1,7 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
+import { standingOf } from "../../ledger/ledger-standing.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import { standingOf } from "../../ports/ledger-standing.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { holdOf } from "../ledger/contradiction-findings.ts";

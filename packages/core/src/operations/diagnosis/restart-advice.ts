@@ -1,13 +1,13 @@
 import { CANCEL_EVENT, defaultEventName } from "../../envelope/event-names.ts";
+import { refusalOf } from "../../ledger/entries/stored-refusal.ts";
+import { leavesOf } from "../../ledger/ledger-standing.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { leavesOf } from "../../ports/ledger-standing.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { effectFindings } from "../failures/effect-findings.ts";
 import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
-import { refusalOf } from "../ledger/stored-refusal.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
 import { type RemainingEffect, remainingEffectsOf } from "./in-effect.ts";

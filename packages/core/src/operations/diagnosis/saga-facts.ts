@@ -3,6 +3,7 @@ import { errorChainText } from "../../dead-letters/error-chain.ts";
 import { isAfterSuccess } from "../../dead-letters/error-fields.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
+import { remainderOf, summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall } from "../../ports/records.ts";
@@ -11,7 +12,6 @@ import { isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { failureIn, type StepFailure } from "../failures/step-failure.ts";
-import { remainderOf, summarizeLedger } from "../ledger/ledger-summary.ts";
 import { childMachineOf, hasNoCompensation, isInDoubt, stepRefOfLetter } from "./letter-step.ts";
 import type { FailureFacts, LetterFacts } from "./subject-facts.ts";
 

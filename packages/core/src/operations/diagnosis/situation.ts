@@ -1,12 +1,12 @@
 import type { Chart } from "../../charts/chart.ts";
 import { omit } from "../../kernel/omit.ts";
 import { keyOfChild } from "../../kernel/share.ts";
+import { ownerOfCall } from "../../ledger/entries/ledger-of.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate, isTerminated } from "../../sagas/saga-state.ts";
-import { ownerOfCall } from "../ledger/ledger-of.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 import type { Ending, Situation } from "./explanation.ts";
 import { isAt, type PathLevel, type Position, type StepPlace } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";

@@ -1,13 +1,13 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry, Stop } from "../../kernel/display-status.ts";
+import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { DeclaredLimits } from "../../ports/call-limits.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
-import type { LedgerSummary } from "../ledger/ledger-summary.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
 

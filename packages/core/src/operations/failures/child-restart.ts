@@ -1,10 +1,10 @@
 // A parent's call that finds its child saga failed from an earlier attempt restarts that child. These are its checks.
 
 import { ownSubject } from "../../kernel/share.ts";
+import { standingOf } from "../../ledger/ledger-standing.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { ChildLedger } from "../../ports/ledger-entry.ts";
-import { standingOf } from "../../ports/ledger-standing.ts";
 import type { EffectRecord, InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import type { RepairFacts } from "../commands/repair-facts.ts";

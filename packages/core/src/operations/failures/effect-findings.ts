@@ -1,13 +1,13 @@
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { type Remainder, remainderOf } from "../../ledger/entries/ledger-summary.ts";
 import {
   awaitsOperator,
   mayStillChange,
   remainsInEffect,
   standingOf,
-} from "../../ports/ledger-standing.ts";
+} from "../../ledger/ledger-standing.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
-import { type Remainder, remainderOf } from "../ledger/ledger-summary.ts";
 
 /** What remains of a step, as the name of a finding and a predicate for the step. */
 const REMAINDERS = {

@@ -1,3 +1,4 @@
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { restartSaga } from "../../planner/saga/restart-saga.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
@@ -17,7 +18,6 @@ import {
 import type { RestartAction } from "../instances/instance-action.ts";
 import { checkKeys } from "../keys/check-keys.ts";
 import { keysOfRestart } from "../keys/repeated-keys.ts";
-import { contextOf } from "../ledger/saga-progress.ts";
 import { reportedCall } from "../letters/replay-report.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { childVersionFindings } from "./child-restart.ts";

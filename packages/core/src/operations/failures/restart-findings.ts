@@ -1,4 +1,7 @@
 import type { CheckName } from "../../dead-letters/check-codes.ts";
+import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
+import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
@@ -9,9 +12,6 @@ import { isFollowUp } from "../instances/accepted-calls.ts";
 import type { ActionContext } from "../instances/action-context.ts";
 import { rerunFindings } from "../instances/family.ts";
 import type { RestartAction } from "../instances/instance-action.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
-import { summarizeLedger } from "../ledger/ledger-summary.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 import { effectFindings, START_ANOTHER } from "./effect-findings.ts";
 
 type Restart = ActionContext<RestartAction>;

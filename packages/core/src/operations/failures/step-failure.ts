@@ -1,10 +1,10 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { isJsonObject } from "../../kernel/json.ts";
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { PastCall } from "../../ports/records.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import type { SagaFailure } from "../../sagas/saga-types.ts";
-import { contextOf } from "../ledger/saga-progress.ts";
 
 /** The error that ended a saga, with the `cause` chain of the call that threw it. Not masked. */
 export interface StepFailure extends SagaFailure, Pick<ErrorRecord, "causes"> {}

@@ -1,7 +1,7 @@
 // What an operator's action does to the keys that providers have accepted, and have yet to decide.
 
+import { findKeyHistory } from "../../ledger/key-history.ts";
 import { followUpOf } from "../../planner/saga/follow-up-call.ts";
-import { findKeyHistory } from "../../ports/key-history.ts";
 import type { OpenCall } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { type Finding, finding } from "../findings.ts";

@@ -3,6 +3,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { isError } from "../../kernel/realm.ts";
 import { describeThrown } from "../../kernel/thrown.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { StepCause } from "../../planner/build-step-commit.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
@@ -23,7 +24,6 @@ import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceTarget } from "../commands/command-request.ts";
 import { describeStep } from "../describe-step.ts";
 import { type Finding, finding, statusText, summarizeFindings } from "../findings.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Family } from "./family.ts";
 import type { InstanceAction } from "./instance-action.ts";
 import {

@@ -1,10 +1,10 @@
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { standingOf } from "../../ledger/ledger-standing.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { standingOf } from "../../ports/ledger-standing.ts";
 import type { RevisionRecord } from "../../ports/records.ts";
 import { findStepCall } from "../../ports/saga-snapshot.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
 
 /** What a return to a chosen revision means for a saga's effects. */

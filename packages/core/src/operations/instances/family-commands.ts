@@ -1,6 +1,7 @@
 // How one operator command repairs a family: it acts on the deepest cause, and follow-up commands do the rest.
 
 import type { CheckName } from "../../dead-letters/check-codes.ts";
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { continueAfterChild } from "../../planner/saga/continue-parent.ts";
 import { parentOf } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
@@ -12,7 +13,6 @@ import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { failureIn } from "../failures/step-failure.ts";
 import { type Finding, finding } from "../findings.ts";
-import { contextOf } from "../ledger/saga-progress.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import {
   type ActionContext,

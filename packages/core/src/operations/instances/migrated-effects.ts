@@ -1,9 +1,10 @@
 // What a migration would do to the effects that an instance already has.
-import { mostSerious, remainsInEffect, standingOf } from "../../ports/ledger-standing.ts";
+
+import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
+import { progressOf, type StepProgress } from "../../ledger/entries/saga-progress.ts";
+import { mostSerious, remainsInEffect, standingOf } from "../../ledger/ledger-standing.ts";
 import { findStep, type ModelStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
-import { ledgerOf } from "../ledger/ledger-of.ts";
-import { progressOf, type StepProgress } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
 
 /** A saga's chart and active states. */

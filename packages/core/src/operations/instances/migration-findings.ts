@@ -1,9 +1,9 @@
 import type { Chart } from "../../charts/chart.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { changeOfKind, changeOfMessages, changeOfResult } from "../../sagas/changed-steps.ts";
 import { changedChildrenOf } from "../../sagas/chart-children.ts";
 import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 import type { ActionContext } from "./action-context.ts";
 import {
   type ChangedCalls,

@@ -5,14 +5,14 @@ import { serviceFailed } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import { joinSteps, type StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { answersFor } from "../../ledger/skip-answers.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
-import { answersFor } from "../../planner/saga/skip-answers.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import { stepRefOfLetter } from "../diagnosis/letter-step.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings } from "../ledger/answer-findings.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import {
   type ActionContext,
   causeOf,

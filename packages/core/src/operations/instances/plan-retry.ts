@@ -1,3 +1,4 @@
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import { willRetry } from "../../planner/saga/saga-events.ts";
@@ -6,7 +7,6 @@ import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { attemptField } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
-import { contextOf } from "../ledger/saga-progress.ts";
 import type { ReportedCall } from "../letters/replay-report.ts";
 import { isFollowUp } from "./accepted-calls.ts";
 import {

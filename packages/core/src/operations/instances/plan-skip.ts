@@ -1,6 +1,7 @@
 import { serviceDone } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { answersFor } from "../../ledger/skip-answers.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
@@ -8,7 +9,6 @@ import { isItem, itemEnded, itemGroupOf } from "../../planner/saga/item-groups.t
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { findPausedRequest } from "../../planner/saga/paused-request.ts";
 import { withoutCompensated, withoutStepEvent } from "../../planner/saga/saga-events.ts";
-import { answersFor } from "../../planner/saga/skip-answers.ts";
 import { correlationIdOf } from "../../planner/work-correlation.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceWork, OpenCall } from "../../ports/records.ts";

@@ -1,12 +1,12 @@
+import { ownerOfCall } from "../../ledger/entries/ledger-of.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { remainsInEffect } from "../../ledger/ledger-standing.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import { remainsInEffect } from "../../ports/ledger-standing.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings } from "../ledger/answer-findings.ts";
-import { ownerOfCall } from "../ledger/ledger-of.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 
 /** The checks of a skip's answer, and what it is about. */
 export interface SkipAnswer {

@@ -1,7 +1,7 @@
 import { groupBy } from "../../kernel/group-by.ts";
+import { keyHistoryOf } from "../../ledger/key-history.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
-import { keyHistoryOf } from "../../ports/key-history.ts";
 import type { CommandRecord } from "../../ports/records.ts";
 import type { ReplayOrigin } from "../../ports/step-commit.ts";
 import { keyFactsOf } from "../../projects/declared-keys.ts";

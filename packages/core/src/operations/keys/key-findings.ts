@@ -1,13 +1,8 @@
 // What a repair says about the idempotency keys that it repeats.
 
 import { TIME_UNITS } from "../../kernel/time-units.ts";
-import {
-  isNothingTrusted,
-  isOld,
-  needsAnswer,
-  predictKey,
-} from "../../planner/saga/key-decision.ts";
-import type { KeyHistory } from "../../ports/key-history.ts";
+import { isNothingTrusted, isOld, needsAnswer, predictKey } from "../../ledger/key-decision.ts";
+import type { KeyHistory } from "../../ledger/key-history.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 

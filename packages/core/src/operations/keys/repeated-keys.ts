@@ -1,8 +1,8 @@
 // Which idempotency keys a repair sends again.
 
+import { standingOf } from "../../ledger/ledger-standing.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { ChildLedger } from "../../ports/ledger-entry.ts";
-import { standingOf } from "../../ports/ledger-standing.ts";
 import type { PastCall } from "../../ports/records.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 

@@ -1,11 +1,11 @@
-import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import {
   awaitsOperator,
   isConfirmed,
   leavesOf,
   remainsInEffect,
   standingOf,
-} from "../../ports/ledger-standing.ts";
+} from "../../ledger/ledger-standing.ts";
+import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 

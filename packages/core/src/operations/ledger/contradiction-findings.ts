@@ -1,7 +1,7 @@
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { contradictionOf } from "../../planner/saga/contradicted-step.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { SagaLedger } from "./saga-ledger.ts";
 
 /** Whether a saga would go on, if a provider did not contradict one of its steps. */
 export function isHeldBack(read: SagaLedger | undefined): boolean {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
-import { ledgerOf } from "./ledger-of.ts";
 
 const modelOf = (chart: unknown) => sagaModelOf(parseChart(chart)) as SagaModel;
 const SAGA = modelOf(

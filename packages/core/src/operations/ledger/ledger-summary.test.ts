@@ -8,6 +8,7 @@ import {
 } from "../../acceptance/large-sagas/payroll.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
@@ -15,7 +16,6 @@ import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { compensationText } from "../diagnosis/failure-text.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
-import { summarizeLedger } from "./ledger-summary.ts";
 
 const MINUTE_MS = 60_000;
 const lostAnswer = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });

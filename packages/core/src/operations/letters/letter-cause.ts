@@ -1,5 +1,5 @@
+import { awaitsOperator, leavesOf } from "../../ledger/ledger-standing.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
-import { awaitsOperator, leavesOf } from "../../ports/ledger-standing.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { RepairFacts } from "../commands/repair-facts.ts";

@@ -1,5 +1,8 @@
-import { findKeyHistory } from "../../ports/key-history.ts";
-import { isAnswered } from "../../ports/key-statements.ts";
+import { keyOfLetter } from "../../ledger/entries/call-evidence.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { findKeyHistory } from "../../ledger/key-history.ts";
+import { isAnswered } from "../../ledger/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
@@ -7,9 +10,6 @@ import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
-import { keyOfLetter } from "../ledger/call-evidence.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 
 /** The ledger entry that an `unknown_outcome` dead letter is about. */
 export interface LetterEntry extends SagaLedger {

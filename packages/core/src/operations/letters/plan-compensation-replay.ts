@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
 import { childFieldOf } from "../../planner/saga/child-links.ts";
@@ -6,7 +7,6 @@ import { isItem, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { lookupMarkOf } from "../../planner/saga/key-policy.ts";
 import type { CommandRecord, EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";

@@ -1,5 +1,6 @@
 import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { isCancelling } from "../../instances/cancel-saga.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { type PauseRule, pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import type {
@@ -22,7 +23,6 @@ import {
 import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
 import { contradictionFindings, holdOf } from "../ledger/contradiction-findings.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";

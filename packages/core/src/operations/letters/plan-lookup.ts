@@ -1,14 +1,14 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { keyOutcomeOf } from "../../ledger/key-history.ts";
 import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { lookupCallOf } from "../../planner/saga/lookup-call.ts";
-import { keyOutcomeOf } from "../../ports/key-history.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, EffectRecord, LetterRecord, PastCall } from "../../ports/records.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { EffectWrite } from "../../ports/step-commit.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { SagaLedger } from "../ledger/saga-ledger.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
 import { IN_FLIGHT, type Proposal } from "./conclude.ts";

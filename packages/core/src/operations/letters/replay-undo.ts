@@ -1,8 +1,8 @@
+import { countLateResponses } from "../../ledger/step-history/call-undos.ts";
+import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { idempotencyKeyOf, numberOfKey } from "../../planner/idempotency-key.ts";
 import { groupKeyOf } from "../../ports/item-groups.ts";
 import type { EarlierCall, PastCall } from "../../ports/records.ts";
-import { countLateResponses } from "../../ports/step-history/call-undos.ts";
-import { decideStep, type StepHistory } from "../../ports/step-history/step-decision.ts";
 
 /** The compensation with which a replay undoes an abandoned call. */
 export interface ReplayUndo {

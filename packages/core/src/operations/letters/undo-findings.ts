@@ -1,13 +1,13 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { leavesOf, standingOf } from "../../ledger/ledger-standing.ts";
+import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { leavesOf, standingOf } from "../../ports/ledger-standing.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
-import { decideStep, type StepHistory } from "../../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { type Finding, finding } from "../findings.ts";
-import { progressOf } from "../ledger/saga-progress.ts";
 import { awaitsReply, type LetterEntry, requestLettersOf, whyOwed } from "./letter-entry.ts";
 
 /** Check whether replaying an unknown outcome could undo its step twice, or could not undo it. */

@@ -2,8 +2,8 @@
 
 import { StepFailedError } from "../../instances/errors.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import { findContradicted } from "../../ledger/ledger-standing.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { findContradicted } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
 import { StepContradictedError } from "../errors.ts";

@@ -1,6 +1,9 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { awaitsCompensation, judgeLateUndo } from "../../ledger/late-answers.ts";
+import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
+import { wasUndoneThroughLetter } from "../../ledger/step-history/undone-by-hand.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { findStepCall, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import {
@@ -9,14 +12,11 @@ import {
   resolveRequestLetter,
 } from "../../ports/saga-work-keys.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
-import { wasUndoneThroughLetter } from "../../ports/step-history/undone-by-hand.ts";
 import type { RequestId } from "../../sagas/request-id.ts";
 import { positionOf } from "../instance-letter.ts";
 import type { Plan } from "../plan.ts";
 import { stateLetter } from "../state-letter.ts";
 import { failedCompensationOf } from "./failed-compensation.ts";
-import { awaitsCompensation, judgeLateUndo } from "./late-answers.ts";
 import { isCurrent, lettersOf, type Reply, reported, settled, undone } from "./reply.ts";
 
 /**

@@ -3,6 +3,7 @@ import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import { judgeLateRefusal, judgeLateSuccess } from "../../ledger/late-answers.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { resolveRequestLetter } from "../../ports/saga-work-keys.ts";
@@ -14,7 +15,6 @@ import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { refusedPlan } from "../failures/failure-plans.ts";
 import { positionOf } from "../instance-letter.ts";
 import type { Plan } from "../plan.ts";
-import { judgeLateRefusal, judgeLateSuccess } from "./late-answers.ts";
 import { planAfterCompensation, planReplayedUndo } from "./plan-compensation-reply.ts";
 import {
   isCurrent,

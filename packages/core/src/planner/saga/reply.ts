@@ -1,6 +1,7 @@
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
+import type { Judgement } from "../../ledger/outcome-reports.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { findStepCall } from "../../ports/saga-snapshot.ts";
@@ -15,7 +16,6 @@ import { positionOf } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
 import { laneOfDelivery } from "../work/delivery-work.ts";
-import type { Judgement } from "./outcome-reports.ts";
 import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
 import { compensatedByReplay } from "./saga-events.ts";
 

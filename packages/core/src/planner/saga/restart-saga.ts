@@ -1,6 +1,9 @@
 import { startInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { keysToReuse } from "../../ledger/reused-keys.ts";
+import { decideStep } from "../../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaRecords } from "../../ports/records.ts";
@@ -13,8 +16,6 @@ import {
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
-import { decideStep } from "../../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
@@ -22,7 +23,6 @@ import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { startAndStep } from "../take-step.ts";
-import { keysToReuse } from "./reused-keys.ts";
 
 /** A saga that has ended, and what its next run starts from. */
 export interface SagaRestart {

@@ -1,5 +1,6 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import {
@@ -20,7 +21,6 @@ import { attemptField } from "../../sagas/saga-names.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
-import type { UnknownOutcome } from "./outcome-reports.ts";
 
 /** Facts about a step that its `StepResult` lacks. */
 export interface CallFacts {

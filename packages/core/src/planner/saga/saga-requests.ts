@@ -1,6 +1,7 @@
 import type { Publication, StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import { findStepCall, ownUndoOf, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import {
@@ -15,7 +16,6 @@ import { findStep } from "../../sagas/saga-model.ts";
 import { SLEEP_MAX_MS } from "../../sagas/wake-time.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-import type { UnknownOutcome } from "./outcome-reports.ts";
 import { type CallFacts, newStepCall } from "./saga-calls.ts";
 
 /** An event to publish. If it is a saga's command, `attributes` holds its request attributes. */

@@ -1,7 +1,7 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
-import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-ledger.ts";
+import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";

@@ -1,10 +1,10 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { isOutcomeReport } from "../../../dead-letters/saga-errors.ts";
+import { ownerOfCall } from "../../../ledger/entries/ledger-of.ts";
 import { isInDoubt, stepRefOfLetter } from "../../../operations/diagnosis/letter-step.ts";
 import { lastErrorText } from "../../../operations/diagnosis/saga-facts.ts";
 import { failureIn } from "../../../operations/failures/step-failure.ts";
 import type { LetterWork } from "../../../operations/incidents/incident.ts";
-import { ownerOfCall } from "../../../operations/ledger/ledger-of.ts";
 import { callIdOf, itemIndexOf } from "../../../ports/item-groups.ts";
 import type { DeclaredKeys } from "../../../projects/declared-keys.ts";
 import { workLabel } from "../../../sagas/call-labels.ts";

@@ -1,5 +1,5 @@
 import type { SagaReading } from "../../../client/client-store.ts";
-import { type SagaLedger, sagaLedgerOf } from "../../../operations/ledger/saga-ledger.ts";
+import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { ChildLedger } from "../../../ports/ledger-entry.ts";
 import type { SagaPast, SagaRecords } from "../../../ports/records.ts";

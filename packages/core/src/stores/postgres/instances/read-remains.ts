@@ -1,7 +1,7 @@
 import type { DisplayStatus, Remains, ShownAs } from "../../../kernel/display-status.ts";
+import { DISPOSITIONS, dispositionOf, leavesOf } from "../../../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../../ports/ledger-entry.ts";
-import { DISPOSITIONS, dispositionOf, leavesOf } from "../../../ports/ledger-standing.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";

@@ -1,9 +1,9 @@
 import { isSaga } from "../../../client/instance-outcome.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
-import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
+import { maskLedger } from "../../../ledger/entries/ledger-of.ts";
+import { withLettersOfCauses } from "../../../ledger/ledger-standing.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
-import { withLettersOfCauses } from "../../../ports/ledger-standing.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { findInstance, type InstanceView } from "./find-instance.ts";

@@ -1,6 +1,9 @@
 import type { JsonValue } from "../../../kernel/json.ts";
 import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { maskLedger } from "../../../ledger/entries/ledger-of.ts";
+import type { SagaLedger } from "../../../ledger/entries/saga-ledger.ts";
+import { progressOf } from "../../../ledger/entries/saga-progress.ts";
 import {
   type RemainingEffect,
   remainingEffectsOf,
@@ -8,9 +11,6 @@ import {
 import { lacksAnswer } from "../../../operations/diagnosis/restart-advice.ts";
 import { failureFactsOf } from "../../../operations/diagnosis/saga-facts.ts";
 import type { InstanceFacts, SubjectFacts } from "../../../operations/diagnosis/subject-facts.ts";
-import { maskLedger } from "../../../operations/ledger/ledger-of.ts";
-import type { SagaLedger } from "../../../operations/ledger/saga-ledger.ts";
-import { progressOf } from "../../../operations/ledger/saga-progress.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import { maskLastLookup } from "../../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";

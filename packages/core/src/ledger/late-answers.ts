@@ -1,12 +1,12 @@
 // What a service says overrides what an operator said. These rules are the same for calls and requests.
 
-import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { awaitsOperator, isConfirmed } from "../../ports/ledger-standing.ts";
-import type { PastLetter } from "../../ports/records.ts";
-import { decideStep, type StepHistory } from "../../ports/step-history/step-decision.ts";
-import { wasUndoneByHand } from "../../ports/step-history/undone-by-hand.ts";
+import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { PastLetter } from "../ports/records.ts";
+import { awaitsOperator, isConfirmed } from "./ledger-standing.ts";
 import type { Judgement, UnknownOutcome } from "./outcome-reports.ts";
+import { decideStep, type StepHistory } from "./step-history/step-decision.ts";
+import { wasUndoneByHand } from "./step-history/undone-by-hand.ts";
 
 /** A step's success that its saga no longer waited for. Reopening a dead letter discards its answer, which a replay needs to know of. */
 export function judgeLateSuccess(entry: LedgerEntry | undefined): Judgement {

@@ -1,6 +1,6 @@
 import type { JsonValue } from "../../kernel/json.ts";
-import type { LedgerEntry } from "../ledger-entry.ts";
-import type { PastLetter, SagaRecords } from "../records.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PastLetter, SagaRecords } from "../../ports/records.ts";
 import type { StepHistory } from "./step-decision.ts";
 
 /** A saga with its own records. */

@@ -1,9 +1,9 @@
 // The stored records of a step's key and of its compensations, from every release, in one form for calls and requests.
 
+import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PastLetter } from "../../ports/records.ts";
+import { reusedKeysOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
-import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../ledger-entry.ts";
-import type { PastLetter } from "../records.ts";
-import { reusedKeysOf, runOf, skipAnswersOf } from "../saga-snapshot.ts";
 import { callUndosOf } from "./call-undos.ts";
 import { requestUndosOf } from "./request-undos.ts";
 import type { StepHistory } from "./step-decision.ts";

@@ -1,10 +1,10 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
-import { type KeyOutcome, keyOutcomeOf } from "../../ports/key-history.ts";
-import { isAnswered } from "../../ports/key-statements.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { PastCall } from "../../ports/records.ts";
+import { type KeyOutcome, keyOutcomeOf } from "../key-history.ts";
+import { isAnswered } from "../key-statements.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
 

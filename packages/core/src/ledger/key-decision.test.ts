@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { ErrorRecord } from "../../dead-letters/letter.ts";
-import { keyHistoryOf } from "../../ports/key-history.ts";
-import type { KeyNote } from "../../ports/key-notes.ts";
-import type { KeyCall } from "../../ports/records.ts";
+import type { ErrorRecord } from "../dead-letters/letter.ts";
+import type { KeyNote } from "../ports/key-notes.ts";
+import type { KeyCall } from "../ports/records.ts";
 import { predictKey } from "./key-decision.ts";
+import { keyHistoryOf } from "./key-history.ts";
 
 const at = new Date(0).toISOString();
 const POLICY = { lifetimeMs: 1_000, hasLookup: true };

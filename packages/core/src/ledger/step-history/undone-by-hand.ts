@@ -1,6 +1,6 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
-import type { LedgerEntry } from "../ledger-entry.ts";
-import type { PastLetter } from "../records.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { PastLetter } from "../../ports/records.ts";
 
 /** Whether an operator has answered `undone`, even if a late success has since reopened the dead letter. */
 export function wasUndoneByHand(entry: LedgerEntry | undefined): boolean {

@@ -2,12 +2,12 @@
 
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { WORKER_DIED } from "./errors.ts";
-import type { Found, KeyNote } from "./key-notes.ts";
-import { type Answer, answerOfResolution } from "./ledger-entry.ts";
-import type { KeyCall, PastCall, PastLetter } from "./records.ts";
-import { skipAnswersOf } from "./saga-snapshot.ts";
-import { abandonedCallOf } from "./saga-work-keys.ts";
+import { WORKER_DIED } from "../ports/errors.ts";
+import type { Found, KeyNote } from "../ports/key-notes.ts";
+import { type Answer, answerOfResolution } from "../ports/ledger-entry.ts";
+import type { KeyCall, PastCall, PastLetter } from "../ports/records.ts";
+import { skipAnswersOf } from "../ports/saga-snapshot.ts";
+import { abandonedCallOf } from "../ports/saga-work-keys.ts";
 
 interface WithResult {
   readonly hasResult?: boolean;

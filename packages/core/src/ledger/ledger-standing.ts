@@ -1,4 +1,4 @@
-import type { Answer, LedgerEntry } from "./ledger-entry.ts";
+import type { Answer, LedgerEntry } from "../ports/ledger-entry.ts";
 
 /**
  * Whether an entry's effect remains, from the most to the least serious.

@@ -5,9 +5,9 @@ import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { SagaRecords } from "../../ports/records.ts";
 import { reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
-import { decideStep } from "../../ports/step-history/step-decision.ts";
-import { stepHistoryOf } from "../../ports/step-history/step-history.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
+import { decideStep } from "../step-history/step-decision.ts";
+import { stepHistoryOf } from "../step-history/step-history.ts";
 import type { SagaPosition } from "./saga-progress.ts";
 
 /** A function that marks an entry as pending while a follow-up asks about its step or its compensation. */

@@ -1,7 +1,7 @@
-import type { LetterFacts } from "../../dead-letters/build-letter.ts";
-import type { EffectRecord } from "../../ports/records.ts";
-import type { RequestLetterKey } from "../../ports/saga-work-keys.ts";
-import type { UndoReport } from "../../ports/step-history/step-decision.ts";
+import type { LetterFacts } from "../dead-letters/build-letter.ts";
+import type { EffectRecord } from "../ports/records.ts";
+import type { RequestLetterKey } from "../ports/saga-work-keys.ts";
+import type { UndoReport } from "./step-history/step-decision.ts";
 
 /** Why a saga cannot account for a call or request. */
 export type Evidence =

@@ -1,9 +1,9 @@
-import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { type Answer, answerOfResolution, type LedgerEntry } from "../../ports/ledger-entry.ts";
-import { isConfirmed } from "../../ports/ledger-standing.ts";
-import type { SagaRecords } from "../../ports/records.ts";
-import { type SkipAnswers, skipAnswersOf } from "../../ports/saga-snapshot.ts";
-import { parseRequestId } from "../../sagas/request-id.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { type Answer, answerOfResolution, type LedgerEntry } from "../ports/ledger-entry.ts";
+import type { SagaRecords } from "../ports/records.ts";
+import { type SkipAnswers, skipAnswersOf } from "../ports/saga-snapshot.ts";
+import { parseRequestId } from "../sagas/request-id.ts";
+import { isConfirmed } from "./ledger-standing.ts";
 
 /** One answer for each of these entries, given in the step that writes `revision`. */
 export function answersFor(

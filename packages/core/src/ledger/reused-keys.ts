@@ -1,8 +1,8 @@
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import { standingOf } from "../../ports/ledger-standing.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
-import { type ReusedKeys, reusedKeysOf, runOf } from "../../ports/saga-snapshot.ts";
-import type { SagaModel } from "../../sagas/saga-model.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { InstanceRecord } from "../ports/records.ts";
+import { type ReusedKeys, reusedKeysOf, runOf } from "../ports/saga-snapshot.ts";
+import type { SagaModel } from "../sagas/saga-model.ts";
+import { standingOf } from "./ledger-standing.ts";
 
 /**
  * The keys that a restart repeats: those that may be in effect, so that a wrong guess cannot apply a step twice. A

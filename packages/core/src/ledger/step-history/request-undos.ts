@@ -1,5 +1,5 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
-import type { PastLetter } from "../records.ts";
+import type { PastLetter } from "../../ports/records.ts";
 import {
   findStepCall,
   firstRevisionOf,
@@ -7,8 +7,8 @@ import {
   ownUndoOf,
   runOf,
   skipAnswersOf,
-} from "../saga-snapshot.ts";
-import { requestOfLetter } from "../saga-work-keys.ts";
+} from "../../ports/saga-snapshot.ts";
+import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { Undo } from "./step-decision.ts";
 import type { StoredStep, StoredUndos } from "./stored-step.ts";
 

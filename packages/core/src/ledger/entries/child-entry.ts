@@ -5,7 +5,7 @@ import {
   mostSerious,
   remainsInEffect,
   standingOf,
-} from "../../ports/ledger-standing.ts";
+} from "../ledger-standing.ts";
 import type { Evidence, Verdict } from "./evidence.ts";
 
 /**

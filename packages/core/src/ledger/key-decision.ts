@@ -1,8 +1,8 @@
 // The only place that decides whether an idempotency key is sent again. The worker obeys it, and dry runs and diagnoses predict with it.
 
-import type { KeyHistory } from "../../ports/key-history.ts";
-import type { Found } from "../../ports/key-notes.ts";
-import type { KeyFacts } from "../../projects/declared-keys.ts";
+import type { Found } from "../ports/key-notes.ts";
+import type { KeyFacts } from "../projects/declared-keys.ts";
+import type { KeyHistory } from "./key-history.ts";
 
 /** Many providers keep a key for this long. It is the age of an old key if its step declares no lifetime. */
 const OLD_KEY_MS = 24 * 60 * 60 * 1_000;

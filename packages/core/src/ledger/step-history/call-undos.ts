@@ -1,8 +1,8 @@
 import { groupBy } from "../../kernel/group-by.ts";
+import type { PastCall, PastLetter } from "../../ports/records.ts";
+import { hasResult, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type KeyHistory, keyHistoryOf, keyOutcomeOf } from "../key-history.ts";
 import { isAnswered } from "../key-statements.ts";
-import type { PastCall, PastLetter } from "../records.ts";
-import { hasResult, skipAnswersOf } from "../saga-snapshot.ts";
 import type { Undo } from "./step-decision.ts";
 import type { StoredStep, StoredUndos } from "./stored-step.ts";
 

@@ -1,8 +1,8 @@
 import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import type { Found } from "./key-notes.ts";
+import type { Found } from "../ports/key-notes.ts";
+import type { KeyCall, SagaRecords } from "../ports/records.ts";
 import { type AnswerRecords, type KeyStatement, keyStatementsOf } from "./key-statements.ts";
-import type { KeyCall, SagaRecords } from "./records.ts";
 
 /** What is known of an idempotency key that has been sent. */
 export interface KeyHistory extends KeyOutcome {

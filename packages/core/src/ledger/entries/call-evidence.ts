@@ -1,8 +1,6 @@
 import { groupBy } from "../../kernel/group-by.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { itemIndexOf } from "../../ports/item-groups.ts";
-import { hasLostResult, keyOutcomeOf } from "../../ports/key-history.ts";
-import { isAnswered } from "../../ports/key-statements.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import type { RecordedAnswer } from "../../ports/saga-snapshot.ts";
 import { firstRevisionOf } from "../../ports/saga-snapshot.ts";
@@ -10,6 +8,8 @@ import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import { hasTimedOut } from "../../sagas/saga-model.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
+import { hasLostResult, keyOutcomeOf } from "../key-history.ts";
+import { isAnswered } from "../key-statements.ts";
 import { attemptsOfCalls } from "./call-attempts.ts";
 import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 import type { StepProgress } from "./saga-progress.ts";

@@ -8,7 +8,7 @@ import {
   mostSerious,
   remainsInEffect,
   standingOf,
-} from "../../ports/ledger-standing.ts";
+} from "../ledger-standing.ts";
 
 /** The most items that a step's label names. */
 const NAMED_MAX = 10;
