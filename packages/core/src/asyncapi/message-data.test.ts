@@ -75,7 +75,6 @@ describe("messageData", () => {
   });
 
   it("lists the fields of every variant of a union once, and names the variants that have them", () => {
-    const text = { type: "string" };
     const payer: JsonObject = {
       anyOf: [{ properties: { name: text }, required: ["name"] }, { type: "null" }],
     };
@@ -94,6 +93,124 @@ describe("messageData", () => {
       { path: "payer.name", isRequired: true, meaning: "" },
       { path: "iban", isRequired: false, meaning: "in Transfer" },
     ]);
+  });
+
+  const text = { type: "string" };
+  const having = (name: string) => ({
+    type: "object",
+    required: [name],
+    properties: { [name]: text },
+  });
+  const rowsOf = (payload: JsonObject) =>
+    messageData(payload, { payload, dataSchema: undefined }).fields.map(
+      ({ path, type, isRequired, meaning }) =>
+        `${path}${isRequired ? "" : "?"}: ${type}${meaning && ` (${meaning})`}`,
+    );
+
+  it.each<[string, JsonObject, string[]]>([
+    [
+      "a map",
+      { type: "object", propertyNames: { maxLength: 2 }, additionalProperties: having("gross") },
+      ["f?: map (each key: maxLength 2)", "f.*?: object", "f.*.gross: string"],
+    ],
+    [
+      "a nested list",
+      { type: "array", items: { type: "array", items: having("sku") } },
+      ["f?: array of array of object", "f[][].sku: string"],
+    ],
+    [
+      "a list of lists of a union",
+      { items: { items: { anyOf: [text, { type: "integer", minimum: 1 }] } } },
+      [
+        "f?: array of array of one of several (each item: each item: string or integer (minimum 1))",
+      ],
+    ],
+    [
+      "a tuple",
+      { prefixItems: [text, having("lat")], minItems: 1, items: { type: "number" } },
+      ["f?: tuple, then number (minItems 1)", "f[0]: string", "f[1]?: object", "f[1].lat: string"],
+    ],
+    [
+      "two unions",
+      {
+        allOf: [
+          { oneOf: [having("email"), having("phone")] },
+          { oneOf: [having("card"), { ...having("iban"), title: "Transfer" }] },
+        ],
+      },
+      [
+        "f?: one of several (object)",
+        "f.email?: string (in variant 1 of union 1)",
+        "f.phone?: string (in variant 2 of union 1)",
+        "f.card?: string (in variant 1 of union 2)",
+        "f.iban?: string (in Transfer)",
+      ],
+    ],
+    [
+      "a field that one variant extends",
+      { properties: { to: having("zip") }, anyOf: [{ properties: { to: having("state") } }, {}] },
+      [
+        "f?: any",
+        "f.to?: object (in variant 1: object)",
+        "f.to.zip: string",
+        "f.to.state?: string (in variant 1)",
+      ],
+    ],
+    [
+      "a condition",
+      JSON.parse(`{
+        "type": "object",
+        "if": { "properties": { "kind": { "const": "card" } } },
+        "then": { "required": ["last4"] }
+      }`),
+      [
+        "f?: object",
+        'f.kind?: any (in kind "card"; always "card")',
+        'f.last4?: any (in kind "card")',
+      ],
+    ],
+    [
+      "a recursive list",
+      { type: "array", items: { $ref: "#" } },
+      ["f?: array of object (f[] has the same fields as the payload)"],
+    ],
+    [
+      "a list of itself",
+      { type: "array", items: { $ref: "#/properties/f" } },
+      ["f?: array of array (f[] has the same fields as f)"],
+    ],
+    [
+      "a reference to another file",
+      { $ref: "money.json" },
+      ["f?: unknown (money.json is not shown: the document does not contain it)"],
+    ],
+    [
+      "a negation",
+      { type: "object", not: having("id") },
+      ["f?: object (its 'not' rule is not shown)"],
+    ],
+  ])("lists the fields of %s", (_what, f, rows) => {
+    expect(rowsOf({ type: "object", properties: { f } })).toEqual(rows);
+  });
+
+  it("gives data that is no object a row of its own", () => {
+    expect(rowsOf({ type: "string", minLength: 1 })).toEqual(["(payload): string (minLength 1)"]);
+    expect(rowsOf({ items: having("sku") })).toEqual([
+      "(payload): array of object",
+      "[].sku: string",
+    ]);
+    expect(rowsOf({ type: "object" })).toEqual([]);
+  });
+
+  it("marks a field whose schema is too deep or too large to show", () => {
+    const nest = (inner: JsonObject) => ({ properties: { a: inner } });
+    const deep = Array.from({ length: 40 }).reduce<JsonObject>(nest, text);
+    expect(rowsOf(deep).at(-1)).toMatch(/deeper fields are not shown/);
+    const doubling = Array.from({ length: 60 }, (_each, at) => ({
+      oneOf: [{ $ref: `#/$defs/${at + 1}` }, { $ref: `#/$defs/${at + 1}` }],
+    }));
+    const large = { ...nest({ $ref: "#/$defs/0" }), $defs: [...doubling, having("id")] };
+    expect(rowsOf(large)[0]).toMatch(/parts of the schema are not shown/);
   });
 
   it("shows a recursive schema once, and truncates a very large one", () => {

@@ -7,6 +7,7 @@ import { DECLARED_BY, PLAIN_JSON_OF, REPLY } from "./extensions.ts";
 import { keyOfReference, ownPartOf } from "./generated-messages.ts";
 import { GENERATED } from "./generated-servers.ts";
 import { type MessageKey, messageKeysIn } from "./instance-keys.ts";
+import { withTraits } from "./with-traits.ts";
 
 const SCHEMAS = "#/components/schemas/";
 
@@ -217,7 +218,7 @@ function messageOf(
     operations: group.map(({ operation }) => operation),
     parties: [...new Set(group.flatMap(({ parties }) => parties))],
     payload,
-    headers: message.headers,
+    headers: (message.traits === undefined ? message : withTraits(document, message)).headers,
     dataSchema: keyOf(data, SCHEMAS) ?? keyOf(ownData, SCHEMAS),
     examples: listOf(message.examples),
     plainJson: text(plain?.summary),

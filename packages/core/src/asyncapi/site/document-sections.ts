@@ -1,8 +1,9 @@
 import type { JsonObject } from "../../kernel/json.ts";
 import { describeKey } from "../instance-keys.ts";
 import { addressesOf, describeAddress } from "../message-addresses.ts";
-import { type MessageData, messageData } from "../message-data.ts";
+import { type MessageData, messageData, otherFields } from "../message-data.ts";
 import type { Outline, OutlineMessage } from "../outline.ts";
+import type { FieldTable } from "../schema-fields.ts";
 import { type Html, html } from "./html.ts";
 
 const ORIGINS = {
@@ -41,7 +42,8 @@ function messageArticle(document: JsonObject, message: OutlineMessage): Html {
   return html`<article>
 <h3 id="${anchorOf(message)}"><a href="#${anchorOf(message)}"><code>${message.type}</code></a></h3>
 <p class="sub">${message.summary} Topic <code>${topic}</code>. ${partyWords(message)}${data.isEnvelope ? "CloudEvents 1.0, JSON." : message.contentType}</p>
-${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${facts.map((fact) => html`<p>${fact}</p>`)}${fieldsTable(data)}
+${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${facts.map((fact) => html`<p>${fact}</p>`)}${dataSection(data)}
+${foldedTable("Headers", otherFields(document, message, "headers"))}${data.isEnvelope && foldedTable("Envelope", otherFields(document, message, "envelope"))}
 ${example === undefined ? "" : html`<details><summary>Example</summary>${jsonBlock(example)}</details>`}
 ${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>Broker bindings</summary>${jsonBlock(message.bindings)}</details>`}
 </article>
@@ -53,15 +55,24 @@ function partyWords({ parties, direction }: OutlineMessage): string {
   return `${direction === "sends" ? "Sent" : "Received"} by ${parties.join(", ")}. `;
 }
 
-function fieldsTable({ fields, origin, description, isCut }: MessageData): Html {
-  const origins = html`<p class="sub">Data: ${ORIGINS[origin]}.</p>${description === undefined ? "" : html`<p>${description}</p>`}`;
-  if (fields.length === 0) return origins;
+function dataSection(data: MessageData): Html {
+  const { origin, description } = data;
+  return html`<p class="sub">Data: ${ORIGINS[origin]}.</p>${description === undefined ? "" : html`<p>${description}</p>`}${fieldsTable(data)}`;
+}
+
+function foldedTable(title: string, table: FieldTable): Html | string {
+  if (table.fields.length === 0) return "";
+  return html`<details><summary>${title}</summary>${fieldsTable(table)}</details>`;
+}
+
+function fieldsTable({ fields, isCut }: FieldTable): Html | string {
+  if (fields.length === 0) return "";
   const rows = fields.map(
     ({ path, type, isRequired, meaning }) =>
       html`<tr><td><code>${path}</code></td><td>${type}</td><td>${isRequired ? "required" : "optional"}</td><td>${meaning}</td></tr>
 `,
   );
-  return html`${origins}<div class="wide"><table><thead><tr><th scope="col">Field</th><th scope="col">Type</th><th scope="col">Required</th><th scope="col">Description</th></tr></thead><tbody>
+  return html`<div class="wide"><table><thead><tr><th scope="col">Field</th><th scope="col">Type</th><th scope="col">Required</th><th scope="col">Description</th></tr></thead><tbody>
 ${rows}</tbody></table></div>${isCut ? html`<p class="sub">Only the first fields are shown.</p>` : ""}`;
 }
 

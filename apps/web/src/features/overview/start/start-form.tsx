@@ -148,6 +148,7 @@ function SchemaHelp(props: { readonly start: Start; readonly isEdited: boolean }
               <Td className="whitespace-normal! text-ink-2">{meaning}</Td>
             )}
           />
+          {data.isCut && <p className="pt-1 text-ink-3">Only the first fields are shown.</p>}
         </details>
       )}
     </>
