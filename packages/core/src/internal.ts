@@ -33,6 +33,12 @@ export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline
 export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
 export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
 export {
+  type FoundFile,
+  originsOf,
+  PAGE_FILES,
+  PAGE_FOLDERS,
+} from "./asyncapi/site/generated-files.ts";
+export {
   completeDocuments,
   type ProjectDocument,
   withOtherProjects,

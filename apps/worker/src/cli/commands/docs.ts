@@ -11,14 +11,14 @@ export const docs = defineCommand({
   summary: "Generate a static site of all AsyncAPI pages except hidden ones.",
   usage: "--out DIR [--config FILE] [--title TEXT] [--with-traffic]",
   options: {
-    out: text("output folder; created if missing"),
+    out: text("output folder; created if missing, and cleared of outdated generated pages"),
     config: text("a sagascope.config.ts to read instead of the database"),
     title: text("site title (default: AsyncAPI)"),
     "with-traffic": flag("include inferred schemas and masked examples from real envelopes"),
   },
   run: async (invocation) => {
     const { docsSite } = await import("@sagascope/core/internal");
-    const { writeFiles } = await import("../../services/documents/write-output.ts");
+    const { writeSite } = await import("../../services/documents/write-site.ts");
     const { options, cwd, output } = invocation;
     const { out, config } = options;
     if (out === undefined || out.trim() === "") throw new UsageError("--out is missing");
@@ -31,9 +31,15 @@ export const docs = defineCommand({
         ? await ofDatabase(invocation, options["with-traffic"])
         : await ofConfig(config, cwd);
     const site = docsSite(documents, options.title);
-    await writeFiles(out, cwd, site);
-    const text = `${plural(documents.length, "document")}, ${site.size} files in ${out}`;
-    output.result({ out, documents: documents.length, files: site.size }, text);
+    const { removed, kept } = await writeSite(out, cwd, site);
+    for (const file of kept)
+      output.note(
+        `${file} is outdated, but was kept because it may have been edited or is linked: delete it yourself`,
+      );
+    const removal =
+      removed.length === 0 ? "" : `; removed ${plural(removed.length, "outdated file")}`;
+    const text = `${plural(documents.length, "document")}, ${site.size} files in ${out}${removal}`;
+    output.result({ out, documents: documents.length, files: site.size, removed, kept }, text);
   },
 });
 

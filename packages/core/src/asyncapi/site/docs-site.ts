@@ -10,6 +10,7 @@ import {
   schemasSection,
   serversSection,
 } from "./document-sections.ts";
+import { stamped } from "./generated-files.ts";
 import { type Html, html } from "./html.ts";
 import { SITE_STYLE } from "./site-style.ts";
 
@@ -50,9 +51,10 @@ export function docsSite(documents: readonly SiteDocument[], title = "AsyncAPI")
     ["style.css", SITE_STYLE],
   ]);
   for (const page of pages) {
-    site.set(`${page.path}.html`, documentPage(page, title));
-    site.set(`${page.path}.json`, documentText(page.document, "json"));
-    site.set(`${page.path}.yaml`, documentText(page.document, "yaml"));
+    const [json, yaml] = [documentText(page.document, "json"), documentText(page.document, "yaml")];
+    site.set(`${page.path}.html`, stamped({ html: documentPage(page, title), json, yaml }));
+    site.set(`${page.path}.json`, json);
+    site.set(`${page.path}.yaml`, yaml);
   }
   return site;
 }
