@@ -1,4 +1,5 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { ExpiredMessages } from "./broker-driver.ts";
 
@@ -52,6 +53,11 @@ export interface DeadLetterQueue {
    * Whether a message's stored origin may be a wrong guess. If so, it is ignored, and `findOrigin` decides.
    */
   doubtsOrigin?(message: RawMessage): Promise<boolean>;
+  /**
+   * Why a stored message must not be replayed to any destination, such as that it is only a report of the message that
+   * failed. Undefined if it can be replayed.
+   */
+  findRefusal?(message: RawMessage): string | undefined;
   /** Prepare sending a message to the consumer that failed. Sends nothing. */
   planReplay(
     message: RawMessage,
@@ -64,6 +70,12 @@ export interface DeadLetterQueue {
       readonly original?: RawMessage;
     },
   ): Promise<Redelivery>;
+  /**
+   * Why the replay at this {@link Redelivery.position} may not have been processed yet, as a clause such as
+   * `40 messages are still waiting in queue 'billing'`; undefined if a consumer has taken it. A bulk job asks at the end of its
+   * canary's wait, and pauses if there is a reason or the call throws.
+   */
+  findUnprocessed?(position: JsonValue): Promise<string | undefined>;
   /**
    * An id of the original message that is the same in every consumer's dead letter for it. Only for systems where a
    * replay reaches every consumer, so that one replay covers all of those dead letters. Undefined if the message lacks
@@ -173,6 +185,8 @@ export interface Redelivery {
    */
   readonly consumers?: number;
   readonly warnings: readonly string[];
+  /** The body that the queue holds now, for systems where another tool can change a failed message in place. */
+  readonly sourceBody?: Uint8Array;
   /** Exactly what `send` sends. */
   readonly message: RawMessage;
   /**
@@ -180,6 +194,11 @@ export interface Redelivery {
    * certainly does not have the message; an error that proves nothing makes the replay's outcome `unknown`.
    */
   send(): Promise<void>;
+  /**
+   * Where the message is, for {@link DeadLetterQueue.findUnprocessed}. Called after `send`. The value is stored unmasked
+   * in the replay's report, so it must not contain the message's data.
+   */
+  position?(): JsonValue;
 }
 
 /**
@@ -190,4 +209,10 @@ export const MARKER_HEADER = "sagascope-replay";
 /** The error of a message whose queue records none. */
 export function unrecordedError(queue: string): Failure["error"] {
   return { name: "DeadLettered", message: `found in ${queue}, with no error recorded` };
+}
+
+/** The result of `findUnprocessed` for a broker that only counts a queue's waiting messages. */
+export function backlogOf(queue: string, messages: number): string | undefined {
+  if (messages === 0) return undefined;
+  return `${messages} ${messages === 1 ? "message is" : "messages are"} still waiting in queue '${queue}'`;
 }

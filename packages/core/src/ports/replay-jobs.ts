@@ -1,3 +1,4 @@
+import type { JsonValue } from "../kernel/json.ts";
 import type { CommandRecord } from "./records.ts";
 
 /** A filter on open dead letters; omitted fields match everything. */
@@ -160,6 +161,16 @@ export interface JobDecision {
    * nothing.
    */
   readonly isWaiting?: boolean;
+  /** Whether the canary passes once its sources have confirmed that its messages were processed. */
+  readonly needsCanaryCheck?: boolean;
+}
+
+/** An imported message that a job has sent. */
+export interface SentMessage {
+  /** The name of its dead-letter source. */
+  readonly source: string;
+  /** See `Redelivery.position`. */
+  readonly position: JsonValue;
 }
 
 /** The result of advancing a job once: how many commands ended, how many were dispatched, and its state. */
@@ -170,6 +181,8 @@ export interface JobAdvance {
   readonly state: JobState;
   /** See {@link JobDecision}. */
   readonly isWaiting?: boolean;
+  /** With `needsCanaryCheck`: the distinct positions of the sent messages that have not failed again. */
+  readonly canary?: readonly SentMessage[];
   /** The new commands that are already claimed for the caller, who must run them. */
   readonly claimed?: readonly CommandRecord[];
 }

@@ -279,7 +279,8 @@ export function createEngineWith(
     timings.claimMs,
     async () => {
       const runner = { heldShards: () => shards.held(), run: commands.run };
-      if ((await advanceJobs(stores.jobs, runner)).some(hasMoved)) jobs.runIn(JOB_POLL_MS);
+      const advanced = await advanceJobs(stores.jobs, { runner, findSource: parts.sources.find });
+      if (advanced.some(hasMoved)) jobs.runIn(JOB_POLL_MS);
     },
     logger,
     "bulk replays could not be polled",

@@ -5,7 +5,7 @@ import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
 import { redisCommands } from "../redis-streams/redis-commands.ts";
 import { createFailedReader, findFailedJob } from "./bullmq-failed-set.ts";
-import { findJobStates } from "./bullmq-job-states.ts";
+import { findJobStates, findUnfinished } from "./bullmq-job-states.ts";
 import { bullMqJobs } from "./bullmq-jobs.ts";
 import { type JobIdentity, NAME, type QueueKeys } from "./bullmq-keys.ts";
 import { checkBullMqPermissions } from "./bullmq-permissions.ts";
@@ -67,14 +67,23 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
           ? "the edit replaces the job's data in Redis"
           : "the job's data has changed since it was imported";
         const data = isEdited ? Buffer.from(given.body).toString() : undefined;
+        // A paused queue's workers stay connected.
+        const isPaused = Number(await send(["HEXISTS", keys.key("meta"), "paused"])) === 1;
         return {
           destination: `queue '${queue}'`,
-          consumers: await jobs.countWorkers(),
-          warnings: [...(isChanged ? [change] : []), ...(await checkFlow(keys, job))],
+          consumers: isPaused ? 0 : await jobs.countWorkers(),
+          warnings: [
+            ...(isPaused ? [`queue '${queue}' is paused`] : []),
+            ...(isChanged ? [change] : []),
+            ...(await checkFlow(keys, job)),
+          ],
+          position: () => job.id,
+          sourceBody: current.message.body,
           message: isEdited ? { ...current.message, body: given.body } : current.message,
           send: () => retryJob(keys, jobs, job, data),
         };
       },
+      findUnprocessed: (id) => findUnfinished(keys, String(id)),
       close: async () => void (await Promise.all([close(), jobs.close()])),
     };
   };

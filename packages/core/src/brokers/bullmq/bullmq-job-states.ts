@@ -42,3 +42,15 @@ export async function findJobStates(
   const states = await evaluate(keys, JOB_STATES, ["failed", "events"], values);
   return states.map((state) => String(state) as KeptState);
 }
+
+/** A job that no longer exists counts as finished, because `removeOnComplete` deletes it. */
+const PROGRESS = `
+if redis.call('ZSCORE', KEYS[2], ARGV[1]) then return { 'has failed again' } end
+if redis.call('HEXISTS', KEYS[1], 'timestamp') > redis.call('HEXISTS', KEYS[1], 'finishedOn') then return { 'has not finished' } end
+return {}`;
+
+/** Why a retried job does not count as processed; undefined if it has completed. */
+export async function findUnfinished(keys: QueueKeys, id: string): Promise<string | undefined> {
+  const [progress] = await evaluate(keys, PROGRESS, [id, "failed"], [id]);
+  return progress ? `a job of queue '${keys.queue}' ${progress}` : undefined;
+}

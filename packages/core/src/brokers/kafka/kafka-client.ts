@@ -87,7 +87,7 @@ export interface KafkaProducer extends KafkaHandle {
     event: "delivery-report",
     hear: (
       error: KafkaError | null | undefined,
-      report: { readonly opaque: unknown; readonly offset?: number },
+      report: { readonly opaque: unknown; readonly partition?: number; readonly offset?: number },
     ) => void,
   ): unknown;
 }

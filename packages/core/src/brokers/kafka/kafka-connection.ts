@@ -15,7 +15,12 @@ import { CODES, classifyKafkaError, hasCode, isBatchRefusal, NAME } from "./kafk
 import { type KafkaInspector, openInspector } from "./kafka-inspector.ts";
 import { createKafkaNodes } from "./kafka-nodes.ts";
 import type { KafkaSettingsInUse } from "./kafka-options.ts";
-import { type KafkaRecord, openProducer, type ProducerSession } from "./kafka-producer.ts";
+import {
+  type KafkaRecord,
+  openProducer,
+  type ProducerSession,
+  type RecordPlace,
+} from "./kafka-producer.ts";
 import {
   clientSettings,
   consumerSettings,
@@ -46,7 +51,7 @@ export interface KafkaConnection {
    * @throws {BrokerRefusedError} only if the server refused this record in a batch of its own
    * @throws {BrokerAddressMissingError} if the topic does not exist
    */
-  produce(topic: string, record: KafkaRecord): Promise<void>;
+  produce(topic: string, record: KafkaRecord): Promise<RecordPlace>;
   /** The producer's own limit on a record's size. */
   readonly recordMaxBytes: number;
   /**
@@ -117,14 +122,14 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     async produce(topic, record) {
       const send = (producer: ProducerSession) => sendRecord(producer, topic, record, timeoutMs);
       try {
-        await use(send);
+        return await use(send);
       } catch (error) {
         const { cause } = error as Error;
         // The producer had stopped before this record, such as while the account had no Write ACL, and is now replaced.
         if (hasCode(cause, CODES.fatal)) return use(send);
         // librdkafka does not split a refused batch, whose other records, or total size, may be the cause.
         if (!isBatchRefusal(cause)) throw error;
-        await unbatched.use(send);
+        return unbatched.use(send);
       }
     },
     partitionsOf,
@@ -183,16 +188,16 @@ async function sendRecord(
   topic: string,
   record: KafkaRecord,
   timeoutMs: number,
-): Promise<void> {
+): Promise<RecordPlace> {
   const send = () =>
     withinTime({ timeoutMs: timeoutMs + GRACE_MS }, () => producer.produce(topic, record));
   try {
-    await send();
+    return await send();
   } catch (error) {
     if (!hasCode(error, CODES.unknownTopic, CODES.localUnknownTopic)) throw error;
     if (!(await producer.refreshTopic(topic)))
       throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
-    await send();
+    return send();
   }
 }
 

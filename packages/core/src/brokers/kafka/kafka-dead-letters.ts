@@ -11,7 +11,7 @@ import { identifyKafkaRecord } from "./kafka-identity.ts";
 import type { KafkaOptions } from "./kafka-options.ts";
 import { kafkaOrigins } from "./kafka-origin.ts";
 import { checkKafkaPermissions } from "./kafka-permissions.ts";
-import { planKafkaReplay } from "./kafka-replay.ts";
+import { kafkaReplays } from "./kafka-replay.ts";
 
 /** A dead-letter topic of Spring, Kafka Connect, Kafka Streams, Quarkus or any other producer. */
 export interface KafkaDeadLetterOptions
@@ -59,8 +59,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       ),
       ...kafkaOrigins(kafka, topic),
       identify: identifyKafkaRecord,
-      planReplay: (stored, to, marker) =>
-        planKafkaReplay(kafka, { stored, from: topic, to, marker }),
+      ...kafkaReplays(kafka, topic),
       close: kafka.close,
     };
   };

@@ -66,7 +66,9 @@ export interface RecordedFailure {
   /** Whether another format's headers name another topic, and may as well be the latest. */
   readonly isAmbiguous: boolean;
   /** A part of the failed record's position. */
-  position(part: "topic" | "partition" | "offset" | "timestamp"): HeaderValue | undefined;
+  position(
+    part: "topic" | "partition" | "offset" | "timestamp" | "consumer-group",
+  ): HeaderValue | undefined;
 }
 
 /**

@@ -48,6 +48,8 @@ export interface KafkaInspector {
    * returns more, because it crashes the process on any error.
    */
   checkGroup(group: string, topic: string): Promise<void>;
+  /** The group's committed offset on a partition, if it has one. */
+  findCommitted(group: string, partition: KafkaPartition): Promise<number | undefined>;
   close(): Promise<void>;
 }
 
@@ -123,6 +125,8 @@ export function openInspector(
     },
     checkGroup: async (group, topic) =>
       void (await offsetsOf(group).read([{ topic, partition: 0 }])),
+    findCommitted: async (group, { topic, partition }) =>
+      (await offsetsOf(group).read([{ topic, partition }])).get(partition),
     close: async () =>
       void (await Promise.all([admin, ...groups.values()].map(({ close }) => close()))),
   };

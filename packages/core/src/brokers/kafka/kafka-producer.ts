@@ -15,7 +15,7 @@ import { refusedSetting } from "./kafka-setting-problems.ts";
 /** A connected producer. It reconnects automatically. */
 export interface ProducerSession extends Pick<LoginWatch, "explain"> {
   /** @throws {KafkaError} unless the server reports the record's offset */
-  produce(topic: string, record: KafkaRecord): Promise<void>;
+  produce(topic: string, record: KafkaRecord): Promise<RecordPlace>;
   /** A topic's number of partitions; 0 if it does not exist. Lists all topics, because asking for one may create it. */
   countPartitions(topic: string): Promise<number>;
   /** The fewest replicas of any of a topic's partitions; undefined if it does not exist. Never creates the topic. */
@@ -43,6 +43,12 @@ export interface KafkaRecord {
   readonly headers: readonly Readonly<Record<string, Buffer | string>>[];
 }
 
+/** Where the server stored a record. A stand-in for the client may not report it. */
+export interface RecordPlace {
+  readonly partition?: number;
+  readonly offset?: number;
+}
+
 export interface NewTopic {
   readonly topic: string;
   readonly num_partitions: number;
@@ -59,7 +65,7 @@ export interface ProducerOptions {
   readonly nodes?: KafkaNodes;
 }
 
-type Settle = (error?: Error) => void;
+type Settle = (error: Error | undefined, place?: RecordPlace) => void;
 
 /** Open a producer; rejects if no server answers in time. */
 export async function openProducer(
@@ -72,8 +78,8 @@ export async function openProducer(
   /** Publishes that are waiting for a delivery report. */
   const pending = new Set<Settle>();
   producer.on("event.error", ignore);
-  producer.on("delivery-report", (error, { opaque, offset }) =>
-    (opaque as Settle)(error ?? unconfirmed(offset)),
+  producer.on("delivery-report", (error, { opaque, partition, offset }) =>
+    (opaque as Settle)(error ?? unconfirmed(offset), { partition, offset }),
   );
   const noted = (metadata: KafkaMetadata) => {
     nodes.note(metadata);
@@ -92,9 +98,9 @@ export async function openProducer(
     explain: login.explain,
     produce: (topic, { partition, key, value, headers }) =>
       new Promise((resolve, reject) => {
-        const settle: Settle = (error) => {
+        const settle: Settle = (error, place = {}) => {
           pending.delete(settle);
-          if (error === undefined) resolve();
+          if (error === undefined) resolve(place);
           else reject(error);
         };
         const entries = headers.map((header) =>

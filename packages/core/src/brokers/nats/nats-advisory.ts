@@ -9,6 +9,7 @@ import { type JetStreamConnection, rawHeadersOf } from "./nats-connection.ts";
 import { isDomainName, serverDomainOf } from "./nats-domain.ts";
 
 const ADVISORY = /^io\.nats\.jetstream\.advisory\.v1\.(max_deliver|terminated)$/;
+const ANY_ADVISORY = /^io\.nats\.jetstream\.(advisory|metric)\./;
 /** Matches the names that the NATS client accepts for a stream or consumer. */
 const NAME = /^[^\s.*>/\\]+$/;
 /** The tolerated clock skew. In a cluster, a message and its advisory may be timestamped by different servers. */
@@ -120,6 +121,18 @@ async function findFailed(
   if (newerByMs > CLOCK_SKEW_MS) return undefined;
   const { created } = await nats.streamInfo(stream, domain);
   return new Date(created) > failedAt ? undefined : stored;
+}
+
+/**
+ * Refuse to replay an advisory that was imported in place of a message. Every release stored a sequence number with a
+ * message that it fetched, and none with an advisory.
+ */
+export function refusalOfAdvisory({ body, properties }: RawMessage): string | undefined {
+  if (properties.sequence !== undefined) return undefined;
+  const type = textOf(valueAt(bodyJson(body), "/type")) ?? "";
+  if (!ANY_ADVISORY.test(type)) return undefined;
+  const gone = ADVISORY.test(type) ? "its stream no longer held the failed message, so " : "";
+  return `${gone}the dead letter holds only JetStream's advisory: have the producer publish the message again, and resolve the dead letter`;
 }
 
 /**

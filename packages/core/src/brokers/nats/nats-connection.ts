@@ -32,8 +32,8 @@ export interface JetStreamConnection {
   ): Promise<Result>;
   /** @throws {BrokerAddressMissingError} if the stream does not exist */
   streamInfo(stream: string, domain?: string): Promise<StreamInfo>;
-  /** Resolves once a stream has stored the message. */
-  publish(subject: string, body: Uint8Array, headers: RawHeaders): Promise<void>;
+  /** Resolves once a stream has stored the message, to its sequence number there. */
+  publish(subject: string, body: Uint8Array, headers: RawHeaders): Promise<number>;
   close(): Promise<void>;
 }
 
@@ -79,7 +79,7 @@ export function jetStreamConnection(options: Settings): JetStreamConnection {
             throw new BrokerRefusedError(NAME, `header '${name}': ${errorMessage(error)}`);
           }
         }
-        await client().publish(subject, body, { headers, timeout, retries: 1 });
+        return (await client().publish(subject, body, { headers, timeout, retries: 1 })).seq;
       }),
     close: connections.close,
   };

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumerInfo } from "@nats-io/jetstream";
 import type { JetStreamConnection } from "./nats-connection.ts";
+import { findConsumer } from "./nats-subjects.ts";
 
 /** How long to watch a consumer that shows no activity, because a client may be between two fetches. */
 const WATCH_MS = 2_000;
@@ -21,7 +22,7 @@ export function createActivityCheck(nats: JetStreamConnection): ActivityCheck {
     for (let waitedMs = 0; waitedMs < WATCH_MS; waitedMs += POLL_INTERVAL_MS) {
       await delay(POLL_INTERVAL_MS);
       const now = await findConsumer(nats, stream, name);
-      if (now === undefined) return false;
+      if (now === undefined || now.paused) return false;
       if (isWorking(now) || positionOf(now) !== positionOf(first)) return true;
     }
     stoppedAt.set(key, positionOf(first));
@@ -40,16 +41,4 @@ function isWorking(info: ConsumerInfo): boolean {
 
 function positionOf({ created, delivered, ack_floor }: ConsumerInfo): string {
   return `${created} ${delivered.consumer_seq} ${ack_floor.consumer_seq}`;
-}
-
-/** Lists the consumers, because a replay's permissions do not include `CONSUMER.INFO` on the service's stream. */
-function findConsumer(
-  nats: JetStreamConnection,
-  stream: string,
-  name: string,
-): Promise<ConsumerInfo | undefined> {
-  return nats.manage(`stream '${stream}'`, async ({ consumers }) => {
-    for await (const info of consumers.list(stream)) if (info.name === name) return info;
-    return undefined;
-  });
 }

@@ -16,6 +16,8 @@ import { natsDeadLetters } from "./nats-dead-letters.ts";
 const USERS = `authorization { users = [
   { user: admin, password: secret }
   { user: limited, password: secret, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.*", "*.orders"] } } }
+  { user: unlisted, password: secret, permissions: { publish: { deny: ["$JS.API.STREAM.LIST"] } } }
+  { user: confined, password: secret, permissions: { publish: { deny: ["$JS.API.CONSUMER.LIST.COPY"] } } }
 ] }`;
 
 describe.skipIf(!(await hasProgram("nats-server")))("a NATS dead-letter source", () => {
@@ -92,6 +94,54 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS dead-letter source",
     for (const { send } of plans) await send();
     expect(await count(stream)).toBe(3);
     await expect(plan(1_001)).rejects.toThrow("has 1001 bytes");
+  });
+
+  it("leaves out the headers that would batch, schedule or reject a replay", async (context) => {
+    const { queue, manager, stream, subject } = await start(context);
+    await manager.consumers.delete(stream, "billing");
+    const kept = ["tenant", "Nats-TTL"];
+    const directives = [
+      ...["Batch-Id", "Batch-Sequence", "Batch-Commit", "Stream-Source"],
+      ...["Schedule", "Schedule-Target", "Schedule-Next", "Scheduler"],
+    ];
+    const names = [...kept, ...directives.map((name) => `Nats-${name}`)];
+    const rawHeaders = names.map((name) => [name, "60"] as const);
+    const message = { body: Buffer.from("{}"), headers: {}, rawHeaders, properties: {} };
+    const { message: sent } = await queue.planReplay(message, subject, "m");
+    expect(sent.rawHeaders.map(([name]) => name)).toEqual([...kept, "sagascope-replay"]);
+  });
+
+  it.for([
+    ["unlisted", "cannot tell which other streams take it"],
+    ["confined", "cannot tell which consumers of 'COPY' get it"],
+  ] as const)(
+    "still replays as user %s, and says what it may not see",
+    async ([user, warning], context) => {
+      const { queue, manager, stream, subject, fail, take, count } = await start(context, user);
+      await manager.streams.add({ name: "COPY", sources: [{ name: stream }] });
+      await fail("failed");
+      const plan = await queue.planReplay((await take()).message, subject, "m");
+      await manager.streams.delete("COPY");
+      expect(plan.warnings.join()).toContain(warning);
+      expect(plan.warnings.join()).toContain("'billing'");
+      await plan.send();
+      expect(await count(stream)).toBe(2);
+    },
+  );
+
+  it("refuses to replay any advisory, but not another message that was published to the advisories' stream", async (context) => {
+    const { queue } = await start(context);
+    const refusalOf = (type: string, properties = {}) =>
+      queue.findRefusal?.({
+        body: Buffer.from(JSON.stringify({ type })),
+        headers: {},
+        rawHeaders: [],
+        properties: { subject: "failed", ...properties },
+      });
+    expect(refusalOf("io.nats.jetstream.advisory.v1.max_deliver")).toContain("no longer held");
+    expect(refusalOf("io.nats.jetstream.advisory.v1.nak")).toContain("only JetStream's advisory");
+    expect(refusalOf("invoice")).toBeUndefined();
+    expect(refusalOf("io.nats.jetstream.advisory.v1.nak", { sequence: 1 })).toBeUndefined();
   });
 
   it("attributes a header that NATS cannot send to the message, not to an outage", async (context) => {

@@ -1,15 +1,8 @@
 import type { JsMsg } from "@nats-io/jetstream";
-import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
-import type {
-  DeadLetterAdapter,
-  DeadLetterReader,
-  FailedMessage,
-  Redelivery,
-} from "../dead-letter-queue.ts";
-import { BrokerAddressMissingError, BrokerDeniedError, BrokerRefusedError } from "../errors.ts";
-import { textOf, withMarker } from "../raw-headers.ts";
-import { failedMessageOf, identifyNatsMessage } from "./nats-advisory.ts";
+import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
+import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
+import { failedMessageOf, identifyNatsMessage, refusalOfAdvisory } from "./nats-advisory.ts";
 import type { NatsOptions } from "./nats-broker.ts";
 import {
   ensureConsumer,
@@ -17,12 +10,11 @@ import {
   jetStreamConnection,
   natsName,
 } from "./nats-connection.ts";
-import { type ActivityCheck, createActivityCheck } from "./nats-consumer-activity.ts";
 import { apiPrefixOf, domainOf } from "./nats-domain.ts";
 import { NAME } from "./nats-errors.ts";
 import { countWithin, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
 import { checkNatsPermissions } from "./nats-permissions.ts";
-import { findStreamOf } from "./nats-subjects.ts";
+import { natsReplays } from "./nats-replay.ts";
 
 /** A stream that captures JetStream's `MAX_DELIVERIES` and `MSG_TERMINATED` advisories. */
 export interface NatsDeadLetterOptions
@@ -34,10 +26,6 @@ export interface NatsDeadLetterOptions
 const BATCH_MAX = 50;
 /** How long a fetch waits for messages; the shortest wait that the client allows. */
 const WAIT_MS = 1_000;
-/**
- * Headers that are removed from a replay, because they would make the server drop or reject it, or purge the stream.
- */
-const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$)/i;
 
 /**
  * A dead-letter adapter for NATS. It reads advisories through its own durable consumer, and fetches each failed message
@@ -51,7 +39,6 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
   domainOf(options);
   return (consumer) => {
     const nats = jetStreamConnection({ ...options, timeoutMs });
-    const isActive = createActivityCheck(nats);
     const durable = natsName(consumer);
     return {
       kind: NAME,
@@ -64,8 +51,8 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
         checkNatsPermissions(nats, { stream, consumer: durable, destinations, timeoutMs }),
       open: () => openReader(nats, stream, durable),
       identify: identifyNatsMessage,
-      planReplay: (message, subject, marker) =>
-        planReplay(nats, isActive, message, subject, marker),
+      findRefusal: refusalOfAdvisory,
+      ...natsReplays(nats),
       close: nats.close,
     };
   };
@@ -147,79 +134,4 @@ async function throwIfPullIsDenied(
     .catch((error: unknown) => {
       if (error instanceof BrokerDeniedError) throw error;
     });
-}
-
-async function planReplay(
-  nats: JetStreamConnection,
-  isActive: ActivityCheck,
-  stored: RawMessage,
-  subject: string,
-  marker: string,
-): Promise<Redelivery> {
-  const { stream, receivers } = await findStreamOf(nats, subject);
-  const failed = textOf(stored.properties.consumer);
-  const own = receivers.filter(({ name }) => failed === undefined || name === failed);
-  const isRead = (await Promise.all(own.map(isActive))).includes(true);
-  const others = receivers.filter(({ name }) => name !== failed).map(({ name }) => `'${name}'`);
-  const also = others.length === 0 ? "" : `, including ${others.join(", ")}`;
-  const messageOf = (mark?: string) => ({
-    ...withMarker(stored, mark, PUBLISH_DIRECTIVES),
-    properties: { subject },
-  });
-  const limit = await sizeLimitOf(nats, stream);
-  const hasRoom = sizeOf(messageOf(marker)) <= limit;
-  const message = messageOf(hasRoom ? marker : undefined);
-  if (sizeOf(message) > limit)
-    throw new BrokerRefusedError(
-      NAME,
-      `the message has ${sizeOf(message)} bytes with its headers, and stream '${stream}' accepts ${limit}`,
-    );
-  return {
-    destination: `subject '${subject}' of stream '${stream}'`,
-    // Other consumers do not count while the one that failed is stopped: a canary would pass without being tried.
-    consumers: isRead ? receivers.length : 0,
-    warnings: [
-      `NATS cannot address one consumer: every subscriber of the subject gets it again${also}`,
-      ...(hasRoom
-        ? []
-        : [
-            "the message is too close to the size limit for a marker, so another failure becomes a separate dead letter",
-          ]),
-      ...(failed !== undefined && own.length === 0
-        ? [`consumer '${failed}' no longer reads this subject`]
-        : []),
-      ...own
-        .filter((info) => !info.push_bound && !info.num_waiting)
-        .map(
-          ({ name }) =>
-            `consumer '${name}' is not fetching at the moment: it is either busy or stopped`,
-        ),
-    ],
-    message,
-    send: () =>
-      nats.publish(subject, message.body, message.rawHeaders).catch((error: unknown) => {
-        // The server denies each publish separately, before storing it.
-        throw error instanceof BrokerDeniedError
-          ? Object.assign(error, { outcomeUnknown: false })
-          : error;
-      }),
-  };
-}
-
-/** The lower of the server's and the stream's limit on a message, as far as the account may read them. */
-async function sizeLimitOf(nats: JetStreamConnection, stream: string): Promise<number> {
-  const server = await nats.use(async ({ connection }) => connection.info?.max_payload);
-  const info = await nats.streamInfo(stream).catch((error: unknown) => {
-    if (!(error instanceof BrokerDeniedError)) throw error;
-  });
-  return Math.min(
-    ...[server, info?.config.max_msg_size].map((max = 0) => (max > 0 ? max : Infinity)),
-  );
-}
-
-/** The size that those limits apply to, which includes the headers as the client writes them. */
-function sizeOf({ body, rawHeaders }: RawMessage): number {
-  const lines = rawHeaders.map(([name, value]) => `${name}: ${String(value).trim()}\r\n`);
-  const head = lines.length === 0 ? "" : `NATS/1.0\r\n${lines.join("")}\r\n`;
-  return Buffer.byteLength(head) + body.byteLength;
 }

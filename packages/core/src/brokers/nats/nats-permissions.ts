@@ -3,7 +3,7 @@ import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { bodyJson } from "../message-field.ts";
 import type { JetStreamConnection } from "./nats-connection.ts";
 import { apiPrefixOf, serverDomainOf } from "./nats-domain.ts";
-import { findStreamOf, matchesSubject } from "./nats-subjects.ts";
+import { findStreamOf, listConsumers, matchesSubject } from "./nats-subjects.ts";
 
 /** The subject on which NATS 2.10 and later report the user's own permissions. */
 const USER_INFO = "$SYS.REQ.USER.INFO";
@@ -46,7 +46,10 @@ export async function checkNatsPermissions(
     await attempt(`import messages of stream '${name}'`, read);
   }
   for (const subject of destinations)
-    await attempt(`replay to '${subject}'`, findStreamOf(nats, subject));
+    await attempt(
+      `replay to '${subject}'`,
+      findStreamOf(nats, subject).then((name) => listConsumers(nats, name)),
+    );
   return [...problems, ...(await checkPublishing(nats, access))];
 }
 

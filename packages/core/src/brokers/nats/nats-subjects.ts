@@ -10,26 +10,36 @@ import { NAME } from "./nats-errors.ts";
 const PLAIN_SUBJECT = /^[^\s$*>][^\s*>]*$/;
 
 /**
- * Find the stream that stores a subject, and the stream's consumers that receive the subject.
+ * Find the stream that captures a subject.
  *
- * @throws {BrokerAddressMissingError} if no stream stores the subject
+ * @throws {BrokerAddressMissingError} if there is none
  */
-export async function findStreamOf(
-  nats: JetStreamConnection,
-  subject: string,
-): Promise<{ readonly stream: string; readonly receivers: readonly ConsumerInfo[] }> {
+export async function findStreamOf(nats: JetStreamConnection, subject: string): Promise<string> {
   const what = `a stream for subject '${subject}'`;
   if (!PLAIN_SUBJECT.test(subject)) throw new BrokerAddressMissingError(NAME, what);
-  return nats.manage(what, async (manager) => {
-    const [stream] = await manager.streams.names(subject).next();
-    if (stream === undefined) throw new BrokerAddressMissingError(NAME, what);
-    const receivers: ConsumerInfo[] = [];
-    for await (const info of manager.consumers.list(stream)) {
-      const filters = info.config.filter_subjects ?? [info.config.filter_subject || ">"];
-      if (filters.some((filter) => matchesSubject(filter, subject))) receivers.push(info);
-    }
-    return { stream, receivers };
+  const [stream] = await nats.manage(what, ({ streams }) => streams.names(subject).next());
+  if (stream === undefined) throw new BrokerAddressMissingError(NAME, what);
+  return stream;
+}
+
+export function listConsumers(
+  nats: JetStreamConnection,
+  stream: string,
+): Promise<readonly ConsumerInfo[]> {
+  return nats.manage(`stream '${stream}'`, async ({ consumers }) => {
+    const found: ConsumerInfo[] = [];
+    for await (const info of consumers.list(stream)) found.push(info);
+    return found;
   });
+}
+
+/** Lists the consumers, because a replay's permissions do not include `CONSUMER.INFO` on the service's stream. */
+export async function findConsumer(
+  nats: JetStreamConnection,
+  stream: string,
+  name: string,
+): Promise<ConsumerInfo | undefined> {
+  return (await listConsumers(nats, stream)).find((info) => info.name === name);
 }
 
 /** Whether a filter, which may contain the wildcards `*` and `>`, matches a subject. */

@@ -16,7 +16,12 @@ import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitFailure } from "./rabbitmq-failure.ts";
 import { rabbitInspector } from "./rabbitmq-inspector.ts";
 import { missingPermissions } from "./rabbitmq-permissions.ts";
-import { planRabbitPutBack, planRabbitReplay, type RabbitSender } from "./rabbitmq-redelivery.ts";
+import {
+  findRabbitBacklog,
+  planRabbitPutBack,
+  planRabbitReplay,
+  type RabbitSender,
+} from "./rabbitmq-redelivery.ts";
 
 /** A RabbitMQ dead-letter queue, or the error queue of a framework. */
 export interface RabbitMqDeadLetterOptions
@@ -64,6 +69,7 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
         );
       },
       findOrigin: async (message) => (await confirmedFailure(sender, message)).origin,
+      findUnprocessed: (position) => findRabbitBacklog(sender, String(position)),
       close: async () => void (await Promise.all([publishing.close(), consuming.close()])),
     };
   };

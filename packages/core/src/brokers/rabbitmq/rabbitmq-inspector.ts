@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Channel, Replies } from "amqplib";
 import { BrokerAddressMissingError, BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import { sharedRequests } from "../shared-requests.ts";
 import { isAmqpName, type RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
@@ -45,8 +46,9 @@ export interface RabbitInspector {
  */
 export function rabbitInspector(connection: RabbitConnection): RabbitInspector {
   const unusedKey = `sagascope.check.${randomUUID()}`;
-  const queues = shared<Replies.AssertQueue>(0);
-  const denials = shared<string | undefined>(PERMISSION_MS);
+  // Requests are shared, because each opens a channel.
+  const queues = sharedRequests<Replies.AssertQueue>(0);
+  const denials = sharedRequests<string | undefined>(PERMISSION_MS);
 
   const getQueue: RabbitInspector["getQueue"] = async (name) => {
     const what = `queue '${name}'`;
@@ -136,23 +138,4 @@ function ifAnswered<Result>(error: unknown, result: Result): Result {
   const answers = [BrokerAddressMissingError, BrokerDeniedError, BrokerNotReadyError];
   if (answers.some((kind) => error instanceof kind)) return result;
   throw error;
-}
-
-/**
- * Each request opens a channel, so concurrent callers with the same key share one request, and its result is cached for
- * `keepMs`.
- */
-function shared<Result>(
-  keepMs: number,
-): (key: string, request: () => Promise<Result>) => Promise<Result> {
-  const requests = new Map<string, Promise<Result>>();
-  return (key, request) => {
-    const known = requests.get(key);
-    if (known !== undefined) return known;
-    const started = request();
-    const expire = (): void => void requests.delete(key);
-    requests.set(key, started);
-    started.then(keepMs === 0 ? expire : () => void setTimeout(expire, keepMs).unref(), expire);
-    return started;
-  };
 }

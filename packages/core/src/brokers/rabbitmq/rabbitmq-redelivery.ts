@@ -1,5 +1,5 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import type { Redelivery } from "../dead-letter-queue.ts";
+import { backlogOf, type Redelivery } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { frameworkFailure } from "../framework-failure.ts";
 import { textHeaders, withMarker } from "../raw-headers.ts";
@@ -46,7 +46,9 @@ export async function planRabbitReplay(
     refuse(
       `Celery would discard the task, which expired at ${task.expiresAt.toISOString()}; to run it anyway, remove the header 'expires'`,
     );
-  if (easyNetQFailure(stored)?.origin === destination)
+  // A report may be sent to a queue of its own on purpose, but one that names no queue only reaches the fallback.
+  const report = easyNetQFailure(stored);
+  if (report !== undefined && (report.origin ?? destination) === destination)
     refuse(
       "this is EasyNetQ's report of a failed message, which the consumer cannot handle; put it back, and retry it with EasyNetQ.Hosepipe",
     );
@@ -78,7 +80,15 @@ export async function planRabbitReplay(
     ? ["the message records no routing key, so it is sent with the queue's name as its key"]
     : [];
   const sent = sending(sender, { ...route, warnings: [...unknown, ...route.warnings] }, message);
-  return { destination: `queue '${destination}'`, consumers, ...sent };
+  return { destination: `queue '${destination}'`, consumers, position: () => destination, ...sent };
+}
+
+/** AMQP cannot locate a message, so only an empty queue proves that a replay has been delivered. */
+export async function findRabbitBacklog(
+  { inspector }: RabbitSender,
+  queue: string,
+): Promise<string | undefined> {
+  return backlogOf(queue, (await inspector.getQueue(queue)).messageCount);
 }
 
 /** Prepare returning a message to the dead-letter queue, with the routing key that it had there. */

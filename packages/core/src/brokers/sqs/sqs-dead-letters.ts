@@ -1,5 +1,5 @@
 import type { QueueAttributeName } from "@aws-sdk/client-sqs";
-import type { DeadLetterAdapter } from "../dead-letter-queue.ts";
+import { backlogOf, type DeadLetterAdapter } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { type SqsAddress, sqsAddressOf } from "./sqs-address.ts";
 import type { SqsOptions } from "./sqs-broker.ts";
@@ -11,6 +11,7 @@ import {
   putBackMarker,
   recordedFailure,
   recordedSource,
+  refusalOfRecord,
   withoutFailure,
 } from "./sqs-failure.ts";
 import { checkSqsSource } from "./sqs-permissions.ts";
@@ -75,6 +76,7 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
         recordedSource(message) === undefined &&
         (recordedFailure(message, name) !== undefined || (await isShared())),
       findOrigin: async (message) => recordedFailure(message, name)?.origin,
+      findRefusal: (message) => refusalOfRecord(message, name),
       async planReplay(message, destination, value) {
         const address = addressOf(destination);
         const url = await sqs.urlOf(address);
@@ -84,7 +86,18 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
             `'${name}' is the dead-letter queue, so a replay would be imported again`,
           );
         const replay = { stored: withoutFailure(message), marker: { type: "String", value } };
-        return planSqsRedelivery(sqs, { name: address.name, url }, replay, timeoutMs);
+        const plan = await planSqsRedelivery(sqs, { name: address.name, url }, replay, timeoutMs);
+        return { ...plan, position: () => destination };
+      },
+      // SQS cannot locate a message, so only an empty queue shows that a replay has been received.
+      async findUnprocessed(position) {
+        const address = addressOf(String(position));
+        const url = await sqs.urlOf(address);
+        const [visible, delayed] = await Promise.all([
+          sqs.attributeOf(url, "ApproximateNumberOfMessages"),
+          sqs.attributeOf(url, "ApproximateNumberOfMessagesDelayed"),
+        ]);
+        return backlogOf(address.name, Number(visible ?? 0) + Number(delayed ?? 0));
       },
       async planPutBack(stored, value) {
         const url = await sqs.urlOf(queue);

@@ -101,9 +101,8 @@ function serviceFailure(message: RawMessage): Failure | undefined {
       ),
       correlationId: headers.RequestID,
     };
-  // The record that Lambda sends to an on-failure destination.
-  const condition = field("/requestContext/condition");
-  if (condition !== undefined && field("/requestContext/functionArn") !== undefined)
+  const condition = lambdaConditionOf(json);
+  if (condition !== undefined)
     return {
       error: errorOf(
         field("/responsePayload/errorType") ?? condition,
@@ -121,6 +120,19 @@ function serviceFailure(message: RawMessage): Failure | undefined {
           `SNS could not deliver it from ${topic.split(":").at(-1)}`,
         ),
       };
+}
+
+/** Why an invocation failed, if this is the record that Lambda sends to an on-failure destination. */
+function lambdaConditionOf(json: unknown): string | undefined {
+  const field = (name: string) => textOf(valueAt(json, `/requestContext/${name}`));
+  return field("functionArn") && field("condition");
+}
+
+/** Refuse to replay Lambda's record, unless it is itself the message on which a queue's consumer failed. */
+export function refusalOfRecord(message: RawMessage, queue: string): string | undefined {
+  if (lambdaConditionOf(bodyJson(message.body)) === undefined) return undefined;
+  if (recordedFailure(message, queue)?.origin !== undefined) return undefined;
+  return "this is Lambda's record of a failed invocation, and not the event: invoke the function with the record's requestPayload or batch, and resolve the dead letter";
 }
 
 /**

@@ -62,6 +62,27 @@ describe("decideJob", () => {
     expect(decideJob(failed)).toMatchObject({ state: "paused", why: "1 of the first 3 failed" });
   });
 
+  it("passes a canary of imported messages only after its wait, and once its sources have confirmed it", () => {
+    const sent = (watchedMs: number, canaryWaitMs = 1_000) =>
+      job({
+        canary: 3,
+        canaryWaitMs,
+        canaryPassed: false,
+        handedOut: 3,
+        counts: { succeeded: 3 },
+        sends: { sent: 3, failedAgain: 0, watchedMs },
+      });
+    const waiting = { state: "running", handOut: 0, canaryPassed: false, isWaiting: true };
+    expect(decideJob(sent(999))).toEqual(waiting);
+    expect(decideJob(sent(1_000))).toEqual({ ...waiting, needsCanaryCheck: true });
+    expect(decideJob(sent(1_000), { unprocessed: undefined }).canaryPassed).toBe(true);
+    expect(decideJob(sent(1_000), { unprocessed: "it waits" })).toMatchObject({
+      state: "paused",
+      why: "the canary may not have been processed: it waits",
+    });
+    expect(decideJob(sent(0, 0)).canaryPassed).toBe(true);
+  });
+
   it.each([
     ["restart", "refused", "refused"],
     ["retry", "done", "ignored"],

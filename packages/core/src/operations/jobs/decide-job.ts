@@ -6,17 +6,20 @@ export const PAUSE_SAMPLE_MIN = 10;
 /** Unused rate-limit allowance accumulates for at most this long. */
 const BURST_MS = 1_000;
 
-/**
- * Decide a replay job's next move: pause, finish, or dispatch a number of dead letters. A pure function of the job
- * record.
- */
-export function decideJob(job: ReplayJobRecord): JobDecision {
+/** What the sources report about a canary's messages at the end of its wait. */
+export interface CanaryCheck {
+  /** Why one of them may not have been processed. */
+  readonly unprocessed: string | undefined;
+}
+
+/** Decide a replay job's next move: pause, finish, or dispatch a number of dead letters. A pure function. */
+export function decideJob(job: ReplayJobRecord, check?: CanaryCheck): JobDecision {
   const { state, counts } = job;
   const unchanged = { handOut: 0, state, canaryPassed: job.canaryPassed };
   if (state !== "running") return unchanged;
   const ended = counts.succeeded + counts.failed + counts.held + counts.skipped;
   if (ended >= job.letters) return { ...unchanged, state: "done" };
-  if (!job.canaryPassed) return duringCanary(job, unchanged);
+  if (!job.canaryPassed) return duringCanary(job, unchanged, check);
   const why = tooManyFailures(job);
   if (why !== undefined) return { ...unchanged, state: "paused", why };
   return { ...unchanged, handOut: dispatchCapacity(job) };
@@ -24,9 +27,13 @@ export function decideJob(job: ReplayJobRecord): JobDecision {
 
 /**
  * The decision for a job whose canary has not passed yet. The remaining dead letters wait until the whole canary has
- * finished, and any imported messages in it have had time to fail again.
+ * finished, and any imported messages in it have been processed and have had time to fail again.
  */
-function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision {
+function duringCanary(
+  job: ReplayJobRecord,
+  unchanged: JobDecision,
+  check: CanaryCheck | undefined,
+): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends, lately } = job;
   const refused = job.kind === "restart" ? (job.outcomes.refused ?? 0) : 0;
   // After a resume with a new canary, the job's totals include the earlier one.
@@ -46,8 +53,14 @@ function duringCanary(job: ReplayJobRecord, unchanged: JobDecision): JobDecision
       state: "paused",
       why: "the canary was sent while no consumer was active",
     };
-  if (sends !== undefined && sends.sent > 0 && sends.watchedMs < canaryWaitMs)
-    return { ...unchanged, isWaiting: true };
+  if (sends !== undefined && sends.sent > 0 && canaryWaitMs > 0) {
+    if (sends.watchedMs < canaryWaitMs) return { ...unchanged, isWaiting: true };
+    if (check === undefined) return { ...unchanged, isWaiting: true, needsCanaryCheck: true };
+    if (check.unprocessed !== undefined) {
+      const why = `the canary may not have been processed: ${check.unprocessed}`;
+      return { ...unchanged, state: "paused", why };
+    }
+  }
   return { ...unchanged, canaryPassed: true, handOut: dispatchCapacity(job) };
 }
 

@@ -29,6 +29,8 @@ export interface Prepared {
 export interface Performed {
   /** Replaces the prediction, if sending failed. */
   readonly failure?: Prediction;
+  /** Fields of the report that are known only once the command has been performed. */
+  readonly facts?: Partial<ReplayReport>;
   /** Settles the command instead of finishing it, if it has to wait for a service call. */
   readonly waits?: Settlement;
   /** Resolves the dead letter; with `occurrences`, only if it has not failed again. */
@@ -68,7 +70,9 @@ export async function conclude(
   if (dryRun) return { report: predicted, commit: undefined };
   const performed: Performed =
     prepared && predicted.outcome !== "refused" ? await prepared.perform(predicted) : {};
-  const report = performed.failure ? { ...checked, ...performed.failure } : predicted;
+  const report = performed.failure
+    ? { ...checked, ...performed.failure }
+    : Object.assign(predicted, performed.facts);
   return { report, commit: commitOf(command, letter, report, performed) };
 }
 

@@ -106,6 +106,8 @@ export interface ReportedDelivery {
   readonly destination: string;
   /** The number of consumers at the destination; absent if the broker does not report it. */
   readonly consumers?: number;
+  /** Where the broker stored a message that was sent, in a form that only its source can read. */
+  readonly position?: JsonValue;
   /** The size and digest of the body. */
   readonly bytes: number;
   readonly sha256: string;

@@ -36,10 +36,15 @@ export function findIntakeReplay(
     const machines = project.routes
       .filter((route) => route.topic === topic && route.type === envelope.type)
       .map(({ machine }) => `machine '${machine}'`);
+    const readers = [
+      ...(project.relays ?? []).map((one) => ({ ...one, kind: "relay" })),
+      ...(project.feeds ?? []).map((one) => ({ ...one, kind: "feed" })),
+    ].flatMap((one) => (one.topic === topic ? [`${one.kind} '${one.name}'`] : []));
+    const also = readers.length === 0 ? "" : `; the topic is also read by ${readers.join(", ")}`;
     return {
       kind: "found",
       name: `topic '${topic}'`,
-      detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}`,
+      detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}${also}; the dry run cannot tell which other projects get it`,
       text: encodeEnvelope(envelope),
       deliver: async () => void (await intake.receive([event])),
     };

@@ -107,7 +107,8 @@ async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonl
   await context.startLostCalls();
   await stock.take();
   await timers.read(shards);
-  if ((await advanceJobs(stores.jobs)).some(({ ended, handedOut }) => ended + handedOut > 0)) {
+  const advanced = await advanceJobs(stores.jobs, { findSource: context.parts.sources.find });
+  if (advanced.some(({ ended, handedOut }) => ended + handedOut > 0)) {
     tally.step();
   }
   await context.pollCommands();

@@ -1,6 +1,11 @@
 import { jobAudit } from "../../../operations/jobs/job-request.ts";
 import { PAUSED_REVIEW_MS } from "../../../operations/jobs/review-items.ts";
-import type { JobAdvance, JobDecision, ReplayJobRecord } from "../../../ports/replay-jobs.ts";
+import type {
+  JobAdvance,
+  JobDecision,
+  ReplayJobRecord,
+  SentMessage,
+} from "../../../ports/replay-jobs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
@@ -36,6 +41,13 @@ const TAKE_JOB = `
 const NOTIFY = `
   SELECT pg_notify('sagascope_change', '{"d":1}'),
          CASE WHEN $1::text IS NOT NULL THEN pg_notify('${COMMANDS_CHANNEL}', $1) END`;
+
+const LIST_SENT = `
+  SELECT DISTINCT l.consumer AS source, (c.result -> 'delivery' -> 'position')::jsonb AS position
+  FROM sagascope.replay_item i
+    JOIN sagascope.operator_command c ON c.id = i.command_id JOIN sagascope.dead_letter l ON l.id = i.letter_id
+  WHERE i.job_no = $1 AND i.sent_at IS NOT NULL AND i.failed_again_at IS NULL
+    AND c.result -> 'delivery' -> 'position' IS NOT NULL`;
 
 /** Advance one job: record finished items, decide what to do next, and dispatch more items. */
 export async function advanceJob(
@@ -83,6 +95,9 @@ async function advance(
     handedOut,
     state: decision.state,
     ...((decision.isWaiting || seen.isWaiting) && { isWaiting: true }),
+    ...(decision.needsCanaryCheck && {
+      canary: await sql.query<SentMessage>("list sent messages of job", LIST_SENT, [row.no]),
+    }),
   };
   return claimed.length === 0 ? advanced : { ...advanced, claimed };
 }
