@@ -64,7 +64,7 @@ export function createAudienceSearch(nats: JetStreamConnection): AudienceSearch 
   };
 }
 
-/** Say who gets a message again, apart from the consumer that failed, and what cannot be seen. */
+/** Say who gets a message again, and what cannot be seen. */
 export function audienceWarnings(audience: Audience): readonly string[] {
   const { stream, receivers, hidden, republished, areStreamsListed } = audience;
   const namesOf = (isCertain: boolean) =>
