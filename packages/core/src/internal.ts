@@ -25,7 +25,7 @@ export {
   readComparableDocument,
   readForeignDocument,
 } from "./asyncapi/foreign-document.ts";
-export { withConsoleUrl, withoutBrokerHosts } from "./asyncapi/generated-servers.ts";
+export { withConsoleUrl, withoutAccounts, withoutBrokerHosts } from "./asyncapi/generated-servers.ts";
 export { fieldOf, locationOf } from "./asyncapi/instance-keys.ts";
 export { addressesOf, type MessageAddress } from "./asyncapi/message-addresses.ts";
 export { type MessageData, messageData } from "./asyncapi/message-data.ts";
@@ -271,6 +271,10 @@ export {
   type DescribedLetter,
   describeLetters,
 } from "./stores/postgres/dead-letters/describe-letters.ts";
+export {
+  findLetterVersions,
+  type LetterVersions,
+} from "./stores/postgres/dead-letters/find-edits.ts";
 export { getCause } from "./stores/postgres/dead-letters/get-cause.ts";
 export {
   LETTER_STATES,

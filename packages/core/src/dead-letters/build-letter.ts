@@ -107,7 +107,7 @@ const IDENTIFYING_ATTRIBUTES = ["id", "type", "source", "subject"] as const;
  * The redacted envelope. If it cannot be traversed, only its identifying attributes are kept, with a marker in place of
  * its data.
  */
-function redactEnvelope(
+export function redactEnvelope(
   wire: JsonValue,
   machineId: string | undefined,
   capture: LetterCapture,

@@ -12,6 +12,7 @@ const CHECK_CODES = {
   "Earlier compensation": "earlier_compensation",
   "Earlier send": "earlier_send",
   Duplicate: "duplicate",
+  Edit: "edit",
   Event: "event",
   Evidence: "evidence",
   Failure: "failure",

@@ -57,6 +57,8 @@ export interface ErrorRecord {
   readonly isAfterSuccess?: true;
   /** Set if the engine reports what a service has answered, after its saga had stopped waiting. */
   readonly isLateAnswer?: true;
+  /** What the engine reports about a saga's step, such as `late-refusal`. Absent before release 0.9. */
+  readonly report?: string;
   /** Set if the error is evidence that this attempt had no effect. With neither flag, that is only assumed. */
   readonly refused?: true;
   /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */
@@ -119,6 +121,8 @@ export interface NewDeadLetter {
    * message is ignored, unless it is known to be a first delivery (`isFirst`).
    */
   readonly delivery?: { readonly id: string; readonly isFirst: boolean };
+  /** The `digest` of the body, if it replaces the message of an existing dead letter. An edit with another body is then outdated. */
+  readonly bodyDigest?: string;
   /** Set if it is stored as resolved, because it only records what a service has reported. */
   readonly resolution?: string | undefined;
   /** Set for an imported message that can arrive both as a copy and as the original. */

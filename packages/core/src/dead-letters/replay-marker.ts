@@ -15,14 +15,18 @@ const MARKER = new RegExp(
 /**
  * The header value that links a replayed message to its dead letter if it fails again.
  *
- * @param sent - what a replay sends; its body may be edited, and its destination may come from a setting
+ * @param sent - its body may be edited, and its destination may come from a setting; a put-back has no destination
  */
 export function markerOf(
   letter: { readonly workKey: string; readonly occurrences: number },
-  sent?: { readonly body: Uint8Array; readonly destination: string },
+  sent?: { readonly body: Uint8Array; readonly destination?: string },
 ): string {
   const marker = `${letter.workKey.slice(KEY_PREFIX.length)}.${letter.occurrences}`;
-  const digests = sent === undefined ? "" : `.${digest(sent.body)}.${digest(sent.destination)}`;
+  if (sent === undefined) return marker;
+  const { body, destination } = sent;
+  const place =
+    destination === undefined ? workKeyParts(letter.workKey).place : digest(destination);
+  const digests = `.${digest(body)}.${place}`;
   return letter.workKey.endsWith(digests) ? marker : `${marker}${digests}`;
 }
 

@@ -108,8 +108,8 @@ async function joinByMarker(
     if (reopened.has(sent) || sent.occurrences > occurrence || known.has(workKey))
       return { ...letter, workKey, messageKey: sent.messageKey };
     reopened.add(sent);
-    // If the replay was sent with an edited body, keep the original message in the dead letter instead of replacing it.
-    const isEdited = digest(message.body) !== workKeyParts(sent.workKey).body;
+    // An edit's commit stores the edited message, and the late failure of an earlier replay must not replace it.
+    const isEdited = sent.edit || digest(message.body) !== workKeyParts(sent.workKey).body;
     return isEdited ? letter : replacing(source, sent, letter);
   });
 }
@@ -135,7 +135,7 @@ function replacing(
 ): NewDeadLetter {
   const stored = findStoredMessage(keys, letter);
   const seal = stored && capture.seal(packMessage(stored.origin, stored.message), id);
-  return seal === undefined
-    ? { ...letter, workKey }
-    : { ...letter, id, workKey, sealed: seal.sealed, sealKeyId: seal.keyId };
+  if (stored === undefined || seal === undefined) return { ...letter, workKey };
+  const bodyDigest = digest(stored.message.body);
+  return { ...letter, id, workKey, sealed: seal.sealed, sealKeyId: seal.keyId, bodyDigest };
 }

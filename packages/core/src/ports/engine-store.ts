@@ -344,6 +344,8 @@ export interface CommandStore {
   findLetter(letterId: string): Promise<LetterRecord | undefined>;
   /** Whether the audit log has a send of these dead letters with the outcome `unknown`, and no confirmed one after it. */
   isLastSendUnconfirmed?(letterIds: readonly string[]): Promise<boolean>;
+  /** When a job's dead letters were selected. */
+  findSelectionTime?(jobId: string): Promise<Date | undefined>;
   readonly imported?: ImportedLetterStore;
   findEffect(effectId: string): Promise<(EffectRecord & { readonly status: string }) | undefined>;
   /**

@@ -1,5 +1,6 @@
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
+import type { StoredEdit, UnstoredEdit } from "../dead-letters/letter-edits.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -173,6 +174,14 @@ export interface LetterRecord {
   readonly messageKey?: string;
   /** Set if its instance was deleted, and a new instance has the same subject. */
   readonly isOfEarlierLife?: true;
+  /** Set if `redactedEnvelope` and `sealed` hold an edited message. */
+  readonly edit?: StoredEdit;
+  /** When a replay last changed the message that the dead letter holds. */
+  readonly editedAt?: Date;
+  /** A later edit, by a release that did not store it. */
+  readonly unstoredEdit?: UnstoredEdit;
+  /** A later dead letter with this one's replay marker, message id and destination, but another body. */
+  readonly changedCopyId?: string;
 }
 
 /** An occurrence of a dead letter that reports a service's late answer. */
@@ -231,6 +240,8 @@ export interface PastAction {
 export interface CommandTarget extends TargetConditions {
   /** Set by a job with `includeOldKeys`. */
   readonly includeOldKeys?: boolean;
+  /** Set if a replay starts from the original, and discards earlier edits. */
+  readonly original?: boolean;
   readonly letterId?: string;
   readonly machineId?: string;
   readonly subject?: string;
@@ -334,6 +345,8 @@ export interface PastLetter {
   readonly effectId: string | null;
   /** For the dead letter of a state or an unknown outcome: the name of its last error. */
   readonly errorName: string | null;
+  /** For an unknown outcome: the `report` of its last error. */
+  readonly report?: string | null;
   /** Whether a replay has published a compensating command since the latest occurrence. */
   readonly isSent?: boolean;
   /** The latest occurrence for which a replay has done so. */

@@ -1,6 +1,7 @@
 import type { ActorCall, ChildCall } from "../charts/logic.ts";
 import type { TakenTransition } from "../charts/markers.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
+import type { MessageVersion, StoredEdit } from "../dead-letters/letter-edits.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
@@ -144,6 +145,13 @@ export type Settlement =
       readonly resolution: string;
       /** Leave the dead letter open if it has more occurrences than this by now. */
       readonly occurrences?: number;
+    }
+  | {
+      /** Replaces a dead letter's message with the version that a replay has sent. Without `edit`, that is the original. */
+      readonly kind: "letter-edited";
+      readonly letterId: string;
+      readonly message: MessageVersion;
+      readonly edit?: StoredEdit | undefined;
     }
   | {
       /** Records that a replay has published a compensating command for this occurrence of a dead letter. */

@@ -38,6 +38,8 @@ export interface LetterRequest extends Request {
    * original. An imported message is replayed with an edited body or fewer headers.
    */
   readonly edit?: readonly EditStep[];
+  /** Replay or edit the original, and discard earlier edits. By default, a replay starts from the latest edit. */
+  readonly original?: boolean;
   /**
    * For resolving an unknown outcome: what the operator found. A restart needs it to choose the step's key. A replay takes
    * only `no-effect`, to send an expired idempotency key again.
@@ -82,13 +84,17 @@ export function checkedRequest(request: CommandRequest): CheckedRequest {
   const { seen } = request.target;
   if (seen !== undefined) readName("seen", "state", seen.state);
   if (request.kind !== "instance") {
-    const { kind, target, force = false, edit, answer } = request;
+    const { kind, force = false, edit, original, answer } = request;
     if (answer !== undefined && kind !== "resolve" && (kind !== "replay" || answer !== "no-effect"))
       throw new ReplayRefusedError(
         `${kind}: only a resolution takes an answer, apart from no-effect for the replay of a call`,
       );
     if (edit !== undefined && kind !== "replay")
       throw new ReplayRefusedError(`${kind}: there is nothing to edit`);
+    if (original && kind !== "replay")
+      throw new ReplayRefusedError(`${kind}: only a replay can choose the original`);
+    // Stored with the target, because the parameters of an edit are cleared.
+    const target = original ? { ...request.target, original } : request.target;
     // Accept the paths of both envelopes and imported messages. The worker knows the dead letter's kind, and restricts
     // the paths further.
     const roots = [...ENVELOPE_ROOTS, ...MESSAGE_ROOTS];

@@ -34,12 +34,14 @@ export interface EditedMessage {
  * `/headers/<name>` remove headers. An edit of headers alone leaves the body's bytes unchanged. An edited body keeps
  * its compression or Schema Registry prefix.
  *
+ * @param original - the message before earlier edits, whose secrets the headers may still quote
  * @throws {ReplayRefusedError} naming the step that cannot be applied
  */
 export function editedMessage(
   stored: RawMessage,
   edit: unknown,
   capture: LetterCapture,
+  original?: RawMessage,
 ): EditedMessage {
   const steps = parseLetterEdit(edit, MESSAGE_ROOTS);
   const removedHeaders = steps.flatMap((step, at) => removedHeader(stored, step, at));
@@ -48,7 +50,7 @@ export function editedMessage(
     ? editedBody(stored, steps, removedHeaders, capture)
     : { body: stored.body, warnings: [] };
   const message = withoutHeaders({ ...stored, body }, (name) => removedHeaders.includes(name));
-  const show = (one: RawMessage): JsonValue => maskedMessageView(one, capture).value;
+  const show = (one: RawMessage): JsonValue => maskedMessageView(one, capture, original).value;
   const changes = changesOf(steps, show(stored), show(message));
   return { message, isBodyEdited, removedHeaders, changes, warnings };
 }

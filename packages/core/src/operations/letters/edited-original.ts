@@ -29,6 +29,8 @@ export type EditedOriginal =
  * Apply a request's edit to the data of a dead letter's envelope. The new envelope takes the command's id, so executing
  * the command twice yields a duplicate, and it names the original as its cause. Data that does not match the schema
  * declared for its type is refused.
+ *
+ * @param sagaCorrelationId - that of the saga that receives the envelope, if it has started
  */
 export function editedOriginal(
   env: PlanEnvironment,
@@ -36,6 +38,7 @@ export function editedOriginal(
   letter: LetterRecord,
   original: Exclude<ReplayOriginal, { readonly kind: "none" }>,
   target: ReplayTarget,
+  sagaCorrelationId?: string,
 ): EditedOriginal {
   if (letter.resolvedAt !== undefined) {
     return {
@@ -58,7 +61,11 @@ export function editedOriginal(
     const warnings = checkEditMasks(before, steps, show);
     if (target.kind === "machine" && target.machine !== letter.machineId)
       requireStillMasked(before, steps, showFor(target.machine));
-    const after = { ...applyEdit(before, steps), id: command.id, ...causationLinkTo(before) };
+    const after = {
+      ...applyEdit(before, steps),
+      id: command.id,
+      ...causationLinkTo(before, sagaCorrelationId),
+    };
     const envelope = readEnvelope(stringifyTagged(after));
     const problem =
       target.kind === "machine" ? schemaProblem(env, target.machine, envelope) : undefined;
@@ -76,11 +83,14 @@ export function editedOriginal(
 
 /**
  * The attributes that link an edited envelope to its original: both share a correlation id, and the original is the
- * cause.
+ * cause. An event without a correlation id stays in its saga's conversation, as it does without an edit.
  */
-function causationLinkTo({ id, correlationid }: JsonObject): JsonObject {
+function causationLinkTo(
+  { id, correlationid }: JsonObject,
+  ofSaga: string | undefined,
+): JsonObject {
   const own = id ?? null;
-  return { causationid: own, correlationid: correlationid || own };
+  return { causationid: own, correlationid: correlationid || ofSaga || own };
 }
 
 function schemaProblem(

@@ -1,5 +1,6 @@
-import { createHash } from "node:crypto";
+import type { Redelivery } from "../../brokers/dead-letter-queue.ts";
 import { maskedMessageView, messageView, storable } from "../../dead-letters/message-view.ts";
+import { digest } from "../../dead-letters/replay-marker.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { findStoredMessage } from "../../intake/message-keys.ts";
 import { errorMessage } from "../../kernel/thrown.ts";
@@ -7,6 +8,8 @@ import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import type { Performed, Proposal } from "./conclude.ts";
+import { sha256Of } from "./imported-version.ts";
+import { choosesVersion, EDIT_IS_STORED, withOriginal } from "./message-version.ts";
 import { ALREADY_RESOLVED } from "./plan-destination-replay.ts";
 import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
 import type { ReplayReport, ReportedDelivery } from "./replay-report.ts";
@@ -32,7 +35,8 @@ export async function planExternalReplay(
   if (letter.resolvedAt !== undefined && command.parameters.jobId !== undefined)
     return ALREADY_RESOLVED;
   const describe = (error: unknown, sent?: RawMessage): string => {
-    const messages = [findStoredMessage(deps.keys, letter)?.message, sent];
+    const stored = [letter, withOriginal(letter)].map((one) => findStoredMessage(deps.keys, one));
+    const messages = [...stored.map((one) => one?.message), sent];
     const known = messages.map((message) => message && messageView(message));
     const text = errorMessage(error);
     return storable(deps.env.capture.scrub(text, undefined, known));
@@ -47,16 +51,23 @@ export async function planExternalReplay(
   );
   const twins = twinWarnings.map((warning) => finding("Same message", "warning", warning));
   const earlier = await unconfirmedSendFindings(deps.commands, [letter, ...sameMessage]);
-  const findings = storable([...findingsOf(command, letter, prepared), ...earlier, ...twins]);
+  const later =
+    prepared.kind === "ready" ? laterChangeFindings(command, letter, prepared, sameMessage) : [];
+  const findings = storable([
+    ...findingsOf(command, letter, prepared),
+    ...later,
+    ...earlier,
+    ...twins,
+  ]);
   if (prepared.kind === "refused") return { findings };
-  const { changes, redelivery } = prepared;
+  const { changes, redelivery, settlements } = prepared;
   const facts = storable({
     delivery: deliveryOf(deps, command, prepared),
     edit: changes && { envelopeId: letter.envelopeId ?? "", changes },
   });
   const perform = async ({ warnings }: ReplayReport): Promise<Performed> => {
     const { destination: to, sha256 } = facts.delivery;
-    const edit = facts.edit && { edit: JSON.parse(JSON.stringify(facts.edit)) };
+    const edit = facts.edit && { edit: JSON.parse(JSON.stringify(facts.edit)), ...EDIT_IS_STORED };
     const audit = { detail: { to, sha256, forced: command.force, warnings, ...edit } };
     try {
       await redelivery.send();
@@ -64,16 +75,46 @@ export async function planExternalReplay(
       const problem = describe(error, redelivery.message);
       return wasNotDelivered(error)
         ? { failure: { outcome: "refused", refusals: [`the message was not sent: ${problem}`] } }
-        : { failure: unconfirmedSend(problem), audit };
+        : { failure: unconfirmedSend(problem), audit, writes: { settlements } };
     }
     const resolution = command.kind === "put-back" ? "put back" : "replayed";
     return {
+      facts: { delivery: storable({ ...facts.delivery, position: redelivery.position?.() }) },
       // The message may fail and be imported again before this commits, and its dead letter must then stay open.
       resolves: { resolution, occurrences: letter.occurrences },
+      writes: { settlements },
       audit,
     };
   };
   return { findings, facts, prepare: () => ({ prediction: { outcome: "processed" }, perform }) };
+}
+
+/** Whether a replay would undo a change that another dead letter of the message holds. */
+function laterChangeFindings(
+  command: CommandRecord,
+  letter: LetterRecord,
+  { redelivery, findings }: PreparedRedelivery,
+  sameMessage: readonly LetterRecord[],
+): readonly Finding[] {
+  if (command.kind !== "replay") return findings;
+  const timeOf = ({ editedAt }: LetterRecord): number => editedAt?.getTime() ?? 0;
+  const latest = [letter, ...sameMessage].reduce((one, other) =>
+    timeOf(other) > timeOf(one) ? other : one,
+  );
+  const isEdited =
+    latest !== letter && latest.edit && latest.edit.body !== digest(redelivery.message.body);
+  const change = isEdited
+    ? `the same message was edited in dead letter ${latest.id}`
+    : letter.changedCopyId &&
+      `the message came back with another body, as dead letter ${letter.changedCopyId}`;
+  if (!change) return findings;
+  // A job is often forced for another reason, and nobody reads the warning of one item.
+  const byDefault = command.parameters.jobId === undefined ? "forcible" : "refusal";
+  const why = `${change}, and this replay does not send that version: replay that dead letter instead`;
+  return [
+    ...findings,
+    finding("Same message", choosesVersion(command) ? "warning" : byDefault, why),
+  ];
 }
 
 function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prepared): Finding[] {
@@ -92,18 +133,27 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     const name = prepared.isAboutMessage && command.kind === "put-back" ? "Message" : "Destination";
     return [...status, finding(name, "refusal", prepared.why)];
   }
-  const { destination, consumers, warnings } = prepared.redelivery;
-  const isIdle = consumers === 0 && command.kind !== "put-back";
+  const { destination, warnings } = prepared.redelivery;
   return [
     finding("Destination", "fine", `${destination} exists`),
-    ...(isIdle
-      ? [finding("Consumers", "warning", "no consumer is active: the message will wait")]
-      : []),
+    ...(command.kind === "put-back" ? [] : consumerFindings(prepared.redelivery)),
     ...warnings.map((warning, at) => ({
       ...finding("Destination", "warning", warning),
       name: `Warning ${at + 1}`,
     })),
     ...status,
+  ];
+}
+
+function consumerFindings({ consumers, position }: Redelivery): readonly Finding[] {
+  if (consumers === 0)
+    return [finding("Consumers", "warning", "no consumer is active: the message will wait")];
+  if (consumers !== undefined) return [];
+  const unknown = "the dry run cannot tell whether a consumer is active";
+  return [
+    position === undefined
+      ? finding("Consumers", "warning", `${unknown}, and a bulk job's canary can pass without one`)
+      : finding("Consumers", "fine", `${unknown}; a bulk job checks that its canary is consumed`),
   ];
 }
 
@@ -121,7 +171,7 @@ function deliveryOf(
     destination,
     consumers,
     bytes: message.body.byteLength,
-    sha256: createHash("sha256").update(message.body).digest("hex"),
+    sha256: sha256Of(message),
     removedHeaders: [...new Set(stored.rawHeaders.map(([name]) => name))].filter(
       (name) => !sent.has(name),
     ),

@@ -1,6 +1,7 @@
 import { mayBeContradicted, withContradiction } from "../../planner/saga/contradicted-step.ts";
 import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
 import { type Dedup, decodeForPlan } from "../../planner/work/delivery-work.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
@@ -15,6 +16,7 @@ import { earlierLifeFinding, type ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
 import { findLetterCause } from "./letter-cause.ts";
+import { checkVersion, withChosenVersion } from "./message-version.ts";
 import { openOriginal } from "./open-original.ts";
 import { findUndeliveredCommand, lateStartFindings } from "./parent-command-letter.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
@@ -53,10 +55,7 @@ export async function planLetterCommand(
     return conclude(deps.env, command, letter, {
       findings: [earlierLifeFinding(letter, "refusal")],
     });
-  const target =
-    letter.source === "effect" || letter.source === "state"
-      ? await checkTarget(deps, command, keyOfOwner(letter), letter.id)
-      : { findings: [] };
+  const target = await checkLetterTarget(deps, command, letter);
   const cause =
     command.kind === "replay" ? findLetterCause(deps.facts, command, letter) : undefined;
   if (cause?.kind === "resume") return planInstanceCommand(deps, cause.command, "resume", target);
@@ -73,6 +72,17 @@ export async function planLetterCommand(
       ? planResolution(deps.facts, command, letter, findUndeliveredCommand(deps, letter))
       : await planReplay(deps, command, letter);
   return conclude(deps.env, command, letter, withTarget(proposal, target));
+}
+
+async function checkLetterTarget(
+  deps: Planning,
+  command: CommandRecord,
+  letter: LetterRecord,
+): Promise<CheckedTarget> {
+  if (letter.source === "effect" || letter.source === "state")
+    return checkTarget(deps, command, keyOfOwner(letter), letter.id);
+  const sends = command.kind === "replay" || command.kind === "put-back";
+  return sends && !hasDestination(letter) ? checkVersion(deps, command, letter) : { findings: [] };
 }
 
 /** A job acts only on open dead letters, so it never replaces an answer that was given after its command was issued. */
@@ -144,12 +154,23 @@ export async function planStoredReplay(
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<Proposal> {
-  const kept = openOriginal(letter, deps.keys);
+  const kept = openOriginal(withChosenVersion(command, letter), deps.keys);
   const target = targetOf(letter, deps);
+  const key = {
+    machineId: target.kind === "machine" ? target.machine : letter.consumer,
+    subject: letter.subject,
+  };
   const edited =
     command.parameters.edit === undefined || kept.kind === "none"
       ? undefined
-      : editedOriginal(deps.env, command, letter, kept, target);
+      : editedOriginal(
+          deps.env,
+          command,
+          withChosenVersion(command, letter),
+          kept,
+          target,
+          await findSagaCorrelationId(deps, key),
+        );
   if (edited?.kind === "refused") return refuse(edited.why);
   const original =
     edited === undefined || kept.kind === "none" ? kept : { ...kept, text: edited.text };
@@ -159,10 +180,6 @@ export async function planStoredReplay(
     return refuse(why);
   }
   const edit = edited?.edit;
-  const key = {
-    machineId: target.kind === "machine" ? target.machine : letter.consumer,
-    subject: letter.subject,
-  };
   const decoded = original.kind === "none" ? undefined : decodeForPlan(original.text);
   const versioned: Dedup =
     decoded === undefined ? { kind: "never" } : dedupOf(deps.env.machines, key, decoded);
@@ -171,10 +188,21 @@ export async function planStoredReplay(
   await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
   const dedup = dedupFor(deps.env.machines, versioned, instance);
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
-  const replay = { command, letter, original, decoded, target, instance, receipt, dedup };
+  const { keys } = deps;
+  const replay = { command, letter, original, decoded, target, instance, receipt, dedup, keys };
   const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger?.(key));
-  const env = withContradiction(deps.env, ledger || undefined);
+  const letters = ledger ? await deps.lanes.findPastLetters?.(key) : undefined;
+  const env = withContradiction(deps.env, instance, ledger || undefined, letters);
   return planEnvelopeReplay(env, edit === undefined ? replay : { ...replay, edit });
+}
+
+async function findSagaCorrelationId(
+  { env, lanes }: ReplayDependencies,
+  key: InstanceKey,
+): Promise<string | undefined> {
+  const lookup = env.machines.current(key.machineId);
+  if (lookup.kind === "missing" || lookup.runtime.saga === undefined) return undefined;
+  return (await lanes.load([key], [])).instance(key)?.correlationId;
 }
 
 /**

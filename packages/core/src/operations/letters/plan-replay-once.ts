@@ -12,6 +12,7 @@ import type { StepCommit } from "../../ports/step-commit.ts";
 import { finding } from "../findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { auditEntry, IN_FLIGHT, type Prepared, type Proposal } from "./conclude.ts";
+import { choosesVersion, withOriginal } from "./message-version.ts";
 import { planExternalReplay } from "./plan-external-replay.ts";
 import { destinationOf } from "./prepare-redelivery.ts";
 import type { ReplayReport } from "./replay-report.ts";
@@ -45,8 +46,15 @@ export async function planReplayOnce(
   // Read the dead letters after reserving the message, because the command that held the reservation before may have
   // resolved this dead letter.
   const related = await store.listByMessageKeys([messageKey]);
-  const letter = related.find(({ id }) => id === given.id) ?? given;
-  const others = related.filter((other) => other !== letter && isSameSend(deps, letter, other));
+  const { unstoredEdit, changedCopyId } = given;
+  const letter = {
+    ...(related.find(({ id }) => id === given.id) ?? given),
+    unstoredEdit,
+    changedCopyId,
+  };
+  const others = related.filter(
+    (other) => other.id !== letter.id && isSameSend(deps, letter, other),
+  );
   const sent = others.find(({ resolution }) => resolution === "replayed");
   if (sent !== undefined && isCoveredAlready(deps, command, letter))
     return planCovered(command, letter, sent);
@@ -92,7 +100,8 @@ async function reserve(
 function isSameSend(deps: Planning, one: LetterRecord, other: LetterRecord): boolean {
   const [first, second] = [one, other].map((letter) => {
     const open = deps.findSource?.(letter.consumer);
-    const stored = findStoredMessage(deps.keys, letter);
+    const stored =
+      findStoredMessage(deps.keys, withOriginal(letter)) ?? findStoredMessage(deps.keys, letter);
     if (open === undefined || stored === undefined) return undefined;
     try {
       const { to } = destinationOf(open, stored.message, stored.origin.failedIn);
@@ -114,7 +123,7 @@ function isCoveredAlready(
   command: CommandRecord,
   letter: LetterRecord,
 ): boolean {
-  if (command.force || command.parameters.edit !== undefined) return false;
+  if (command.force || choosesVersion(command) || letter.edit) return false;
   const isOriginal = findStoredMessage(keys, letter)?.message.headers[MARKER_HEADER] === undefined;
   return isOriginal && letter.occurrences === 1 && letter.resolvedAt === undefined;
 }
@@ -151,9 +160,10 @@ function covering(
     prediction: { ...prediction, checks, warnings: [...checked.warnings, detail], covers },
     async perform(report) {
       const performed = await perform(report);
-      return performed.failure
-        ? performed
-        : { ...performed, writes: coveredWrites(command, report.letterId, covered) };
+      if (performed.failure) return performed;
+      const { settlements, audit } = coveredWrites(command, report.letterId, covered);
+      const own = performed.writes?.settlements ?? [];
+      return { ...performed, writes: { settlements: [...own, ...settlements], audit } };
     },
   };
 }
@@ -162,7 +172,7 @@ function coveredWrites(
   command: CommandRecord,
   sentId: string,
   covered: readonly LetterRecord[],
-): Partial<StepCommit> {
+): Pick<StepCommit, "settlements" | "audit"> {
   const { outcome, reason, detail } = coveredAudit(command, sentId);
   return {
     settlements: covered.map(({ id, occurrences }) => ({

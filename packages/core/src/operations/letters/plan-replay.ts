@@ -1,14 +1,29 @@
+import { redactEnvelope, wireOf } from "../../dead-letters/build-letter.ts";
+import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
+import type { NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { MessageVersion } from "../../dead-letters/letter-edits.ts";
+import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import type { Plan } from "../../planner/plan.ts";
 import { planDelivery } from "../../planner/plan-delivery.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { DecodedEnvelope, Dedup } from "../../planner/work/delivery-work.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../../ports/records.ts";
-import type { StepCommit } from "../../ports/step-commit.ts";
+import type { Settlement, StepCommit } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
 import { finding } from "../findings.ts";
 import { checkReplay, type ReplayOriginal } from "./check-replay.ts";
 import type { Performed, Prepared, Proposal } from "./conclude.ts";
 import type { LetterEdit } from "./edited-original.ts";
+import {
+  choosesVersion,
+  EDIT_IS_STORED,
+  editFindings,
+  storeVersion,
+  withChosenVersion,
+  withFurtherEdit,
+  withOriginal,
+} from "./message-version.ts";
+import { openOriginal } from "./open-original.ts";
 import type { ReplayTarget } from "./replay-destination.ts";
 import type { ReplayOutcome, ReplayReport } from "./replay-report.ts";
 
@@ -26,6 +41,7 @@ export interface EnvelopeReplay {
   readonly dedup: Dedup;
   /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
+  readonly keys: SealKeyRing | undefined;
 }
 
 const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
@@ -42,9 +58,10 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
  * plan without its commit. There is a single attempt: a replay that fails adds an occurrence to its dead letter.
  */
 export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): Proposal {
-  const { original, decoded, target } = replay;
+  const { command, letter, original, decoded, target } = replay;
   const findings = [
-    ...checkReplay(env, replay),
+    ...checkReplay(env, { ...replay, letter: withChosenVersion(command, letter) }),
+    ...editFindings(command, letter),
     ...(replay.edit?.warnings ?? []).map((warning) => finding("Request", "warning", warning)),
   ];
   if (original.kind === "none" || !decoded || target.kind === "none") return { findings };
@@ -101,10 +118,11 @@ function prepareStep(
       ? { checks: checks.filter(({ ok }) => !ok) }
       : describeStep(env, target.machine, replay.instance, plan)),
   };
-  return { prediction, perform: (report) => performStep(replay, plan, report) };
+  return { prediction, perform: (report) => performStep(env, replay, plan, report) };
 }
 
 function performStep(
+  env: PlanEnvironment,
   replay: EnvelopeReplay,
   { outcome, commit }: Plan,
   report: ReplayReport,
@@ -113,14 +131,62 @@ function performStep(
   const detail = {
     forced: replay.command.force,
     warnings: report.warnings,
-    ...(report.edit === undefined ? {} : { edit: JSON.parse(JSON.stringify(report.edit)) }),
+    ...(report.edit === undefined
+      ? {}
+      : { edit: JSON.parse(JSON.stringify(report.edit)), ...EDIT_IS_STORED }),
   };
   const events = [...recordOf(replay, report), ...(commit?.events ?? [])];
+  const settlements = [...(commit?.settlements ?? []), ...versionToStore(env, replay)];
+  const deadLetters = (commit?.deadLetters ?? []).map((one) => asOccurrence(replay, one));
   return {
-    resolves: isResolved ? { resolution: resolutionOf(replay) } : undefined,
-    writes: { ...commit, events, audit: [] },
+    resolves: isResolved
+      ? { resolution: isEdited(replay) ? "replayed edited" : "replayed" }
+      : undefined,
+    writes: { ...commit, events, settlements, deadLetters, audit: [] },
     audit: { detail },
   };
+}
+
+function isEdited({ command, letter, edit }: EnvelopeReplay): boolean {
+  return (edit ?? withChosenVersion(command, letter).edit) !== undefined;
+}
+
+/** An edited envelope has its own id, but its failure belongs to the dead letter that holds it. */
+function asOccurrence(replay: EnvelopeReplay, failure: NewDeadLetter): NewDeadLetter {
+  const { letter, decoded } = replay;
+  const isOwn =
+    decoded?.kind === "decoded" &&
+    failure.workKey === envelopeWorkKey(decoded.envelope) &&
+    failure.consumer === letter.consumer;
+  return isOwn && isEdited(replay) ? { ...failure, workKey: letter.workKey } : failure;
+}
+
+/** An edit is stored even if it succeeds, so that another replay is a duplicate of it, and does not apply the original too. */
+function versionToStore(
+  { capture }: PlanEnvironment,
+  { command, letter, original: sent, edit, keys }: EnvelopeReplay,
+): readonly Settlement[] {
+  const hasOtherVersion = (edit ?? letter.edit ?? letter.unstoredEdit) !== undefined;
+  if (!choosesVersion(command) || !hasOtherVersion || sent.kind === "none") return [];
+  const sealed = (version: ReplayOriginal): MessageVersion["sealed"] =>
+    version.kind === "original"
+      ? capture.seal(Buffer.from(version.text), letter.id)?.sealed
+      : undefined;
+  const first = withOriginal(letter);
+  const { redactedEnvelope, redactedPaths } = first;
+  // The original is sealed again, so that both versions have the key that `seal_key_id` names.
+  const original = { redactedEnvelope, redactedPaths, sealed: sealed(openOriginal(first, keys)) };
+  if (edit === undefined) return [storeVersion(letter, original)];
+  const chosen = withChosenVersion(command, letter);
+  const shown = redactEnvelope(wireOf(sent.text) ?? null, letter.machineId, capture);
+  const isWhole = sent.kind === "original" || chosen.redactedPaths.length === 0;
+  const message = {
+    redactedEnvelope: shown.value,
+    redactedPaths: isWhole ? shown.paths : [...new Set([...chosen.redactedPaths, ...shown.paths])],
+    sealed: isWhole ? sealed({ kind: "original", text: sent.text }) : undefined,
+  };
+  const kept = { ...original, sealed: original.sealed ?? first.sealed };
+  return [storeVersion(letter, message, withFurtherEdit(chosen.edit, command, kept))];
 }
 
 /**
@@ -131,8 +197,4 @@ function recordOf({ edit, letter }: EnvelopeReplay, report: ReplayReport): StepC
   if (edit === undefined) return [];
   const revision = (report.before?.revision ?? 0) + 1;
   return [{ topic: `${letter.topic ?? ""}.edited`, revision, envelope: edit.envelope }];
-}
-
-function resolutionOf({ edit }: EnvelopeReplay): string {
-  return edit === undefined ? "replayed" : "replayed edited";
 }

@@ -1,19 +1,21 @@
 import type { Redelivery } from "../../brokers/dead-letter-queue.ts";
 import { fieldsOf } from "../../dead-letters/configured-failure.ts";
 import { markerOf } from "../../dead-letters/replay-marker.ts";
-import { unpackMessage } from "../../dead-letters/stored-message.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { unseal } from "../../kernel/seal/seal.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
+import type { Settlement } from "../../ports/step-commit.ts";
 import {
   allowsDestination,
   dropsHeader,
   problemOfLoop,
 } from "../../projects/dead-letter-source.ts";
 import { ReplayRefusedError } from "../errors.ts";
+import { type Finding, finding } from "../findings.ts";
 import type { OpenSource, Planning } from "../operation-dependencies.ts";
-import { type EditedMessage, editedMessage, withoutHeaders } from "./edited-message.ts";
+import { withoutHeaders } from "./edited-message.ts";
+import { type ImportedVersion, importedVersion, sealedVersion } from "./imported-version.ts";
 import type { EditChange } from "./letter-edit.ts";
+import { choosesVersion, storeVersion } from "./message-version.ts";
 
 /** An imported message that is ready to be sent. */
 export interface PreparedRedelivery {
@@ -22,6 +24,10 @@ export interface PreparedRedelivery {
   readonly stored: RawMessage;
   /** The masked changes of an edited replay. */
   readonly changes?: readonly EditChange[];
+  /** What the replay does with earlier edits, and with changes at the source. */
+  readonly findings: readonly Finding[];
+  /** What to commit once the message may have been delivered. */
+  readonly settlements: readonly Settlement[];
 }
 
 /**
@@ -42,39 +48,77 @@ export async function prepareRedelivery(
   const { source, queue } = open;
   if (letter.sealed === undefined || keys === undefined)
     refuse("the message cannot be unsealed without SAGASCOPE_SEAL_KEYS: set it on the workers");
-  const { origin, message: stored } = unpackMessage(unseal(keys, letter.sealed, letter.id));
+  const version = importedVersion(keys, env.capture, command, letter);
+  const { origin, original, stored, edited } = version;
   if (origin.broker !== queue.kind)
     refuse(
       `the message came from ${origin.broker}, but the source is now ${queue.kind}: restore the source's former broker, or resolve the dead letter`,
     );
-  if (command.kind === "put-back")
-    return { stored, redelivery: await planPutBack(open, stored, markerOf(letter)) };
+  if (command.kind === "put-back") {
+    // The marker names the body that is put back, which in a table is that of the row.
+    const plan = ({ body }: RawMessage) => planPutBack(open, stored, markerOf(letter, { body }));
+    const redelivery = await plan(stored);
+    return {
+      stored: original,
+      redelivery: hasBody(redelivery.message, stored.body)
+        ? redelivery
+        : await plan(redelivery.message),
+      findings: [],
+      settlements: [],
+    };
+  }
 
-  const isDoubted = origin.failedIn !== undefined && (await queue.doubtsOrigin?.(stored));
-  const failedIn = (isDoubted ? undefined : origin.failedIn) ?? (await queue.findOrigin?.(stored));
-  const { to, warnings } = destinationOf(open, stored, failedIn);
-  const { edit } = command.parameters;
-  const edited = edit === undefined ? undefined : editedMessage(stored, edit, env.capture);
-  const message = withoutHeaders(edited?.message ?? stored, (name) => dropsHeader(source, name));
-  const marker = markerOf(letter, { body: message.body, destination: to });
-  const planned = await queue.planReplay(message, to, marker, {
-    isEdited: edited?.isBodyEdited,
-    original: stored,
+  const refusal = queue.findRefusal?.(original);
+  if (refusal !== undefined) refuse(refusal);
+  const isDoubted = origin.failedIn !== undefined && (await queue.doubtsOrigin?.(original));
+  const failedIn =
+    (isDoubted ? undefined : origin.failedIn) ?? (await queue.findOrigin?.(original));
+  const { to, warnings } = destinationOf(open, original, failedIn);
+  const plan = (chosen: RawMessage, isEdited: boolean): Promise<Redelivery> => {
+    const message = withoutHeaders(chosen, (name) => dropsHeader(source, name));
+    const marker = markerOf(letter, { body: message.body, destination: to });
+    return queue.planReplay(message, to, marker, { isEdited, original });
+  };
+  const ready = (planned: Redelivery, ...more: readonly string[]) => ({
+    stored: original,
+    redelivery: {
+      ...planned,
+      warnings: [...warnings, ...more, ...planned.warnings],
+      send: () => planned.send(),
+      position: planned.position?.bind(planned),
+    },
   });
-  if (edited !== undefined) requireEditSent(edited, stored, planned.message, queue.kind);
-  const all = [
-    ...warnings,
-    ...(edited?.warnings ?? []),
-    ...(edited?.isBodyEdited ? [BODY_REWRITTEN] : []),
-    ...planned.warnings,
-  ];
+  const isRewritten = !hasBody(original, version.message.body);
+  const planned = await plan(version.message, isRewritten || !hasBody(stored, original.body));
+  const { sourceBody: body } = planned;
+  const isChanged = body && ![original, stored, version.message].some((one) => hasBody(one, body));
+  if (isChanged && !choosesVersion(command)) {
+    const message = { ...stored, body };
+    const changed = sealedVersion(env.capture, letter, { origin, original, message });
+    return {
+      ...ready(await plan(message, false)),
+      findings: [finding("Message", "warning", `${CHANGED_AT_SOURCE}, and is sent as it is now`)],
+      settlements: [storeVersion(letter, changed)],
+    };
+  }
+  requireEditSent(version, planned.message, queue.kind);
+  const overwrites = `${CHANGED_AT_SOURCE}, which this replay would undo: replay it as it is now, or force the replay`;
   return {
-    stored,
-    redelivery: { ...planned, warnings: all, send: () => planned.send() },
+    ...ready(planned, ...(edited?.warnings ?? []), ...(isRewritten ? [BODY_REWRITTEN] : [])),
+    findings: [
+      ...version.findings,
+      ...(isChanged ? [finding("Message", "forcible", overwrites)] : []),
+    ],
+    settlements: version.settlements,
     changes: edited?.changes,
   };
 }
 
+function hasBody(message: RawMessage, body: Uint8Array): boolean {
+  return Buffer.compare(message.body, body) === 0;
+}
+
+const CHANGED_AT_SOURCE = "the message was changed at its source after the import";
 const BODY_REWRITTEN =
   "the body is edited: a signature or checksum of the original no longer matches, and a consumer that deduplicates by message id may ignore it";
 
@@ -124,15 +168,13 @@ export function destinationOf(
  * in place may ignore the message that it is given.
  */
 function requireEditSent(
-  { message, removedHeaders }: EditedMessage,
-  stored: RawMessage,
+  { message, original, stored, edited }: ImportedVersion,
   sent: RawMessage,
   kind: string,
 ): void {
-  const isStored = ({ body }: RawMessage): boolean => Buffer.compare(body, stored.body) === 0;
-  if (isStored(sent) && !isStored(message))
+  if (!hasBody(sent, message.body) && [original, stored].some((one) => hasBody(sent, one.body)))
     refuse(`${kind} cannot replay an edited body: replay the body unchanged`);
-  const kept = sent.rawHeaders.find(([name]) => removedHeaders.includes(name));
+  const kept = sent.rawHeaders.find(([name]) => edited?.removedHeaders.includes(name));
   if (kept !== undefined)
     refuse(`${kind} needs the header '${kept[0]}' for a replay: do not remove it`);
 }

@@ -1,4 +1,5 @@
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
+import type { StoredEdit } from "../../dead-letters/letter-edits.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
@@ -212,6 +213,8 @@ export interface LetterRow extends NewDeadLetter {
   readonly lastSeenAtMs: number;
   readonly occurrences: number;
   readonly sentOccurrence?: number;
+  readonly edit?: StoredEdit | undefined;
+  readonly editedAtMs?: number;
   /** The latest occurrence that reports a late answer. */
   readonly lateReport?: Omit<LateReport, "isNew">;
   readonly resolvedAtMs: number | undefined;

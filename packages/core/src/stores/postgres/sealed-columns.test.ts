@@ -24,7 +24,10 @@ describe("the list of encrypted columns (SEALED_COLUMNS)", () => {
     const binary = Object.entries(schema)
       .filter(([name, type]) => name.startsWith("column ") && /^bytea|\.sealed/.test(type + name))
       .map(([name]) => name.slice("column ".length));
-    expect(binary.sort()).toEqual([...PLAIN, ...TABLES.map((table) => `${table}.sealed`)].sort());
+    const sealed = SEALED_COLUMNS.flatMap(({ table, companion }) =>
+      ["sealed", companion ?? []].flat().map((column) => `${table}.${column}`),
+    );
+    expect(binary.sort()).toEqual([...PLAIN, ...sealed].sort());
   });
 
   it("includes every table for which the code calls `seal` to encrypt data", () => {

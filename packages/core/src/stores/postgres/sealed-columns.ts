@@ -15,6 +15,8 @@ export interface SealedColumn {
   readonly isLost: string;
   /** Additional SQL assignments to make when resealing. */
   readonly onReseal: string;
+  /** Another column of the row that is written with the same key and associated data, and resealed with it. */
+  readonly companion?: string;
 }
 
 /** The kinds of sealed data. */
@@ -23,7 +25,8 @@ export type SealedKind = "letters" | "channels";
 /** A number of sealed values of each kind. */
 export type SealedCounts = Readonly<Record<SealedKind, number>>;
 
-const keyIdIn = (bytes: string): string =>
+/** SQL for the id of the key that sealed a value. */
+export const keyIdIn = (bytes: string): string =>
   `encode(substring(${bytes} FROM 3 FOR get_byte(${bytes} || '\\x0000'::bytea, 1)), 'escape')`;
 
 /** The originals of dead letters. */
@@ -34,6 +37,7 @@ export const SEALED_LETTERS: SealedColumn = {
   keyId: "seal_key_id",
   isLost: "seal_key_lost IS NOT NULL",
   onReseal: `, seal_key_id = ${keyIdIn("s.sealed")}, seal_key_lost = NULL`,
+  companion: "original_sealed",
 };
 
 /** The secrets of alert channels. Their loss cannot be accepted: they must be entered again. */

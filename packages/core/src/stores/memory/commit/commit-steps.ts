@@ -35,6 +35,7 @@ import {
   markLetterSent,
   resolveLetter,
   resolveLettersOfEffect,
+  storeEdit,
   writeLetter,
 } from "./write-letters.ts";
 import { writeReceipt } from "./write-receipt.ts";
@@ -90,6 +91,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   for (const concluded of ofKind(all, "command-concluded")) concludeCommand(db, concluded);
   for (const one of ofKind(all, "resume-requested")) requestResume(db, project, one);
   for (const letter of ofKind(all, "letter-resolved")) resolveLetter(db, letter);
+  for (const edit of ofKind(all, "letter-edited")) storeEdit(db, edit);
   for (const sent of ofKind(all, "letter-sent")) markLetterSent(db, sent);
   for (const resolved of ofKind(all, "letters-of-effect-resolved")) {
     resolveLettersOfEffect(db, project, resolved);

@@ -3,7 +3,9 @@ import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { reportsLateAnswer } from "../../../dead-letters/saga-errors.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
+import { sealedKeyId } from "../../../kernel/seal/seal.ts";
 import { answerOfResolution, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
+import type { Settlement } from "../../../ports/step-commit.ts";
 import { noWork } from "../../../ports/work-counts.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -51,6 +53,8 @@ export function writeLetter(db: MemoryDatabase, given: NewDeadLetter): void {
       ...before,
       ...seenAgain(letter),
       ...(letter.id === before.id && messageOf(letter)),
+      ...(letter.bodyDigest !== undefined &&
+        letter.bodyDigest !== before.edit?.body && { edit: undefined }),
       ...seen,
       earlierAnswers: answersSoFar(before),
       occurrences: before.occurrences + 1,
@@ -152,6 +156,18 @@ export function resolveLetter(
 /** The `earlierAnswers` of a dead letter whose resolution is being replaced. */
 function answersSoFar({ earlierAnswers, resolution = "" }: LetterRow): LetterRow["earlierAnswers"] {
   return answerOfResolution(resolution) ? [...(earlierAnswers ?? []), resolution] : earlierAnswers;
+}
+
+/** Store the version that a replay has sent. */
+export function storeEdit(
+  db: MemoryDatabase,
+  { letterId, message, edit }: Extract<Settlement, { readonly kind: "letter-edited" }>,
+): void {
+  const row = db.letters.rows().find(({ id }) => id === letterId);
+  if (row === undefined) return;
+  const { redactedEnvelope: envelope, redactedPaths, sealed } = message;
+  const stored = { envelope, redactedPaths, sealed, sealKeyId: sealed && sealedKeyId(sealed) };
+  db.letters.put(letterKey(row), { ...row, ...stored, edit, editedAtMs: db.nowMs() });
 }
 
 /** Record that a replay has published a compensating command. */

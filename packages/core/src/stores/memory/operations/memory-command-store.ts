@@ -54,6 +54,8 @@ export function memoryCommandStore(
         .filter(({ target }) => letterIds.some((id) => target === `dead letter ${id}`))
         .findLast(({ outcome }) => outcome === "unknown" || outcome === "processed")?.outcome ===
       "unknown",
+    findSelectionTime: async (jobId) =>
+      db.selections.get(db.jobs.get(jobId)?.selectionId ?? "")?.cutOffAt,
     imported: memoryImportedLetters(db, project),
 
     findEffect: async (effectId) => {

@@ -29,5 +29,7 @@ export function toLetterRecord(row: LetterRow): LetterRecord {
     messageKey: row.messageKey,
     occurrences: row.occurrences,
     resolvedAt: row.resolvedAtMs === undefined ? undefined : new Date(row.resolvedAtMs),
+    ...(row.edit && { edit: row.edit }),
+    ...(row.editedAtMs !== undefined && { editedAt: new Date(row.editedAtMs) }),
   };
 }

@@ -30,6 +30,7 @@ import {
   markLettersSent,
   resolveLetters,
   resolveLettersOfEffects,
+  storeEdits,
   writeDeadLetters,
 } from "./write-dead-letters.ts";
 import { requestedEffects, writeEffects } from "./write-effects.ts";
@@ -117,6 +118,7 @@ function settleCauses(
     ...concludeCommands(ofKind("command-concluded")),
     ...requestResumes(project, ofKind("resume-requested")),
     ...(ofKind("letter-resolved").length === 0 ? [] : resolveLetters(commits)),
+    ...storeEdits(ofKind("letter-edited")),
     ...markLettersSent(ofKind("letter-sent")),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
     // Last, because every commit locks its calls before its instances.

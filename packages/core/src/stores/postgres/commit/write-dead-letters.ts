@@ -2,6 +2,7 @@ import { LETTER_ERRORS_MAX } from "../../../dead-letters/build-letter.ts";
 import { subjectWorkKey } from "../../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../../dead-letters/letter.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
+import { sealedKeyId } from "../../../kernel/seal/seal.ts";
 import { ANSWER_RESOLUTIONS, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { escapedJson } from "../escaped-json.ts";
@@ -20,6 +21,14 @@ const DELIVERY_IDS_MAX = 300;
  */
 const REPLACE_MESSAGE = ["envelope", "redacted_paths", "sealed", "seal_key_id"]
   .map((name) => `${name} = CASE WHEN l.id = excluded.id THEN excluded.${name} ELSE l.${name} END`)
+  .join(", ");
+
+/** Assignments that drop an edit if a message with another body, `$32`, replaces it: another tool has changed it since. */
+const DROP_OUTDATED_EDIT = ["edit", "original", "original_sealed"]
+  .map(
+    (name) =>
+      `${name} = CASE WHEN l.id = excluded.id AND l.edit ->> 'body' <> $32::text THEN NULL ELSE l.${name} END`,
+  )
   .join(", ");
 
 /**
@@ -66,7 +75,7 @@ const WRITE_LETTER = `
         attempts = excluded.attempts, errors = excluded.errors, fingerprint = excluded.fingerprint,
         cause_title = excluded.cause_title, snapshot = excluded.snapshot, last_seen_at = clock_timestamp(),
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
-        ${REPLACE_MESSAGE},
+        ${REPLACE_MESSAGE}, ${DROP_OUTDATED_EDIT},
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
     WHERE ($29::boolean OR (l.delivery_ids @> excluded.delivery_ids[1:1]) IS NOT TRUE) AND ${IS_SAME_SUBJECT}
   RETURNING id, occurrences, errors),
@@ -124,6 +133,15 @@ const RESOLVE_BY_WORK_KEY = `
 /** Leaves `sent_at` empty, because that marks the replay of an imported message. */
 const MARK_SENT = "UPDATE sagascope.dead_letter SET sent_occurrence = $2 WHERE id = $1";
 
+const STORE_EDIT = `
+  UPDATE sagascope.dead_letter
+  SET envelope = $2::json, redacted_paths = $3::json, sealed = $4, seal_key_id = $5, seal_key_lost = NULL,
+      edit = $6::json, original = $7::json, original_sealed = $8, edited_at = clock_timestamp()
+  WHERE id = $1`;
+
+const json = (value: unknown): string | null =>
+  value === undefined ? null : JSON.stringify(value);
+
 /** The statements that write dead letters, one each, because dead letters are rare compared with steps. */
 export function writeDeadLetters(letters: readonly NewDeadLetter[]): readonly Statement[] {
   const writes = letters.flatMap((letter) => {
@@ -153,7 +171,6 @@ function freeWorkKeys(letters: readonly NewDeadLetter[]): readonly Statement[] {
 }
 
 function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
-  const json = (value: unknown) => (value === undefined ? null : JSON.stringify(value));
   const deliveryIds = deliveryIdsOf(letter);
   return [
     letter.id,
@@ -187,6 +204,7 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     letter.delivery?.isFirst ?? true,
     letter.messageKey ?? null,
     letter.source === "envelope" ? subjectWorkKey(letter.workKey, letter.subject) : null,
+    letter.bodyDigest ?? null,
   ];
 }
 
@@ -207,6 +225,27 @@ export function resolveLetters(commits: readonly StepCommit[]): readonly Stateme
     resolved.map((settlement) => settlement.commandId),
   ];
   return [{ operation: "resolve dead letters", text: RESOLVE_LETTERS, values }];
+}
+
+/** Store the versions that replays have sent. */
+export function storeEdits(edits: readonly SettlementOf<"letter-edited">[]): readonly Statement[] {
+  return edits.map(({ letterId, message, edit }) => {
+    const { redactedEnvelope = null, redactedPaths = [], sealed = null } = edit?.original ?? {};
+    return {
+      operation: "store the edit of a dead letter",
+      text: STORE_EDIT,
+      values: [
+        letterId,
+        json(message.redactedEnvelope),
+        json(message.redactedPaths),
+        message.sealed ?? null,
+        message.sealed ? sealedKeyId(message.sealed) : null,
+        json(edit && { ...edit, original: undefined }),
+        json(edit && { envelope: redactedEnvelope, redactedPaths }),
+        sealed,
+      ],
+    };
+  });
 }
 
 /** Record the replays that have published a compensating command. */

@@ -1,18 +1,40 @@
+import type { StoredEdit } from "../../../dead-letters/letter-edits.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { LetterRecord } from "../../../ports/records.ts";
 import { isOfEarlierLife } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
+import {
+  type EditEntry,
+  type OriginalColumn,
+  toUnstoredEdit,
+  unstoredEditSql,
+} from "./find-edits.ts";
 
-/** {@link LETTER_COLUMNS} without `sealed`. */
+/** {@link LETTER_COLUMNS} without `sealed` and the edit. */
 export const UNSEALED_COLUMNS =
   "id, consumer, work_key, source, reason, machine_id, subject, machine_version, structure_hash, topic, event_type, envelope_id, effect_id, revision, redacted_paths, envelope, occurrences, resolved_at, resolution, message_key, CASE WHEN source = 'state' OR reason = 'unknown_outcome' THEN errors END AS named_errors";
 
 /** The columns of a {@link LetterRow}. */
-export const LETTER_COLUMNS = `${UNSEALED_COLUMNS}, sealed`;
+export const LETTER_COLUMNS = `${UNSEALED_COLUMNS}, sealed, edit, original, original_sealed, edited_at`;
+
+/**
+ * `LetterRecord.changedCopyId` of dead letter `d`. A work key ends with the digests of the body and the destination, and a
+ * marker begins with the work key. Only a message that was sent can come back, which spares first replays the search.
+ */
+const CHANGED_COPY_SQL = `CASE WHEN d.source = 'external' AND d.envelope_id IS NOT NULL AND EXISTS (
+    SELECT FROM (SELECT outcome FROM sagascope.audit WHERE target = 'dead letter ' || d.id OFFSET 0) a
+    WHERE a.outcome IN ('processed', 'unknown')) THEN (
+  SELECT n.id FROM (SELECT * FROM sagascope.dead_letter WHERE envelope_id = d.envelope_id OFFSET 0) n
+  WHERE n.project = d.project AND n.consumer = d.consumer AND n.captured_at > coalesce(d.edited_at, d.captured_at)
+    AND split_part(n.work_key, '.', 2) <> split_part(d.work_key, '.', 2)
+    AND split_part(n.work_key, '.', 3) = split_part(d.work_key, '.', 3)
+    AND strpos(n.envelope::text, split_part(d.work_key, ':', 2)) > 0
+  ORDER BY n.captured_at DESC LIMIT 1) END`;
 
 const FIND_LETTERS = `
   SELECT l.* FROM unnest($1::text[]) AS k (letter_id),
-    LATERAL (SELECT ${LETTER_COLUMNS}, project, ${isOfEarlierLife("d")} AS is_of_earlier_life
+    LATERAL (SELECT ${LETTER_COLUMNS}, project, ${isOfEarlierLife("d")} AS is_of_earlier_life,
+                    ${unstoredEditSql("d")} AS unstored_edit, ${CHANGED_COPY_SQL} AS changed_copy_id
              FROM sagascope.dead_letter d WHERE id = k.letter_id OFFSET 0) l
   WHERE l.project = $2`;
 
@@ -40,6 +62,12 @@ export interface LetterRow {
   readonly resolution: string | null;
   readonly message_key: string | null;
   readonly is_of_earlier_life?: boolean;
+  readonly edit?: Omit<StoredEdit, "original"> | null;
+  readonly original?: OriginalColumn | null;
+  readonly original_sealed?: Uint8Array | null;
+  readonly edited_at?: Date | null;
+  readonly unstored_edit?: EditEntry | null;
+  readonly changed_copy_id?: string | null;
   readonly named_errors: readonly { readonly name: string }[] | null;
 }
 
@@ -79,5 +107,16 @@ export function toLetter(row: LetterRow): LetterRecord {
     resolution: row.resolution ?? undefined,
     messageKey: row.message_key ?? undefined,
     ...(row.is_of_earlier_life && { isOfEarlierLife: true }),
+    ...editOf(row),
+    ...(row.edited_at && { editedAt: row.edited_at }),
+    ...(row.unstored_edit && { unstoredEdit: toUnstoredEdit(row.unstored_edit) }),
+    ...(row.changed_copy_id && { changedCopyId: row.changed_copy_id }),
   };
+}
+
+function editOf({ edit, original, original_sealed }: LetterRow): Pick<LetterRecord, "edit"> {
+  if (!edit || !original) return {};
+  const { envelope: redactedEnvelope, redactedPaths } = original;
+  const sealed = original_sealed ?? undefined;
+  return { edit: { ...edit, original: { redactedEnvelope, redactedPaths, sealed } } };
 }

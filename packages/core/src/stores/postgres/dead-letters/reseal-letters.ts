@@ -4,6 +4,7 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import {
   countSealed,
+  keyIdIn,
   NOTHING_SEALED,
   SEALED_COLUMNS,
   SEALED_LETTERS,
@@ -13,13 +14,14 @@ import type { Sql, SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
-const nextOf = ({ table, keyId, isLost }: SealedColumn): string => `
-  SELECT id, sealed, ${isLost} AS "isLost" FROM sagascope.${table}
-  WHERE sealed IS NOT NULL AND ${keyId} = ANY ($1::text[]) AND id > $2
+/** A companion can have an older key than its row, for example after an earlier release has resealed the row. */
+const nextOf = ({ table, keyId, isLost, companion = "NULL::bytea" }: SealedColumn): string => `
+  SELECT id, sealed, ${companion} AS companion, ${isLost} AS "isLost" FROM sagascope.${table}
+  WHERE sealed IS NOT NULL AND (${keyId} = ANY ($1::text[]) OR ${keyIdIn(companion)} = ANY ($1::text[])) AND id > $2
   ORDER BY id LIMIT $3 FOR UPDATE`;
-const resealOf = ({ table, onReseal }: SealedColumn): string => `
-  UPDATE sagascope.${table} t SET sealed = s.sealed${onReseal}
-  FROM unnest($1::text[], $2::bytea[]) AS s (id, sealed) WHERE t.id = s.id`;
+const resealOf = ({ table, onReseal, companion }: SealedColumn): string => `
+  UPDATE sagascope.${table} t SET sealed = s.sealed${onReseal}${companion ? `, ${companion} = s.companion` : ""}
+  FROM unnest($1::text[], $2::bytea[], $3::bytea[]) AS s (id, sealed, companion) WHERE t.id = s.id`;
 
 /** The number of originals sealed with one key. */
 export interface SealKeyUse {
@@ -81,7 +83,7 @@ function resealBatch(sql: SqlPool, keys: SealKeyRing, column: SealedColumn, afte
     const olderIds = fingerprintsOf(keys)
       .slice(1)
       .map(({ keyId }) => keyId);
-    type Row = { id: string; sealed: Uint8Array; isLost: boolean };
+    type Row = { id: string; sealed: Uint8Array; companion: Uint8Array | null; isLost: boolean };
     const rows = await tx.query<Row>("read sealed values", nextOf(column), [
       olderIds,
       after,
@@ -90,14 +92,20 @@ function resealBatch(sql: SqlPool, keys: SealKeyRing, column: SealedColumn, afte
     const last = rows.at(-1)?.id;
     if (last === undefined) return undefined;
     const broken: string[] = [];
-    const again = rows.flatMap(({ id, sealed, isLost }) => {
+    const again = rows.flatMap(({ id, sealed, companion, isLost }) => {
       const aad = column.aadOf(id);
       const position = findOpeningKey(keys, sealed, aad);
       if (position === undefined && !isLost) broken.push(id);
-      if (position === undefined || position === 0) return [];
-      return [{ id, sealed: seal(keys, unseal(keys, sealed, aad), aad) }];
+      const isCompanionOld = companion && (findOpeningKey(keys, companion, aad) ?? 0) > 0;
+      if (position === undefined || (position === 0 && !isCompanionOld)) return [];
+      const reseal = (bytes: Uint8Array) => seal(keys, unseal(keys, bytes, aad), aad);
+      return [
+        { id, sealed: reseal(sealed), companion: isCompanionOld ? reseal(companion) : companion },
+      ];
     });
-    const columns = [again.map(({ id }) => id), again.map(({ sealed }) => sealed)];
+    const columns = (["id", "sealed", "companion"] as const).map((name) =>
+      again.map((row) => row[name]),
+    );
     if (again.length > 0) await tx.query("write sealed values", resealOf(column), columns);
     return { resealed: again.length, broken, last };
   });

@@ -7,6 +7,7 @@ import { isOwnLetter } from "../instances/life-sql.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { countOpenLetters } from "./count-letters.ts";
+import { findLetterVersions, type LetterVersions } from "./find-edits.ts";
 import { findLetterView, type LetterView } from "./list-letters.ts";
 
 const WAITING_MAX = 1_000;
@@ -67,7 +68,7 @@ export async function findLetterDetails(sql: Sql, id: string): Promise<LetterDet
   };
 }
 
-interface ShownLetter extends LetterView, LetterDetails {
+interface ShownLetter extends LetterView, LetterDetails, LetterVersions {
   readonly envelopeBytes: number;
   /** The number of masked paths in the envelope. */
   readonly redacted: number;
@@ -81,12 +82,14 @@ export async function findShownLetter(sql: Sql, id: string): Promise<ShownLetter
     readDisplayRedaction(sql),
   ]);
   if (letter === undefined || details === undefined) return undefined;
-  const masked = maskLetter(letter, redaction.of(letter.machineId ?? undefined));
+  const redactor = redaction.of(letter.machineId ?? undefined);
+  const stored = { ...letter, ...(await findLetterVersions(sql, id, redactor)) };
+  const masked = maskLetter(stored, redactor);
   return {
     ...masked,
     ...details,
     envelopeBytes:
-      letter.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(letter.envelope)),
+      stored.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(stored.envelope)),
     redacted: masked.redactedPaths.length,
   };
 }

@@ -3,23 +3,27 @@ import { unpackMessage } from "../../../dead-letters/stored-message.ts";
 import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
 import { isPointer, valueAt } from "../../../kernel/json-pointer.ts";
 import { parseTagged } from "../../../kernel/json-text.ts";
-import { unseal } from "../../../kernel/seal/seal.ts";
+import { findOpeningKey, unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { errorMessage } from "../../../kernel/thrown.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import type { OriginalColumn } from "./find-edits.ts";
 
 const FIND_SEALED = `
-  SELECT source, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths" FROM sagascope.dead_letter WHERE id = $1`;
+  SELECT source, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths", original, original_sealed AS "originalSealed"
+  FROM sagascope.dead_letter WHERE id = $1`;
 const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 const PATHS_MAX = 100;
+/** The paths below this one point into the edited message. */
+const EDITED = "/edited";
 
 /** A request to reveal fields of a sealed original. */
 export interface UnsealRequest {
   readonly id: string;
-  /** JSON Pointers into the envelope; default: everything that was masked in it. */
+  /** JSON Pointers into the envelope; those into its edited version begin with `/edited`. Default: everything that was masked. */
   readonly paths?: readonly string[];
   readonly actor: string;
   readonly reason?: string;
@@ -37,6 +41,8 @@ interface Sealed {
   readonly sealed: Uint8Array | null;
   readonly keyId: string | null;
   readonly redactedPaths: readonly string[];
+  readonly original: OriginalColumn | null;
+  readonly originalSealed: Uint8Array | null;
 }
 
 /**
@@ -68,18 +74,31 @@ export async function unsealLetter(
   if (opened.kind === "closed") throw refused(opened.why);
   return fields.map((path) => {
     const value =
-      valueAt(path.startsWith("/properties/") ? opened.view : undefined, path) ??
-      valueAt(opened.envelope, path);
+      opened.edited && `${path}/`.startsWith(`${EDITED}/`)
+        ? fieldOf(opened.edited, path.slice(EDITED.length))
+        : opened.original && fieldOf(opened.original, path);
     return value === undefined ? { path } : { path, value: value as JsonValue };
   });
+}
+
+interface Version {
+  readonly envelope: unknown;
+  /** A broker message as it is displayed. Its properties are found by name, whereas the sealed form lists them. */
+  readonly view: unknown;
+}
+
+function fieldOf({ envelope, view }: Version, path: string): unknown {
+  return (
+    valueAt(path.startsWith("/properties/") ? view : undefined, path) ?? valueAt(envelope, path)
+  );
 }
 
 type Opened =
   | {
       readonly kind: "opened";
-      readonly envelope: unknown;
-      /** A broker message as it is displayed. Its properties are found by name, whereas the sealed form lists them. */
-      readonly view: unknown;
+      /** Undefined if only the edit can be unsealed. */
+      readonly original: Version | undefined;
+      readonly edited?: Version;
       readonly keyId: string;
       readonly redactedPaths: readonly string[];
     }
@@ -90,13 +109,28 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
   if (row === undefined) return { kind: "closed", why: `no dead letter with id '${id}'` };
   if (row.sealed === null) return { kind: "closed", why: "the original was not kept" };
   if (keys === undefined) return { kind: "closed", why: "no seal keys are configured" };
-  try {
-    const bytes = unseal(keys, row.sealed, id);
+  const versionOf = (sealed: Uint8Array): Version => {
+    const bytes = unseal(keys, sealed, id);
     const isMessage = row.source === "external" || row.source === "intake";
     const view = isMessage ? messageView(unpackMessage(bytes).message) : undefined;
     const envelope = row.source === "external" ? view : parseOrText(bytes.toString("utf8"));
-    const { keyId, redactedPaths } = row;
-    return { kind: "opened", envelope, view, keyId: keyId ?? "", redactedPaths };
+    return { envelope, view };
+  };
+  try {
+    const { redactedPaths, originalSealed } = row;
+    const opened = { kind: "opened", keyId: row.keyId ?? "" } as const;
+    const stored = versionOf(row.sealed);
+    if (row.original === null) return { ...opened, original: stored, redactedPaths };
+    const isKept = originalSealed && findOpeningKey(keys, originalSealed, id) !== undefined;
+    return {
+      ...opened,
+      original: isKept ? versionOf(originalSealed) : undefined,
+      edited: stored,
+      redactedPaths: [
+        ...(isKept ? row.original.redactedPaths : []),
+        ...redactedPaths.map((path) => `${EDITED}${path}`),
+      ],
+    };
   } catch (error) {
     return { kind: "closed", why: errorMessage(error) };
   }

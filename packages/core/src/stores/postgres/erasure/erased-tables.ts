@@ -22,7 +22,8 @@ export const TEXT_OF = {
   effect: "call, output, errors, late, progress, last_lookup",
   event: "envelope",
   scheduled_event: "key, envelope",
-  dead_letter: "subject, envelope_id, correlation_id, cause_title, errors, envelope, snapshot",
+  dead_letter:
+    "subject, envelope_id, correlation_id, cause_title, errors, envelope, original, snapshot",
   outbox_message: "key, encode(payload, 'escape'), headers, last_error",
 } as const;
 

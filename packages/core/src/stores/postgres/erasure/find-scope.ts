@@ -63,7 +63,7 @@ const LIST_WITHOUT_INSTANCE = `
     UNION ALL SELECT subject, false FROM sagascope.scheduled_event WHERE ${mentions("envelope")}
     UNION ALL ${matching("history", "snapshot")}
     UNION ALL ${matching("history_result", RESULT_IN_CONTEXT)}
-    UNION ALL ${matching("dead_letter", "envelope, snapshot")}) x,
+    UNION ALL ${matching("dead_letter", "envelope, original, snapshot")}) x,
     LATERAL (SELECT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = x.subject) AS "isReused") used
   WHERE subject <> '' AND (is_earlier OR NOT "isReused") ${LIMIT}`;
 

@@ -14,12 +14,12 @@ const BATCH_BYTES = 4 * 1_024 * 1_024;
 const LIST_BATCHES = `
   SELECT array_agg(id) AS ids FROM (
     SELECT id, sum(octet_length(sealed)) OVER (ORDER BY id) / ${BATCH_BYTES} AS batch FROM sagascope.dead_letter
-    WHERE (source = 'intake' OR source = 'external' AND redacted_paths::text <> '[]')
+    WHERE (source = 'intake' OR source = 'external' AND (redacted_paths::text <> '[]' OR original IS NOT NULL))
       AND sealed IS NOT NULL AND subject <> ALL ($1::text[])) l
   GROUP BY batch`;
 
 const READ_BATCH =
-  "SELECT id, subject, sealed FROM sagascope.dead_letter WHERE id = ANY ($1::text[])";
+  "SELECT id, subject, sealed, original_sealed AS original FROM sagascope.dead_letter WHERE id = ANY ($1::text[])";
 
 /** What the sealed originals of broker messages say about a customer. */
 export interface SealedSearch {
@@ -47,10 +47,14 @@ export async function searchSealed(
   const mentions: SealedSearch["mentions"][number][] = [];
   const unsearchedIds: string[] = [];
   for (const { ids } of batches) {
-    type Row = { id: string; subject: string; sealed: Uint8Array };
+    type Row = { id: string; subject: string; sealed: Uint8Array; original: Uint8Array | null };
     for (const row of await sql.query<Row>("read sealed messages", READ_BATCH, [ids])) {
       const { id, subject } = row;
-      const { text, isComplete } = searchableText(findMessage(keys, id, row.sealed));
+      const versions = [row.sealed, ...(row.original ? [row.original] : [])].map((sealed) =>
+        searchableText(findMessage(keys, id, sealed)),
+      );
+      const text = versions.map((one) => one.text).join(" ");
+      const isComplete = versions.every((one) => one.isComplete);
       if (subject === "" && isOwn(text)) ownIds.push(id);
       else if (isMention(text)) mentions.push({ id, subject });
       else if (!isComplete) unsearchedIds.push(id);

@@ -20,6 +20,9 @@ const LETTERS_PER_READ_MAX = 200;
 
 const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id = $1`;
 
+const FIND_SELECTION_TIME = `
+  SELECT s.created_at AS at FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no WHERE j.id = $1`;
+
 /** A command that waits for its call has no `claimed_until`. */
 const RELEASE_COMMAND = `
   UPDATE sagascope.operator_command SET status = 'waiting', claimed_by = NULL, claimed_until = NULL
@@ -46,6 +49,9 @@ export function postgresCommandStore(
       isShared: (error) => error instanceof StoreUnavailableError,
     }),
     isLastSendUnconfirmed: (letterIds) => isLastSendUnconfirmed(sql, letterIds),
+    findSelectionTime: async (jobId) =>
+      (await sql.query<{ at: Date }>("find time of selection", FIND_SELECTION_TIME, [jobId]))[0]
+        ?.at,
     imported: postgresImportedLetters(sql, owner.project),
 
     findEffect: async (effectId) => {

@@ -32,8 +32,14 @@ const POLL_MS = 1_000;
  */
 export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): DeadLetterAdapter {
   const statements = statementsOf(outbox);
-  const exists = async (id: string) =>
-    (await sql.query("find outbox dead letter", statements.find, [id])).length > 0;
+  const findBody = async (id: string): Promise<Uint8Array | undefined> => {
+    const [row] = await sql.query<Pick<Row, "payload">>(
+      "find outbox dead letter",
+      statements.find,
+      [id],
+    );
+    return row && Buffer.from(row.payload, "base64");
+  };
   return () => ({
     kind: KIND,
     name: outbox.name,
@@ -56,27 +62,38 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
         properties: { topic, key },
       };
       const headers = Object.fromEntries(message.rawHeaders) as Record<string, string>;
+      let written: readonly string[] = [];
+      const sourceBody = await findBody(id);
       return {
+        sourceBody,
         destination: `topic '${topic}' of table ${outbox.name}`,
-        warnings: (await exists(id))
+        warnings: sourceBody
           ? []
           : ["its row is no longer in the table, so it may have been requeued already"],
         message,
         send: () =>
           sql.transaction("replay outbox dead letter", async (tx) => {
             await tx.query("delete outbox dead letter", statements.remove, [id]);
-            await publishMessages(tx, outbox, [{ topic, key, headers, payload: message.body }]);
+            written = await publishMessages(tx, outbox, [
+              { topic, key, headers, payload: message.body },
+            ]);
           }),
+        position: () => written[0] ?? null,
       };
+    },
+    async findUnprocessed(id) {
+      const rows = await sql.query("find pending outbox message", statements.pending, [id]);
+      return rows.length === 0 ? undefined : `row ${id} of table ${outbox.name} is still pending`;
     },
     async planPutBack(stored, marker) {
       const id = String(stored.properties.id);
       const missing = new BrokerAddressMissingError(KIND, `dead row ${id} of ${outbox.name}`);
-      if (!(await exists(id))) throw missing;
+      const sourceBody = await findBody(id);
+      if (sourceBody === undefined) throw missing;
       return {
         destination: `the dead letters of table ${outbox.name}`,
         warnings: [],
-        message: withMarker(stored, marker),
+        message: withMarker({ ...stored, body: sourceBody }, marker),
         async send() {
           const rows = await sql.query("reopen outbox dead letter", statements.reopen, [
             id,
@@ -110,7 +127,9 @@ function statementsOf(outbox: OutboxTable) {
              encode(${payload.read(payloadOrEmpty(outbox))}, 'base64') AS payload,
              extract(epoch FROM o.${c.createdAt})::text AS "createdAt"
       FROM (${fittingRows(next, "o.pos")}) k JOIN ${from} o ON o.${c.id} = k.id ORDER BY k.pos`,
-    find: `SELECT 1 AS found FROM ${from} WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
+    find: `
+      SELECT encode(${payload.read(payloadOrEmpty(outbox))}, 'base64') AS payload FROM ${from} o WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
+    pending: `SELECT 1 AS found FROM ${table} WHERE ${c.id} = $1::text::${idType} AND ${c.status} = 'pending'`,
     remove: `DELETE FROM ${from} ${one}`,
     reopen: `
       UPDATE ${from} SET ${resolvedAt} = NULL,
