@@ -37,6 +37,11 @@ export type BrokerEndpoint = TopicLayout & {
   /** For plain JSON messages: where each event attribute is located, and which headers carry attributes. */
   readonly attributes?: Readonly<Record<string, string>>;
   readonly headers?: readonly string[];
+  /** For plain JSON messages: the text that is put before their subject, and their type if they name none. */
+  readonly subjectPrefix?: string;
+  readonly defaultType?: string;
+  /** The name of the feed that writes here. Its addresses are its partitions. */
+  readonly feed?: string;
   /** Set if an application function maps the messages, in which case their format is unknown. */
   readonly encoding?: "custom";
 };

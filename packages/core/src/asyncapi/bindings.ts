@@ -149,7 +149,7 @@ function endpointObject({
   return {
     ...names,
     ...(names.action === "receive" && group !== undefined ? { group } : {}),
-    ...(names.addresses.length > 1 ? { sharding: SHARDING } : {}),
+    ...(names.addresses.length > 1 && names.feed === undefined ? { sharding: SHARDING } : {}),
   };
 }
 

@@ -19,7 +19,10 @@ export function addressTemplateOf(
   types: readonly string[],
 ): AddressTemplate {
   const { protocol, action, addresses, routingKey } = endpoint;
-  if (routingKey === undefined && addresses.length > 1) return shardedTemplate(addresses);
+  if (routingKey === undefined && addresses.length > 1)
+    return endpoint.feed === undefined
+      ? shardedTemplate(addresses)
+      : partitionedTemplate(addresses);
   const given = routingKey ?? addresses[0] ?? ">";
   if (protocol === "nats" && given === ">") return { address: null };
   const isPattern = routingKey !== undefined || protocol === "nats";
@@ -62,4 +65,17 @@ function shardedTemplate(addresses: readonly string[]): AddressTemplate {
     enum: addresses.map((_, number) => String(number)),
   };
   return { address: `${prefix}{shard}`, parameters: { shard } };
+}
+
+/** A feed's streams end with `<partition>/<partitions>`. */
+function partitionedTemplate(addresses: readonly string[]): AddressTemplate {
+  const suffix = `/${addresses.length}`;
+  const { address } = shardedTemplate(addresses.map((one) => one.slice(0, -suffix.length)));
+  if (address === null) return { address };
+  const partition = {
+    description:
+      "All events of one subject are in one partition. A consumer reads every partition.",
+    enum: addresses.map((_, number) => String(number)),
+  };
+  return { address: address.replace("{shard}", `{partition}${suffix}`), parameters: { partition } };
 }

@@ -4,15 +4,30 @@ import type { BrokerEndpoint } from "./asyncapi-options.ts";
 import { endpointBindings, serversOfEndpoint } from "./bindings.ts";
 import { addressTemplateOf } from "./broker-address-template.ts";
 import { channelMessages, reference } from "./document-objects.ts";
-import { ENDPOINT, PLAIN_JSON_OF } from "./extensions.ts";
+import { ENDPOINT } from "./extensions.ts";
 import { componentsOf, keyOfReference, mapObjects } from "./generated-messages.ts";
 import { unusedName } from "./message-keys.ts";
+import { isFormAt } from "./plain-json.ts";
 import { without } from "./with-traits.ts";
 
 type Entry = readonly [key: string, object: JsonObject];
 
+/** What a client needs of an endpoint, and the standard bindings have no field for. */
+const SETTINGS = [
+  "stream",
+  "consumers",
+  "domain",
+  "database",
+  "field",
+  "account",
+  "region",
+  "messageGroup",
+  "attributes",
+  "encoding",
+] as const;
+
 /**
- * Add a channel with the real address for each intake and relay, and repeat its topic's operations on it. A channel has
+ * Add a channel with the real address for each intake, relay and feed, and repeat its topic's operations on it. A channel has
  * one address for all its servers, so the topic's own channel cannot describe a broker.
  */
 export function withBrokerChannels(
@@ -84,8 +99,7 @@ function withBrokerChannel(
     };
   }
   const types = keys.map((one) => String(partOf(messages[one]).name));
-  const { stream, consumers, field, attributes, encoding, action } = endpoint;
-  const names = Object.entries({ stream, consumers, field, attributes, encoding });
+  const names = SETTINGS.map((name) => [name, endpoint[name]]);
   const channel: JsonObject = {
     ...addressTemplateOf(endpoint, types),
     description: describeEndpoint(endpoint),
@@ -94,7 +108,7 @@ function withBrokerChannel(
     ...bindings.channel,
     [ENDPOINT]: {
       channel: topicKey,
-      action,
+      action: endpoint.action,
       ...Object.fromEntries(names.filter(([, value]) => value !== undefined)),
     },
   };
@@ -102,11 +116,11 @@ function withBrokerChannel(
 }
 
 /** Whether a message passes through an endpoint in this form. The form of a custom encoding is unknown. */
-function carries({ types, contentType, encoding }: BrokerEndpoint, message: JsonObject): boolean {
+function carries(endpoint: BrokerEndpoint, message: JsonObject): boolean {
   return (
-    encoding === undefined &&
-    (contentType === undefined) === (message[PLAIN_JSON_OF] === undefined) &&
-    (types?.includes(String(message.name)) ?? true)
+    endpoint.encoding === undefined &&
+    isFormAt(endpoint, message) &&
+    (endpoint.types?.includes(String(message.name)) ?? true)
   );
 }
 
@@ -120,10 +134,24 @@ function describeEndpoint(endpoint: BrokerEndpoint): string {
     stream !== undefined && `They are stored in the JetStream stream '${stream}'.`,
     protocol === "nats" && addresses[0] === ">" && "Use any subject of that stream.",
     field !== undefined && `The entry's field '${field}' holds the event.`,
+    protocol === "kafka" && "Records are keyed by subject, and partitioned as by the Java client.",
+    protocol === "sqs" &&
+      isIntake &&
+      addresses[0]?.endsWith(".fifo") &&
+      "Give each message its own MessageDeduplicationId.",
+    describeGroup(endpoint.messageGroup),
     encoding === "custom" && "The application's own code defines the messages' format.",
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+/** A sentence about an endpoint's `messageGroup`, if it has one. */
+export function describeGroup(messageGroup: JsonValue | undefined): string | undefined {
+  if (messageGroup === undefined) return undefined;
+  return messageGroup === "subject"
+    ? "The MessageGroupId is the subject, or its SHA-256 in hex unless it is 1 to 128 visible ASCII characters."
+    : "The MessageGroupId is the subject's SHA-256 in hex.";
 }
 
 /** A command on a broker gets its reply on a broker too, preferably the same. Otherwise the reply stays on its topic. */

@@ -6,9 +6,10 @@ import { brokerTopicsOf } from "./broker-topics.ts";
 import { compareMessages, pairMessages } from "./compare-messages.ts";
 import { type Contract, type ContractChannel, contractOf } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
-import { formatOf, hasCurrentFormat, inFirstFormat, inSecondFormat } from "./document-format.ts";
+import { formatOf, inFirstFormat, inSecondFormat, markedAsThird } from "./document-format.ts";
 import { pathOf } from "./document-path.ts";
 import { mapObjects } from "./generated-messages.ts";
+import { hasFeeds, inThirdFormat } from "./third-format.ts";
 import { withoutProducerSchemas } from "./with-other-projects.ts";
 import { without, withTraits } from "./with-traits.ts";
 
@@ -58,14 +59,18 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
 
 /** Without what is derived: broker channels repeat `x-endpoints`, and a producer's schema is compared in its own document. */
 function comparableDocuments(before: JsonObject, after: JsonObject): [JsonObject, JsonObject] {
-  const isCurrent = hasCurrentFormat(before) && hasCurrentFormat(after);
-  const isMixed = hasCurrentFormat(before) !== hasCurrentFormat(after);
+  const formats = [formatOf(before), formatOf(after)];
+  const [oldest, newest] = [Math.min(...formats), Math.max(...formats)];
+  // Format 2 put a broker's server on every channel of its topic, in either direction. The bindings still show a change.
+  const haveServersMoved =
+    oldest < 3 ? newest >= 3 : oldest < newest && [before, after].some(hasFeeds);
   const reduce = (document: JsonObject): JsonObject => {
-    const isOurs = hasCurrentFormat(document);
-    const own = isOurs ? withoutProducerSchemas(withoutBrokerChannels(document)) : document;
-    if (isCurrent) return own;
-    // Format 2 put a broker's server on every channel of its topic, in either direction. The bindings still show a change.
-    return inSecondFormat(isMixed ? withoutChannelServers(own) : own);
+    const format = formatOf(document);
+    const own = format >= 3 ? withoutProducerSchemas(withoutBrokerChannels(document)) : document;
+    const third =
+      format > 1 && oldest < 4 && newest === 4 ? markedAsThird(inThirdFormat(own)) : own;
+    const placed = haveServersMoved ? withoutChannelServers(third) : third;
+    return oldest < 3 ? inSecondFormat(placed) : placed;
   };
   return [reduce(before), reduce(after)];
 }

@@ -4,7 +4,8 @@ import { compareSchemas } from "../schemas/compare-schemas.ts";
 import type { Comparison } from "../schemas/find-difference.ts";
 import type { ContractMessage, ContractOperation } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
-import { fieldOf, type MessageKey } from "./instance-keys.ts";
+import { ATTRIBUTES, PLAIN_JSON_OF } from "./extensions.ts";
+import { describeLocation, type MessageKey } from "./instance-keys.ts";
 import { without } from "./with-traits.ts";
 
 /**
@@ -36,6 +37,8 @@ const CLASS_BY_EFFECT: Readonly<
 };
 
 const SCHEMAS = ["payload", "headers"] as const;
+/** The attributes repeat the bindings of the message's channel. */
+const OWN_RULES = [...SCHEMAS, ATTRIBUTES];
 
 /**
  * Find each message's counterpart: by its type, on the same topic or on the one that it moved to. A message that has
@@ -55,6 +58,11 @@ export function pairMessages(
     !(one.isNamed && other.isNamed) && isSamePlace(one, other);
   const isUnmoved: Rule = (one, other) => isSameType(one, other) && isSamePlace(one, other);
   const { pairs, removed, added } = pairUp(before, after, [
+    // The keys of a message's plain forms depend on the order of its intakes and relays.
+    (one, other) =>
+      one.fields[PLAIN_JSON_OF] !== undefined &&
+      isUnmoved(one, other) &&
+      JSON.stringify(one.fields[ATTRIBUTES]) === JSON.stringify(other.fields[ATTRIBUTES]),
     (one, other) =>
       isUnmoved(one, other) &&
       one.key === other.key &&
@@ -111,7 +119,7 @@ function* compareMessage(
   // Gaining a topic is compatible, because no message could arrive before.
   if (from === null && to !== null) yield change("compatible", type, "now has a topic", from, to);
   else if (from !== to) yield change("breaking", type, "moved to another topic", from, to);
-  const fields = [without(before.fields, SCHEMAS), without(after.fields, SCHEMAS)] as const;
+  const fields = [without(before.fields, OWN_RULES), without(after.fields, OWN_RULES)] as const;
   yield* compareFields(comparison, type, fields, {
     contentType: ["breaking", "has a different content type"],
   });
@@ -126,8 +134,12 @@ function* compareMessage(
 }
 
 function* compareKeys(before: ContractMessage, after: ContractMessage): Generator<DocumentChange> {
-  const fieldsOf = ({ location, fallback }: MessageKey) =>
-    [location, fallback ?? []].flat().map(fieldOf).join(", or else ");
+  const wordsOf = (location: string, prefix?: string) =>
+    describeLocation(location, prefix).replace(/^'([^']*)'$/, "$1");
+  const fieldsOf = ({ location, prefix, fallback, fallbackPrefix }: MessageKey) =>
+    [wordsOf(location, prefix), fallback && wordsOf(fallback, fallbackPrefix)]
+      .filter(Boolean)
+      .join(", or else ");
   for (const is of after.keys) {
     const { machine } = is;
     const was = before.keys.find((one) => one.machine === machine && one.topic === is.topic);

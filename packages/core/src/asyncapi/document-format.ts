@@ -17,19 +17,25 @@ const MARK = "x-sagascope-format";
 
 /**
  * The format marker of a project's document. Format 2 added servers, existing addresses and plain JSON messages. Format
- * 3 added channels on brokers, instance keys, titles and the data of a saga's events.
+ * 3 added channels on brokers, instance keys, titles and the data of a saga's events. Format 4 added the
+ * brokers' further settings, feeds, and the attributes and instance keys of plain JSON messages.
  */
-export const FORMAT: JsonObject = { [MARK]: 3 };
+export const FORMAT: JsonObject = { [MARK]: 4 };
 
 /** A document's format; 1 if it has no marker that this release knows. */
-export function formatOf(document: JsonObject): 1 | 2 | 3 {
+export function formatOf(document: JsonObject): 1 | 2 | 3 | 4 {
   const format = document[MARK];
-  return format === 2 || format === 3 ? format : 1;
+  return format === 2 || format === 3 || format === 4 ? format : 1;
 }
 
 /** Whether a document has the {@link FORMAT} mark. */
 export function hasCurrentFormat(document: JsonObject): boolean {
   return formatOf(document) === FORMAT[MARK];
+}
+
+/** The document with the marker of format 3, if it has a later one. */
+export function markedAsThird(document: JsonObject): JsonObject {
+  return hasCurrentFormat(document) ? { ...document, [MARK]: 3 } : document;
 }
 
 /**

@@ -9,6 +9,9 @@ export const ENDPOINT = "x-sagascope-endpoint";
 /** On a received message: for each machine, the field that selects the instance. */
 export const INSTANCE_KEYS = "x-sagascope-instance-keys";
 
+/** On a plain JSON message: where it holds each attribute of its event. */
+export const ATTRIBUTES = "x-sagascope-attributes";
+
 /** On a request's command: the service that performs it, the types of its replies, and the attributes that they must copy. */
 export const REPLY = "x-sagascope-reply";
 

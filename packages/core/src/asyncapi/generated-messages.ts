@@ -57,14 +57,27 @@ export function ownPartOf(payload: JsonValue | undefined): JsonObject {
 
 /** The schema of a message's data, or a reference to it. */
 export function dataOf(message: JsonObject): JsonObject {
-  const isPlain = message[PLAIN_JSON_OF] !== undefined;
-  return partOf(isPlain ? message.payload : partOf(ownPartOf(message.payload).properties).data);
+  const { payload } = message;
+  if (message[PLAIN_JSON_OF] === undefined)
+    return partOf(partOf(ownPartOf(payload).properties).data);
+  return partOf(listOf(partOf(payload).allOf)[0] ?? payload);
+}
+
+/** Whether a CloudEvent's payload is that of a request's command or reply. */
+export function needsRequestId(payload: JsonValue | undefined): boolean {
+  return listOf(ownPartOf(payload).required).includes("requestid");
 }
 
 /** The message with another schema for its data. As for a declared schema, data with required fields is required. */
 export function withData(document: JsonObject, message: JsonObject, data: JsonObject): JsonObject {
-  if (message[PLAIN_JSON_OF] !== undefined) return { ...message, payload: data };
   const payload = partOf(message.payload);
+  if (message[PLAIN_JSON_OF] !== undefined) {
+    const required = listOf(payload.allOf).slice(1);
+    return {
+      ...message,
+      payload: required.length === 0 ? data : { ...payload, allOf: [data, ...required] },
+    };
+  }
   const [envelope = {}, , ...further] = listOf(payload.allOf);
   const own = ownPartOf(payload);
   const required = [

@@ -1,6 +1,9 @@
-import type { JsonObject } from "../kernel/json.ts";
-import { partOf } from "../schemas/resolve-schema.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import type { AsyncapiServer } from "./asyncapi-options.ts";
+import { ENDPOINT } from "./extensions.ts";
+import { keyOfReference, mapObjects } from "./generated-messages.ts";
+import { without } from "./with-traits.ts";
 
 /**
  * The extension key that marks a server that the project did not declare; its value is the server's kind. Such a server
@@ -47,6 +50,24 @@ const UNKNOWN_HOST = {
 /** The document without the hosts taken from broker URLs. Used for its hash, and for readers who are not signed in. */
 export function withoutBrokerHosts(document: JsonObject): JsonObject {
   return changeServers(document, "broker", UNKNOWN_HOST);
+}
+
+/** The document without the AWS accounts of queues on generated servers, which are as internal as those servers' hosts. */
+export function withoutAccounts(document: JsonObject): JsonObject {
+  const isGenerated = (name: JsonValue | undefined) =>
+    partOf(partOf(document.servers)[String(name)])[GENERATED] !== undefined;
+  const ofEndpoint = (entry: JsonValue) =>
+    isGenerated(partOf(entry).server) ? without(partOf(entry), ["account"]) : entry;
+  const channels = mapObjects(document.channels, (channel) => {
+    const [endpoint, { sqs }] = [channel[ENDPOINT], partOf(channel.bindings)];
+    if (endpoint !== undefined && listOf(channel.servers).map(keyOfReference).some(isGenerated))
+      return { ...channel, [ENDPOINT]: without(partOf(endpoint), ["account"]) };
+    const entries = listOf(partOf(sqs)["x-endpoints"]).map(ofEndpoint);
+    if (entries.length === 0) return channel;
+    const binding = { ...partOf(sqs), "x-endpoints": entries };
+    return { ...channel, bindings: { ...partOf(channel.bindings), sqs: binding } };
+  });
+  return { ...document, channels };
 }
 
 /** The document with the console's own address as its HTTP server. */

@@ -5,6 +5,10 @@ import { INSTANCE_KEYS } from "./extensions.ts";
 import { dataOf, withRequirements } from "./generated-messages.ts";
 
 const IN_PAYLOAD = "$message.payload#";
+const INDEX = /^[1-9]?\d$/;
+
+/** The schema of a field that selects the instance. */
+export const KEY_SCHEMA = { type: ["string", "number"], description: "Selects the instance." };
 
 /** How one machine finds the instance for a message. */
 export type MessageKey = {
@@ -12,8 +16,11 @@ export type MessageKey = {
   readonly topic: string;
   /** The field, as an AsyncAPI runtime expression: `$message.payload#/data/orderId`. */
   readonly location: string;
+  /** In a plain JSON message: the text that is put before the field's value. */
+  readonly prefix?: string;
   /** The field that is used if a message lacks the first. */
   readonly fallback?: string;
+  readonly fallbackPrefix?: string;
   /** Whether the message may create the instance. */
   readonly starts: boolean;
 };
@@ -31,18 +38,36 @@ export function fieldOf(location: string): string {
 /** The instance keys that a message declares. An imported document may have anything under this extension. */
 export function messageKeysIn(message: JsonObject): MessageKey[] {
   return listOf(message[INSTANCE_KEYS]).flatMap((entry): MessageKey[] => {
-    const { machine, topic, location, fallback, starts } = partOf(entry);
+    const { machine, topic, location, prefix, fallback, fallbackPrefix, starts } = partOf(entry);
     if (typeof machine !== "string" || typeof topic !== "string" || typeof location !== "string")
       return [];
-    const second = typeof fallback === "string" && { fallback };
-    return [{ machine, topic, location, ...second, starts: starts === true }];
+    const optional = {
+      ...(typeof prefix === "string" && { prefix }),
+      ...(typeof fallback === "string" && { fallback }),
+      ...(typeof fallbackPrefix === "string" && { fallbackPrefix }),
+    };
+    return [{ machine, topic, location, ...optional, starts: starts === true }];
   });
 }
 
 /** A sentence that says which field selects the instance. */
-export function describeKey({ machine, location, fallback }: MessageKey): string {
-  const otherwise = fallback === undefined ? "" : `, or else '${fieldOf(fallback)}',`;
-  return `'${fieldOf(location)}'${otherwise} selects the instance of ${machine}.`;
+export function describeKey(key: MessageKey): string {
+  const { machine, location, prefix, fallback, fallbackPrefix } = key;
+  const otherwise = fallback && `, or else ${describeLocation(fallback, fallbackPrefix)},`;
+  const sentence = `${describeLocation(location, prefix)}${otherwise ?? ""} selects the instance of ${machine}.`;
+  return sentence.replace(/^the /, "The ");
+}
+
+/** A location as part of a sentence: `'data.orderId'`, or `the header 'id' with the prefix 'order-'`. */
+export function describeLocation(location: string, prefix?: string): string {
+  const source = sourceOf(location);
+  const field = `${source === "payload" ? "" : `the ${source} `}'${fieldOf(location)}'`;
+  return prefix === undefined ? field : `${field} with the prefix '${prefix}'`;
+}
+
+/** The part of a message that a location is in: `payload`, `header` or `property`. */
+export function sourceOf(location: string): string {
+  return /^\$message\.(\w+)#/.exec(location)?.[1] ?? "payload";
 }
 
 /** The message with the fields of its instance keys required, because an event without them is refused or dead-lettered. */
@@ -58,23 +83,31 @@ export function withRequiredKeys(document: JsonObject, message: JsonObject): Jso
   return withRequirements(message, [...distinct.values()]);
 }
 
-/** A field gets a type only if `known` lacks it, because example generators let the last type win. */
-function requirementOf(
+/**
+ * A schema that requires a field. The field gets a type only if `known` lacks it, because example generators let the last
+ * type win.
+ */
+export function requirementOf(
   document: JsonObject,
   [name = "", ...deeper]: readonly string[],
   known: JsonValue | undefined,
+  leaf: JsonObject = KEY_SCHEMA,
 ): JsonObject {
-  const fields = partOf(flattened(document, known).properties);
-  const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
-  if (deeper.length === 0 && Object.keys(partOf(field)).length > 0)
-    return { type: "object", required: [name] };
-  const inner =
-    deeper.length === 0
-      ? { type: ["string", "number"], description: "Selects the instance." }
-      : requirementOf(document, deeper, field);
-  return { type: "object", required: [name], properties: { [name]: inner } };
+  const { type, properties, items } = flattened(document, known);
+  const index = INDEX.test(name) && type !== "object" ? Number(name) : undefined;
+  const fields = partOf(properties);
+  const property = Object.hasOwn(fields, name) ? fields[name] : undefined;
+  const field = index === undefined ? property : (listOf(items)[index] ?? items);
+  const isTyped =
+    deeper.length === 0 && Object.keys(partOf(field)).length > 0 && !("const" in leaf);
+  const inner = deeper.length === 0 ? leaf : requirementOf(document, deeper, field, leaf);
+  if (index === undefined)
+    return { type: "object", required: [name], ...(!isTyped && { properties: { [name]: inner } }) };
+  const before = Array.from({ length: index }, () => ({}));
+  return { type: "array", minItems: index + 1, ...(!isTyped && { items: [...before, inner] }) };
 }
 
-function namesOf(location: string): readonly string[] {
-  return pointerNames(location.slice(IN_PAYLOAD.length));
+/** The names on the path of a location. */
+export function namesOf(location: string): readonly string[] {
+  return pointerNames(location.slice(location.indexOf("#") + 1));
 }

@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { bindingNameOf } from "./bindings.ts";
+import { describeGroup } from "./broker-channels.ts";
 import { formatOf } from "./document-format.ts";
 import { ENDPOINT } from "./extensions.ts";
 import type { OutlineMessage } from "./outline.ts";
@@ -16,7 +17,7 @@ export interface MessageAddress {
   /** With the message's type filled in. Null if only the server knows it. */
   readonly address: string | null;
   readonly exchange?: string;
-  /** What the remaining parameters of the address mean. */
+  /** The broker's further settings, and what the remaining parameters of the address mean. */
   readonly notes: readonly string[];
 }
 
@@ -67,7 +68,7 @@ export function addressesOf(
 }
 
 function onBroker(channel: JsonObject, server: JsonObject, type: string): Place {
-  const { address, parameters, bindings, description } = channel;
+  const { address, parameters, bindings } = channel;
   const protocol = String(server.protocol);
   const { name: exchange } = partOf(partOf(partOf(bindings).amqp).exchange);
   const { type: typeParameter, ...others } = partOf(parameters);
@@ -85,8 +86,38 @@ function onBroker(channel: JsonObject, server: JsonObject, type: string): Place 
       exchange === undefined ? (KINDS[bindingNameOf(protocol) ?? ""] ?? "topic") : "routing key",
     address: isFilled && text ? text.replaceAll("{type}", () => type) : text,
     ...(exchange !== undefined && { exchange: String(exchange) }),
-    notes: needsDescription ? [String(description), ...notes] : notes,
+    notes: [...settingNotes(channel, needsDescription), ...notes],
   };
+}
+
+/** The settings that a client would not assume. */
+function settingNotes(channel: JsonObject, needsDescription: boolean): string[] {
+  const { exchange, queue } = partOf(partOf(channel.bindings).amqp);
+  const { vhost = "/" } = partOf(exchange ?? queue);
+  const {
+    database = 0,
+    field,
+    stream,
+    domain,
+    account,
+    region,
+    messageGroup,
+  } = partOf(channel[ENDPOINT]);
+  const described = needsDescription
+    ? [String(channel.description)]
+    : [
+        stream !== undefined && `Stream '${stream}'.`,
+        field !== undefined && `Field '${field}'.`,
+        describeGroup(messageGroup),
+      ];
+  return [
+    vhost !== "/" && `Virtual host '${vhost}'.`,
+    database !== 0 && `Database ${database}.`,
+    domain !== undefined && `JetStream domain '${domain}'.`,
+    account !== undefined && `Account ${account}.`,
+    region !== undefined && `Region ${region}.`,
+    ...described,
+  ].filter((note) => typeof note === "string");
 }
 
 /** An address as one sentence. */

@@ -54,7 +54,7 @@ export interface OutlineMessage {
   /** The key of the data's schema in `components.schemas`, if there is one. */
   readonly dataSchema: string | undefined;
   readonly examples: readonly JsonValue[];
-  /** A sentence that describes where the message is sent as plain JSON instead of as a CloudEvent. */
+  /** Sentences that describe where and how the message is sent as plain JSON instead of as a CloudEvent. */
   readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
   /** For each machine that receives the message, the field that selects the instance. */
@@ -199,7 +199,7 @@ function messageOf(
   if (message[PLAIN_JSON_OF] !== undefined) return undefined;
   const plain = first.siblings
     .map((key) => partOf(resolved(document, partOf(channel.messages)[key])))
-    .find((sibling) => sibling[PLAIN_JSON_OF] === (type ?? name));
+    .filter((sibling) => sibling[PLAIN_JSON_OF] === (type ?? name));
   const { service, types, copy } = partOf(message[REPLY]);
   const texts = (values: JsonValue | undefined) => listOf(values).flatMap((one) => text(one) ?? []);
   const replies = [...new Set([...texts(types), ...group.flatMap((one) => one.replies)])];
@@ -221,7 +221,9 @@ function messageOf(
     headers: (message.traits === undefined ? message : withTraits(document, message)).headers,
     dataSchema: keyOf(data, SCHEMAS) ?? keyOf(ownData, SCHEMAS),
     examples: listOf(message.examples),
-    plainJson: text(plain?.summary),
+    plainJson:
+      plain.flatMap((one) => texts([one.summary ?? null, one.description ?? null])).join(" ") ||
+      undefined,
     bindings: partOf(resolved(document, message.bindings)),
     ...(first.direction === "receives" && keys.length > 0 && { keys }),
     ...(replies.length > 0 && { replies, copied: texts(copy) }),

@@ -1,14 +1,13 @@
 import type { Chart } from "../charts/chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
-import { listOf } from "../schemas/resolve-schema.ts";
 import type { InboundRoute } from "./asyncapi-options.ts";
 import { INSTANCE_KEYS, REPLY } from "./extensions.ts";
 import {
   dataOf,
   mapComponents,
   messageKeysOf,
-  ownPartOf,
+  needsRequestId,
   withData,
   withRequirements,
 } from "./generated-messages.ts";
@@ -55,7 +54,7 @@ export function withContracts(
     const type = String(given.name);
     const isSent = sent.has(key);
     const keys = received.has(key) ? keysOf(machines, type) : [];
-    const hasRequestId = listOf(ownPartOf(given.payload).required).includes("requestid");
+    const hasRequestId = needsRequestId(given.payload);
     const replies = isSent && hasRequestId ? repliesOf(machines, type) : [];
     const request = charts.flatMap(requestsOf).find(({ command }) => command === type);
     const service = request?.service ?? "";

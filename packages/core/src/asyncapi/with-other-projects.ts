@@ -4,10 +4,10 @@ import type { BrokerEndpoint } from "./asyncapi-options.ts";
 import { serversOfEndpoint } from "./bindings.ts";
 import { withBrokerChannels } from "./broker-channels.ts";
 import { movedSchema } from "./declared-schemas.ts";
-import { hasCurrentFormat } from "./document-format.ts";
+import { formatOf } from "./document-format.ts";
 import { reference } from "./document-objects.ts";
 import type { DocumentKind } from "./document-record.ts";
-import { ACCEPTS, DECLARED_BY, SAGA_EVENT_OF } from "./extensions.ts";
+import { ACCEPTS, DECLARED_BY, PLAIN_JSON_OF, SAGA_EVENT_OF } from "./extensions.ts";
 import {
   componentsOf,
   dataOf,
@@ -46,9 +46,9 @@ export function withOtherProjects(
   project: string | null,
   systems: readonly ProjectDocument[],
 ): JsonObject {
-  if (!hasCurrentFormat(document)) return document;
+  if (formatOf(document) < 3) return document;
   // In earlier formats, a producer's message may have its consumer's schema.
-  const producers = systems.filter((system) => hasCurrentFormat(system.document));
+  const producers = systems.filter((system) => formatOf(system.document) >= 3);
   return systems
     .filter(({ name }) => name !== project)
     .reduce(withEndpointsOf, withProducerSchemas(document, producers));
@@ -73,7 +73,8 @@ function withProducerSchemas(document: JsonObject, systems: readonly ProjectDocu
   const sent = messageKeysOf(document, "send");
   const schemas = { ...componentsOf(document, "schemas") };
   const described = mapComponents(document, "messages", (message, key) => {
-    const topics = sent.has(key) ? [] : messageKeysIn(message).map(({ topic }) => topic);
+    const isOwn = sent.has(key) || message[PLAIN_JSON_OF] !== undefined;
+    const topics = isOwn ? [] : messageKeysIn(message).map(({ topic }) => topic);
     const found = findProducer(systems, String(message.name), topics);
     const own = dataOf(message);
     if (found === undefined || !saysMore(found.data, own)) return message;

@@ -103,7 +103,9 @@ describe("a project's AsyncAPI document", () => {
   it("describes a plain JSON message without a CloudEvents wrapper, and its outline lists both encodings as one message", () => {
     expect(at("components/messages/consume.order.placed.json")).toMatchObject({
       contentType: "application/json",
-      payload: { $ref: "#/components/schemas/order.placed.data" },
+      payload: {
+        allOf: [{ $ref: "#/components/schemas/order.placed.data" }, { required: ["id"] }],
+      },
     });
     expect(at("components/messages/publish.order.paid.json/headers/properties")).toHaveProperty(
       "event-type",

@@ -1,15 +1,15 @@
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { listOf, partOf } from "../schemas/resolve-schema.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { partOf } from "../schemas/resolve-schema.ts";
 import type { BrokerEndpoint } from "./asyncapi-options.ts";
 import { serversOfEndpoint } from "./bindings.ts";
 import { withBrokerChannels } from "./broker-channels.ts";
 import { FORMAT } from "./document-format.ts";
 import { reference } from "./document-objects.ts";
-import { ACCEPTS, PLAIN_JSON_OF } from "./extensions.ts";
-import { componentsOf, keyOfReference, mapObjects } from "./generated-messages.ts";
+import { keyOfReference, mapObjects } from "./generated-messages.ts";
 import { httpServer, OUTBOX_SERVER } from "./generated-servers.ts";
 import { unusedName } from "./message-keys.ts";
-import { type OutlineChannel, type OutlineMessage, outlineOf } from "./outline.ts";
+import { type OutlineChannel, outlineOf } from "./outline.ts";
+import { withPlainJson } from "./plain-json.ts";
 
 const POST = { http: { method: "POST", bindingVersion: "0.3.0" } };
 
@@ -75,77 +75,4 @@ function planServers(
     ...(topics.some((each) => namesOf(each).includes(outbox)) && { [outbox]: OUTBOX_SERVER }),
   };
   return { servers, namesOf };
-}
-
-/**
- * Add a plain JSON variant beside a CloudEvent message, if an intake receives or a relay sends the event as plain JSON.
- */
-function withPlainJson(
-  document: JsonObject,
-  message: OutlineMessage,
-  endpoints: readonly BrokerEndpoint[],
-): JsonObject {
-  const action = message.direction === "sends" ? "send" : "receive";
-  const carriers = endpoints.filter(
-    (endpoint) =>
-      endpoint.contentType === "application/json" &&
-      endpoint.action === action &&
-      endpoint.topic === message.topic &&
-      (endpoint.types?.includes(message.type) ?? true),
-  );
-  if (carriers.length === 0) return document;
-  const known = componentsOf(document, "messages");
-  const key = unusedName(`${message.key}.json`, Object.keys(known));
-  const accepts = Object.values(known)
-    .map((one) => partOf(one))
-    .find(({ name }) => name === message.type)?.[ACCEPTS];
-  const [, own] = listOf(partOf(message.payload).allOf);
-  const headers = [...new Set(carriers.flatMap((endpoint) => endpoint.headers ?? []))];
-  const object: JsonObject = {
-    name: message.type,
-    title: `${message.type} as plain JSON`,
-    summary: `The data alone, without a CloudEvents envelope, at ${carriers.map(placeOf).join(" and ")}.`,
-    contentType: "application/json",
-    ...(headers.length > 0 && {
-      headers: {
-        type: "object",
-        properties: Object.fromEntries(headers.map((name) => [name, { type: "string" }])),
-      },
-    }),
-    payload: partOf(partOf(own).properties).data ?? {},
-    [PLAIN_JSON_OF]: message.type,
-    ...(accepts !== undefined && { [ACCEPTS]: accepts }),
-  };
-  const inChannel = ["channels", message.channel, "messages", key];
-  const described = changeAt(
-    changeAt(document, ["components", "messages", key], () => object),
-    inChannel,
-    () => reference(`components/messages/${key}`),
-  );
-  return message.operations.reduce(
-    (changed, operation) =>
-      changeAt(changed, ["operations", operation, "messages"], (listed) => [
-        ...listOf(listed),
-        reference(inChannel.join("/")),
-      ]),
-    described,
-  );
-}
-
-function placeOf({ protocol, exchange, routingKey, addresses }: BrokerEndpoint): string {
-  if (exchange !== undefined) return `exchange '${exchange}' with routing key '${routingKey}'`;
-  const kind = { kafka: "Kafka topic", nats: "NATS subject", redis: "Redis stream" };
-  return `${protocol === "amqp" || protocol === "sqs" ? "queue" : kind[protocol]} '${addresses.join("', '")}'`;
-}
-
-function changeAt(
-  object: JsonObject,
-  [key = "", ...deeper]: readonly string[],
-  change: (value: JsonValue | undefined) => JsonValue,
-): JsonObject {
-  const value = object[key];
-  return {
-    ...object,
-    [key]: deeper.length === 0 ? change(value) : changeAt(partOf(value), deeper, change),
-  };
 }

@@ -30,11 +30,16 @@ export function serverOf(driver: string, options: object): BrokerServer | undefi
   const given = url ?? client?.endpoint;
   const text = typeof given === "string" ? given.replace(FURTHER_HOSTS, "$1") : given;
   const parsed = typeof text === "string" && URL.canParse(text) ? new URL(text) : undefined;
-  // Omit the host if the URL was misparsed: after an unescaped `/`, `?` or `#` in a password, the parser takes the
-  // credentials for the host.
-  const isMisread = parsed && `${parsed.pathname}${parsed.search}${parsed.hash}`.includes("@");
   return {
     protocol: protocols[SECURE_SCHEMES.includes(parsed?.protocol ?? "") ? 1 : 0],
-    host: isMisread ? undefined : parsed?.host || undefined,
+    host: parsed && isMisread(parsed) ? undefined : parsed?.host || undefined,
   };
+}
+
+/**
+ * Whether a URL's host and path may be parts of a password, and so must not be published. After an unescaped `/`, `?` or
+ * `#` in a password, the parser takes the credentials for the host.
+ */
+export function isMisread({ pathname, search, hash }: URL): boolean {
+  return `${pathname}${search}${hash}`.includes("@");
 }

@@ -47,6 +47,9 @@ export interface JsonForm {
   readonly headers?: readonly string[];
   /** Where each attribute of the event is in the message. */
   readonly attributes: Readonly<Record<string, string>>;
+  readonly subjectPrefix?: string;
+  /** The event type of a message that may name its own, but does not. */
+  readonly defaultType?: string;
 }
 
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
@@ -62,14 +65,15 @@ export function jsonFormOf(codec: DecodeMessage<"skip"> | EncodeMessage): JsonFo
 function withForm<Codec extends DecodeMessage | EncodeMessage>(
   codec: Codec,
   fields: Readonly<Record<string, MessageField | undefined>>,
-  onlyType?: string,
+  { type, subjectPrefix }: Pick<JsonMapping, "type" | "subjectPrefix"> = {},
 ): Codec {
   const given = Object.entries(fields).flatMap(([name, at]) => (at ? [[name, at] as const] : []));
   const headers = given.flatMap(([, at]) =>
     typeof at === "object" && "header" in at ? at.header : [],
   );
   const form: JsonForm = {
-    ...(onlyType !== undefined && { types: [onlyType] }),
+    ...(type !== undefined && (fields.type ? { defaultType: type } : { types: [type] })),
+    ...(subjectPrefix && { subjectPrefix }),
     ...(headers.length > 0 && { headers }),
     attributes: Object.fromEntries(given.map(([name, at]) => [name, fieldWords(at)])),
   };
@@ -126,7 +130,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
   Reflect.defineProperty(decode, FIND_SUBJECT, { value: findSubject });
   const { typeFrom: type, subjectFrom: subject, idFrom: id, correlationIdFrom } = mapping;
   const fields = { type, subject, id, correlationid: correlationIdFrom };
-  return withForm(decode, fields, type === undefined ? mapping.type : undefined);
+  return withForm(decode, fields, mapping);
 }
 
 /** A message's data, and a reader for its fields. */

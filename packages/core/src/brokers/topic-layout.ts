@@ -1,3 +1,5 @@
+import type { BrokerAddress } from "./broker-address.ts";
+
 /** The names that a broker uses for a topic, for clients that connect to it directly. */
 export type TopicLayout = {
   readonly protocol: "kafka" | "amqp" | "nats" | "redis" | "sqs";
@@ -13,7 +15,22 @@ export type TopicLayout = {
   readonly consumers?: readonly string[];
   /** The field of a Redis stream entry that holds the event. */
   readonly field?: string;
+  /** The number of the Redis database. */
+  readonly database?: number;
+  /** The JetStream domain. */
+  readonly domain?: string;
+  /** The AWS account that owns an SQS queue, if its address names one. */
+  readonly account?: string;
+  /** The AWS region of an SQS queue, unless it comes from the environment. */
+  readonly region?: string;
+  /** The `MessageGroupId` on SQS. A subject that SQS does not allow as one is always hashed. */
+  readonly messageGroup?: "subject" | "sha256(subject)";
 };
+
+/** The layout of an existing NATS address. A stream without a filter has every subject. */
+export function natsLayoutOf({ stream, subject = ">" }: BrokerAddress): TopicLayout {
+  return { protocol: "nats", addresses: [subject], ...(stream && { stream }) };
+}
 
 /** One name per shard. */
 export function perShard(shards: number, nameOf: (shard: number) => string): string[] {

@@ -5,14 +5,15 @@ import { unusedName } from "../asyncapi/message-keys.ts";
 import type { Broker, DecodeMessage, EncodeMessage } from "../brokers/broker.ts";
 import type { BrokerAddress } from "../brokers/broker-address.ts";
 import { jsonFormOf } from "../brokers/json-mapping.ts";
-import type { TopicLayout } from "../brokers/topic-layout.ts";
+import { natsLayoutOf, type TopicLayout } from "../brokers/topic-layout.ts";
 import type { Project } from "./define-project.ts";
+import { findFeedLayout } from "./feed-layout.ts";
 import { inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
 
-type Used = BrokerEndpoint & { readonly broker: Broker };
+type Used = BrokerEndpoint & { readonly broker: Pick<Broker, "server"> };
 
 /**
- * The broker endpoints of a project's intakes and relays, and their AsyncAPI servers. The servers are the declared
+ * The broker endpoints of a project's intakes, relays and feeds, and their AsyncAPI servers. The servers are the declared
  * ones, plus one for each broker whose protocol matches no declared server.
  */
 export function brokerEndpointsOf(
@@ -25,8 +26,8 @@ export function brokerEndpointsOf(
   const declared = project.documents?.servers ?? {};
   const protocols = Object.values(declared).map(({ protocol }) => bindingNameOf(protocol));
   const servers = { ...declared };
-  const names = new Map<Broker, string>();
-  const endpoints = [...received(project), ...sent(project)]
+  const names = new Map<Used["broker"], string>();
+  const endpoints = [...received(project), ...sent(project), ...fed(project)]
     .filter(isWanted)
     .map(({ broker, ...endpoint }): BrokerEndpoint => {
       if (protocols.includes(endpoint.protocol)) return endpoint;
@@ -66,19 +67,29 @@ function sent({ relays = [] }: Project): Used[] {
   });
 }
 
+function fed({ feeds = [] }: Project): Used[] {
+  return feeds.flatMap((definition): Used[] => {
+    const { name: feed, topic, types } = definition;
+    const { server, layout } = findFeedLayout(definition) ?? {};
+    const more = { feed, ...(types && { types }) };
+    return layout ? [{ broker: { server }, action: "send", topic, ...layout, ...more }] : [];
+  });
+}
+
 /**
- * The layout of an existing broker address. Drivers report the layout of the queues, topics and streams that they use;
- * for exchanges and NATS subjects it is derived from the address.
+ * The layout of an existing broker address. An exchange is taken from the address, as is a NATS subject if
+ * the driver reports no layout.
  */
 function existingLayout(
   { server }: Broker,
-  { exchange, routingKey = "", stream, subject }: BrokerAddress,
+  address: BrokerAddress,
   layout: TopicLayout | undefined,
 ): (TopicLayout & Pick<BrokerEndpoint, "exchange" | "routingKey">) | undefined {
+  const { exchange, routingKey = "" } = address;
   if (exchange !== undefined)
     return { protocol: "amqp", addresses: [], ...layout, exchange, routingKey };
   if (layout !== undefined || bindingNameOf(server?.protocol ?? "") !== "nats") return layout;
-  return { protocol: "nats", addresses: [subject ?? ">"], ...(stream && { stream }) };
+  return natsLayoutOf(address);
 }
 
 function encodingOf(

@@ -66,7 +66,7 @@ it.skipIf(isMissing)(
       createdBy: "test",
     });
     const http: Transport = {
-      async send({ host, pathname, address }, event) {
+      async send({ host, pathname, address }, { body }) {
         const headers = {
           "content-type": "application/cloudevents+json",
           authorization: `Bearer ${token}`,
@@ -74,7 +74,7 @@ it.skipIf(isMissing)(
         const answer = await fetch(`http://${host}${pathname}${address}`, {
           method: "POST",
           headers,
-          body: JSON.stringify(event),
+          body,
         });
         expect(answer.status, await answer.text()).toBe(202);
       },

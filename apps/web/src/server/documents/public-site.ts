@@ -5,6 +5,7 @@ import {
   docsSite,
   listCurrentDocuments,
   withConsoleUrl,
+  withoutAccounts,
   withoutBrokerHosts,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
@@ -60,8 +61,8 @@ function publicSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<Docs
 }
 
 /**
- * Build the public site. Hosts from brokers' URLs are removed because they are internal; to publish a host, a project
- * declares it as a server.
+ * Build the public site. Hosts from brokers' URLs and AWS accounts are removed because they are internal; to publish
+ * them, a project declares a server.
  */
 async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<DocsSite> {
   const documents = await listCurrentDocuments(fromPg(pool), { limit: DOCUMENTS_MAX });
@@ -69,7 +70,7 @@ async function makeSite(pool: pg.Pool, consoleUrl: string | undefined): Promise<
     completeDocuments(documents)
       .filter(({ kind, isHidden }) => kind !== "import" && !isHidden)
       .map((each) => {
-        const document = withoutBrokerHosts(each.document);
+        const document = withoutAccounts(withoutBrokerHosts(each.document));
         return { ...each, document: consoleUrl ? withConsoleUrl(document, consoleUrl) : document };
       }),
   );

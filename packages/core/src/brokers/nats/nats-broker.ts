@@ -77,6 +77,7 @@ function natsDriver(options: Settings): BrokerDriver {
   const { shards, leaseMs, timeoutMs, prefetch, prefix = "sagascope" } = options;
   const nats = jetStreamConnection(options);
   const { use } = nats;
+  const domain = domainOf(options);
   const streamOf = (topic: string) => `${prefix}_${natsName(topic)}`;
   const consumers = perShard(shards, (shard) => `shard-${shard}`);
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
@@ -154,7 +155,9 @@ function natsDriver(options: Settings): BrokerDriver {
         },
       };
     },
-    existing: natsExisting(nats, options, (stream) => stream.startsWith(`${prefix}_`)),
+    existing: natsExisting(nats, { leaseMs, timeoutMs, domain }, (stream) =>
+      stream.startsWith(`${prefix}_`),
+    ),
     async checkTopic(topic) {
       if (options.createsTopics === false) return; // with `createsTopics: false`, the topic may use a stream of any name
       const wanted = { topic, stream: streamOf(topic), subjectPrefix: `${prefix}.${topic}` };
@@ -165,12 +168,13 @@ function natsDriver(options: Settings): BrokerDriver {
       addresses: perShard(shards, (shard) => subjectOf(topic, shard)),
       stream: streamOf(topic),
       consumers,
+      ...(domain !== undefined && { domain }),
     }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },
     ping: () =>
-      use(async ({ connection, domain, manager }) => {
+      use(async ({ connection, manager }) => {
         await withinTime({ timeoutMs }, () => connection.flush());
         if (domain === undefined) return;
         // A leaf node answers even if it cannot reach the domain.

@@ -1,15 +1,22 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { checkAddress, fillTemplate } from "../broker-address.ts";
+import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { withContentType } from "../existing-endpoints.ts";
 import { createTopicCache } from "../topic-cache.ts";
+import { natsLayoutOf } from "../topic-layout.ts";
 import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
 import { createNatsSource } from "./nats-source.ts";
 
 /** The maximum length of a subject. The server closes a connection whose protocol line exceeds 4,096 bytes. */
 const SUBJECT_BYTES_MAX = 3_500;
+
+interface ExistingSettings {
+  readonly leaseMs: number;
+  readonly timeoutMs: number;
+  readonly domain: string | undefined;
+}
 
 /**
  * The driver for existing streams and subjects. Each input has its own durable consumer, with one message in flight.
@@ -18,7 +25,7 @@ const SUBJECT_BYTES_MAX = 3_500;
  */
 export function natsExisting(
   nats: JetStreamConnection,
-  { leaseMs, timeoutMs }: { readonly leaseMs: number; readonly timeoutMs: number },
+  { leaseMs, timeoutMs, domain }: ExistingSettings,
   isOwn: (stream: string) => boolean,
 ): ExistingDriver {
   const requireStreamFor = (subject: string, what: string) =>
@@ -27,6 +34,10 @@ export function natsExisting(
       if (names.length === 0) throw new BrokerAddressMissingError(NAME, what);
       return names;
     });
+  const layoutOf = (address: BrokerAddress) => ({
+    ...natsLayoutOf(address),
+    ...(domain && { domain }),
+  });
   return {
     async namesakes(topic) {
       const bySubject = await nats.manage(`topic '${topic}'`, async ({ streams }) => [
@@ -63,6 +74,7 @@ export function natsExisting(
       });
       return {
         effect: `reads through durable consumer '${consumer}'`,
+        layout: layoutOf(address),
         check,
         depth: () =>
           nats.manage(
@@ -90,6 +102,7 @@ export function natsExisting(
         .replace(/[^.]*\{type\}.*$/, ">")
         .replace(/[^.]*\{subject\}[^.]*/g, "*");
       return {
+        layout: layoutOf(address),
         // Check the named stream if there is one. If the server maps the subject, no stream lists that subject, so it
         // cannot be looked up.
         check: async () =>

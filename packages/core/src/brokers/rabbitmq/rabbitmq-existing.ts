@@ -1,6 +1,7 @@
 import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
+import type { TopicLayout } from "../topic-layout.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
@@ -17,7 +18,7 @@ const SHORT_BYTES_MAX = 255;
 export function rabbitExisting(
   publishing: RabbitConnection,
   consuming: RabbitConnection,
-  vhost: string,
+  vhost: Pick<TopicLayout, "vhost">,
   prefix: string,
   prefetch: number,
 ): ExistingDriver {
@@ -25,8 +26,11 @@ export function rabbitExisting(
     if (queue !== undefined) await lookUpQueue(consuming, queue);
     else await lookUpExchange(consuming, exchange);
   };
-  const layoutOf = ({ queue }: BrokerAddress) =>
-    queue === undefined ? undefined : { protocol: "amqp" as const, addresses: [queue], vhost };
+  const layoutOf = ({ queue }: BrokerAddress): TopicLayout => ({
+    protocol: "amqp",
+    addresses: queue === undefined ? [] : [queue],
+    ...vhost,
+  });
 
   return {
     namesakes: (topic) => [{ queue: topic }, { queue: `${prefix}.${topic}` }],

@@ -5,13 +5,19 @@ import type { SizedInflow } from "../byte-window.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createTopicCache } from "../topic-cache.ts";
+import type { TopicLayout } from "../topic-layout.ts";
 import { NAME } from "./redis-commands.ts";
 import { createRedisShard, type SendRedis } from "./redis-shard.ts";
 
 const POLL_MS = 25;
 
 /** The driver for existing streams. Each input has its own consumer group, and never deletes or trims entries. */
-export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: string): ExistingDriver {
+export function redisExisting(
+  send: SendRedis,
+  leaseMs: number,
+  keyPrefix: string,
+  database: Pick<TopicLayout, "database">,
+): ExistingDriver {
   const missing = (key: string) => new BrokerAddressMissingError(NAME, `stream '${key}'`);
   const check = async (key: string): Promise<void> => {
     if (String(await send(["TYPE", key])) !== "stream") throw missing(key);
@@ -29,7 +35,13 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
       });
       return {
         effect: `reads through consumer group '${group}' and deletes nothing`,
-        layout: { protocol: "redis", addresses: [key], group, field: field ?? "event" },
+        layout: {
+          protocol: "redis",
+          addresses: [key],
+          group,
+          field: field ?? "event",
+          ...database,
+        },
         check: () => check(key),
         open(inflow: SizedInflow) {
           const consumer = newId();
@@ -62,7 +74,7 @@ export function redisExisting(send: SendRedis, leaseMs: number, keyPrefix: strin
       checkAddress(NAME, address, [[["stream"], ["field"]]]);
       const { stream: key = "", field = "event" } = address;
       return {
-        layout: { protocol: "redis", addresses: [key], field },
+        layout: { protocol: "redis", addresses: [key], field, ...database },
         check: () => check(key),
         async publish({ body, contentType, headers }) {
           const others = Object.entries({ ...(contentType && { contentType }), ...headers }).flat();

@@ -58,6 +58,7 @@ type Settings = SqsOptions & Required<Pick<SqsOptions, "leaseMs" | "timeoutMs">>
 function sqsDriver(options: Settings): BrokerDriver {
   const { leaseMs, timeoutMs, prefix = "sagascope" } = options;
   const sqs = sqsConnection(options.client, timeoutMs);
+  const region = typeof options.client?.region === "string" ? options.client.region : undefined;
   const use = async <Result>(act: (parts: SqsParts) => Promise<Result>): Promise<Result> => {
     try {
       return await sqs.use(act);
@@ -94,7 +95,12 @@ function sqsDriver(options: Settings): BrokerDriver {
     },
     open: (topic, inflow) =>
       createSqsSource(inflow, { use, leaseMs, timeoutMs, url: () => urlOf(topic) }),
-    layoutOf: (topic) => ({ protocol: "sqs", addresses: [queueName(prefix, topic)] }),
+    layoutOf: (topic) => ({
+      protocol: "sqs",
+      addresses: [queueName(prefix, topic)],
+      ...(region && { region }),
+      messageGroup: "sha256(subject)",
+    }),
     createTopics: async (topics) => {
       for (const topic of topics) await urlOf(topic);
     },
@@ -119,7 +125,7 @@ function sqsDriver(options: Settings): BrokerDriver {
         if (!isQueueMissing(error) && !isUnauthorized(error)) throw error;
       }
     },
-    existing: sqsExisting(sqs, options),
+    existing: sqsExisting(sqs, { ...options, region }),
     close: sqs.close,
   };
 }

@@ -5,6 +5,7 @@ import { type BrokerAddress, checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { withContentType } from "../existing-endpoints.ts";
+import type { TopicLayout } from "../topic-layout.ts";
 import { sqsAddressOf } from "./sqs-address.ts";
 import type { SqsConnection } from "./sqs-connection.ts";
 import { NAME } from "./sqs-errors.ts";
@@ -19,25 +20,33 @@ interface ExistingSettings {
   readonly leaseMs: number;
   readonly timeoutMs: number;
   readonly fairQueues?: boolean;
+  /** The client's region, if its options name it. */
+  readonly region?: string | undefined;
 }
 
 /** The driver for existing queues, standard or FIFO. Their attributes are never changed. */
 export function sqsExisting(
   sqs: SqsConnection,
-  { leaseMs, timeoutMs, fairQueues = false }: ExistingSettings,
+  { leaseMs, timeoutMs, fairQueues = false, region: ownRegion }: ExistingSettings,
 ): ExistingDriver {
-  const queueOf = ({ queue = "" }: BrokerAddress) => {
+  const queueOf = ({ queue = "" }: BrokerAddress, isFair = false) => {
     const address = sqsAddressOf(queue);
     let known: string | undefined;
     const url = async (): Promise<string> => {
       known ??= await sqs.urlOf(address);
       return known;
     };
-    const endpoint = {
-      layout: { protocol: "sqs" as const, addresses: [address.name] },
-      check: async () => void (await sqs.urlOf(address)),
+    const { name, account, region = ownRegion } = address;
+    const isFifo = name.endsWith(".fifo");
+    const layout: TopicLayout = {
+      protocol: "sqs",
+      addresses: [name],
+      ...(account && { account }),
+      ...(region && { region }),
+      ...((isFifo || isFair) && { messageGroup: "subject" }),
     };
-    return { address, url, endpoint };
+    const endpoint = { layout, check: async () => void (await sqs.urlOf(address)) };
+    return { address, url, endpoint, isFifo };
   };
   return {
     namesakes: (queue) => [{ queue }],
@@ -55,8 +64,7 @@ export function sqsExisting(
     },
     output(given) {
       checkAddress(NAME, given, [[["queue"]]]);
-      const { address, url, endpoint } = queueOf(given);
-      const isFifo = address.name.endsWith(".fifo");
+      const { url, endpoint, isFifo } = queueOf(given, fairQueues);
       return {
         ...endpoint,
         async publish(message) {

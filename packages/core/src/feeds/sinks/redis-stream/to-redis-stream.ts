@@ -1,13 +1,17 @@
+import { serverOf } from "../../../brokers/broker-server.ts";
 import {
   borrowRedis,
   connectRedis,
   type RedisClient,
   type RedisConnection,
 } from "../../../brokers/redis-streams/redis-connection.ts";
+import { databaseOf } from "../../../brokers/redis-streams/redis-database.ts";
+import { perShard } from "../../../brokers/topic-layout.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { isError } from "../../../kernel/realm.ts";
 import { withinTime } from "../../../kernel/within-time.ts";
 import type { FeedReceipt, FeedRecord, FeedSink, FeedSinkContext } from "../../../projects/feed.ts";
+import { withFeedLayout } from "../../../projects/feed-layout.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
 import { encodeFront, type FeedEncoding } from "../../encoding/feed-encoding.ts";
 import { BatchRefusedError } from "../../errors.ts";
@@ -53,7 +57,7 @@ export interface RedisStreamOptions {
 export function toRedisStream(options: RedisStreamOptions): FeedSink {
   checkOptions(options);
   const { encoding = cloudEventEncoding, url, client } = options;
-  return {
+  const sink: FeedSink = {
     kind: "redis stream",
     target: `${options.keyPrefix ?? DEFAULT_KEY_PREFIX}:${options.stream ?? "<feed>"}`,
     async open(context) {
@@ -86,6 +90,17 @@ export function toRedisStream(options: RedisStreamOptions): FeedSink {
       return { deliver: (batch, { signal }) => append(batch, signal), close };
     },
   };
+  return withFeedLayout(sink, (feed, partitions) => ({
+    server: serverOf("redis-streams", { url }),
+    layout: {
+      protocol: "redis",
+      addresses: perShard(partitions, (partition) =>
+        keyOf(options, { feed, partition, partitions }),
+      ),
+      ...databaseOf(options),
+      ...(encoding === cloudEventEncoding ? { field: "event" } : { encoding: "custom" }),
+    },
+  }));
 }
 
 async function appendBatch(
@@ -134,12 +149,17 @@ function isOutage(error: unknown): boolean {
   return cause instanceof RedisUnavailableError;
 }
 
+function keyOf(
+  options: RedisStreamOptions,
+  { feed, partition, partitions }: Pick<FeedSinkContext, "feed" | "partition" | "partitions">,
+): string {
+  const { keyPrefix = DEFAULT_KEY_PREFIX, stream = feed } = options;
+  return `${keyPrefix}:${stream}${partitions === 1 ? "" : `:${partition}/${partitions}`}`;
+}
+
 function targetOf(options: RedisStreamOptions, context: FeedSinkContext): StreamTarget {
-  const { keyPrefix = DEFAULT_KEY_PREFIX, stream = context.feed } = options;
-  const { partition, partitions } = context;
-  const share = partitions === 1 ? "" : `:${partition}/${partitions}`;
   return {
-    key: `${keyPrefix}:${stream}${share}`,
+    key: keyOf(options, context),
     lineage: context.lineage,
     maxLength: options.maxLength,
     approximate: options.approximate ?? true,
