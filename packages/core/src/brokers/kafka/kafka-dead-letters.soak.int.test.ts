@@ -129,6 +129,35 @@ describe.skipIf(isKafkaMissing())(
       expect(String((await kafka.next()).value)).toBe("again");
     });
 
+    it("gives a replay a position only if the account may read the offsets of the group that failed", async () => {
+      const { kafka, topic, open } = await setup();
+      const { userUrl, allow } = kafka.server;
+      const group = `${topic}.billing`;
+      const rawHeaders = [
+        ["kafka_dlt-original-topic", topic],
+        ["kafka_dlt-original-consumer-group", group],
+      ] as const;
+      const message = { ...stored(Buffer.from("again")), rawHeaders };
+      const plan = async () => {
+        const queue = open({ url: userUrl, timeoutMs: 5_000 });
+        return { queue, ...(await queue.planReplay(message, topic, "marker")) };
+      };
+      await allow("topic", topic, "write");
+      const denied = await eventually("the topic's ACL", () => plan().catch(() => undefined));
+      expect(denied.position).toBeUndefined();
+
+      await allow("group", group, "describe");
+      const { queue, send, position } = await eventually("the group's ACL", async () => {
+        const planned = await plan();
+        return planned.position && planned;
+      });
+      await send();
+      const { partition, offset } = await kafka.next();
+      expect(await queue.findUnprocessed?.(position?.() ?? null)).toBe(
+        `group '${group}' has not committed offset ${offset} of partition ${partition}`,
+      );
+    });
+
     it("does not create a missing destination topic while checking permissions", async () => {
       const { topic, queue } = await setup();
       for (let times = 0; times < 2; times += 1)
