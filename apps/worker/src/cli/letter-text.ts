@@ -70,6 +70,7 @@ export function letterText(letter: ShownLetter, names: StepNames, cause?: Diagno
       ? [["replay", `${letter.replay.label}. ${letter.replay.detail}`] as const]
       : []),
     ["original", letter.originalKept ? "kept, sealed" : "not kept"],
+    ...editFields(letter),
     ...nextSteps(letter, names, cause),
     ["help", path.join(ROOT, "docs/reference/errors.md")],
   ]);
@@ -77,10 +78,25 @@ export function letterText(letter: ShownLetter, names: StepNames, cause?: Diagno
     `  ${error.attempt}. ${errorText(error)}${error.source ? ` (in ${names.call(error.source)})` : ""}`,
     ...(error.causes ?? []).map((cause) => `     caused by ${errorText(cause)}`),
   ]);
-  return [fields, "errors", ...errors, `envelope ${stringifyTagged(letter.envelope, 2)}`].join(
-    "\n",
-  );
+  const envelopes = [
+    `envelope ${stringifyTagged(letter.envelope, 2)}`,
+    ...(letter.edited ? [`edited ${stringifyTagged(letter.edited.envelope, 2)}`] : []),
+  ];
+  return [fields, "errors", ...errors, ...envelopes].join("\n");
 }
+
+function editFields({ edits = [], edited }: ShownLetter): readonly Field[] {
+  const lines = edits.flatMap(({ actor, at, reason, paths, isStored }): Field[] => [
+    ["edit", `${paths.join(", ")} by ${actor}, ${timeText(at)}: ${reason ?? "-"}`],
+    ...(isStored ? [] : [["note", UNSTORED_EDIT] as const]),
+  ]);
+  return edited
+    ? [...lines, ["note", "a replay sends the edited message, unless you add --original"]]
+    : lines;
+}
+
+const UNSTORED_EDIT =
+  "an earlier release did not store that edit: a dry run says whether it can be recovered";
 
 function errorText({
   name,

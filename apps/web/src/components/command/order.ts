@@ -6,7 +6,11 @@ import type { CommandAnswer } from "./report-format.ts";
 
 type InstanceOrder = ActionParams & { readonly machineId: string; readonly subject: string };
 
-type LetterOrder = { readonly id: string } & (
+type LetterOrder = {
+  readonly id: string;
+  /** For a replay or an edit: start from the original, and discard earlier edits. */
+  readonly original?: boolean;
+} & (
   | { readonly kind: "replay"; readonly force: boolean; readonly answer?: "no-effect" | undefined }
   | { readonly kind: "lookup" }
   | { readonly kind: "edit"; readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"] }
@@ -58,6 +62,8 @@ export function sendOrder(
         force: order.force,
         ...(order.answer && { answer: order.answer }),
       };
+      if (order.original)
+        return deadLetters.replayOriginal.mutate({ ...input, dryRun, reason: how.reason });
       return dryRun
         ? deadLetters.dryRun.mutate(input)
         : deadLetters.replay.mutate({ ...input, reason });
@@ -70,6 +76,7 @@ export function sendOrder(
       return deadLetters.editAndReplay.mutate({
         ...target,
         edit: order.edit,
+        ...(order.original && { original: true }),
         dryRun,
         reason: how.reason,
       });

@@ -19,6 +19,14 @@ export type EditedData =
   | { readonly kind: "data"; readonly value: unknown }
   | { readonly kind: "problem"; readonly problem: string };
 
+/** The versions of an edited dead letter's message. */
+export const VERSIONS = [
+  { value: "edited", label: "Edited" },
+  { value: "original", label: "Original" },
+] as const;
+
+export type Version = (typeof VERSIONS)[number]["value"];
+
 /** The editable parts of a dead letter. */
 export interface Editable {
   readonly path: "/data" | "/body";

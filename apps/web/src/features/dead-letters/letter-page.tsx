@@ -20,6 +20,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { Time } from "@/ui/time.tsx";
 import { ArchiveButton } from "./components/archive-button.tsx";
 import { CauseAssigneeAndNotes } from "./components/cause-assignee-and-notes.tsx";
+import { EditsCard } from "./components/edits-card.tsx";
 import { EnvelopeCard } from "./components/envelope-card.tsx";
 import { FamilyCard } from "./components/family-card.tsx";
 import { HistoryCard } from "./components/history-card.tsx";
@@ -82,6 +83,7 @@ function LetterDetails(props: {
       >
         <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
           <WhatWentWrong letter={letter} />
+          <EditsCard letter={letter} />
           {letter.sagaStep && <FamilyCard letterId={letter.id} family={family} />}
           {!isBrokerMessage(letter) && <WhereItFailed letter={letter} renderChart={renderChart} />}
           <div

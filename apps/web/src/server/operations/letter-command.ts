@@ -15,7 +15,7 @@ export type LetterAnswer = CommandAnswer<ReplayReport>;
 
 export type LetterRequest = Pick<
   CoreRequest,
-  "kind" | "dryRun" | "force" | "reason" | "edit" | "answer"
+  "kind" | "dryRun" | "force" | "reason" | "edit" | "original" | "answer"
 > & {
   readonly letterId: string;
   readonly seen?: Seen | undefined;

@@ -98,6 +98,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "deadLetters.purge": "administer",
   "deadLetters.putBack": "replay",
   "deadLetters.replay": "replay",
+  "deadLetters.replayOriginal": "replay",
   "deadLetters.resolve": "resolve",
   "deadLetters.schema": "view",
   "deadLetters.unseal": "unseal",

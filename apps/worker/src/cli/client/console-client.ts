@@ -211,16 +211,17 @@ function requestAction(
 
 async function requestLetterAct(
   { deadLetters }: ConsoleApi,
-  { kind, letterId: id, dryRun, force, reason, edit, answer, seen }: LetterAct,
+  { kind, letterId: id, dryRun, force, reason, edit, original, answer, seen }: LetterAct,
 ): Promise<CommandReply<ReplayReport>> {
   const required = { id, seen, reason: reason ?? "" }; // only a dry run may lack a reason
   if (kind === "resolve")
     return deadLetters[dryRun ? "dryRunResolve" : "resolve"].mutate({ ...required, answer });
   if (kind === "lookup") return deadLetters[dryRun ? "dryRunLookup" : "lookup"].mutate(required);
-  const input = { id, force, reason };
+  const input = { id, force, reason, seen };
   if (kind === "put-back") return deadLetters.putBack.mutate({ ...input, dryRun });
   if (edit !== undefined)
-    return deadLetters.editAndReplay.mutate(writable({ ...input, edit, dryRun }));
+    return deadLetters.editAndReplay.mutate(writable({ ...input, edit, original, dryRun }));
+  if (original) return deadLetters.replayOriginal.mutate({ ...input, dryRun });
   return deadLetters[dryRun ? "dryRun" : "replay"].mutate({
     ...required,
     force,

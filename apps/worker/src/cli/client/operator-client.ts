@@ -25,6 +25,7 @@ import type {
   LetterFilter,
   LetterGroup,
   LetterPurge,
+  LetterVersions,
   ListedInstance,
   MovedFeed,
   PurgedLetters,
@@ -83,6 +84,8 @@ export interface ShownLetter
   readonly errors: readonly Omit<LetterView["errors"][number], "at">[];
   readonly inDoubt?: PauseInDoubt;
   readonly envelope: unknown;
+  readonly edited?: { readonly envelope: unknown };
+  readonly edits?: LetterVersions["edits"];
 }
 
 export type ListedApproval = Omit<ApprovalView, "requesterIds">;
@@ -114,6 +117,7 @@ export interface LetterAct {
   readonly dryRun: boolean;
   readonly force: boolean;
   readonly edit?: readonly EditStep[];
+  readonly original?: boolean;
   readonly answer?: Answer;
   readonly seen?: Seen;
   readonly reason?: string;

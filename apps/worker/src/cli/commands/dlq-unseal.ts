@@ -12,7 +12,9 @@ export const dlqUnseal = defineCommand({
   arguments: ["ID"],
   options: {
     ...CLIENT_OPTIONS,
-    fields: commaList("JSON Pointers into the envelope (default: all masked fields)"),
+    fields: commaList(
+      "JSON Pointers into the envelope; those into its edit begin with /edited (default: all masked fields)",
+    ),
     yes: flag("confirm showing the original values"),
     reason: REASON,
   },

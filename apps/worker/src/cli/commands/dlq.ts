@@ -58,7 +58,7 @@ export const dlqShow = defineCommand({
 export const dlqReplay = defineCommand({
   summary: "Replay a dead letter (dry run by default).",
   usage:
-    "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--answer no-effect] [--wait 30s]",
+    "ID [--no-dry-run --yes --reason TEXT] [--force] [--edit JSON] [--original] [--answer no-effect] [--wait 30s]",
   arguments: ["ID"],
   options: {
     ...CLIENT_OPTIONS,
@@ -69,6 +69,7 @@ export const dlqReplay = defineCommand({
       'edit the data first, with the add, replace and remove operations of JSON Patch: [{"op":"replace","path":"/data/amount","value":5}]; in an imported message, paths begin with /body, or remove /headers/NAME',
       parseEdit,
     ),
+    original: flag("start from the original and discard earlier edits (default: the latest edit)"),
     answer: NO_EFFECT,
   },
   run: (invocation) =>
@@ -76,6 +77,7 @@ export const dlqReplay = defineCommand({
       kind: "replay",
       force: invocation.options.force,
       edit: invocation.options.edit,
+      original: invocation.options.original,
       answer: invocation.options.answer,
     }),
 });
@@ -118,7 +120,13 @@ async function findCause(
 /** Send the operator command to a worker and print the report. Throws if the command was refused or did not succeed. */
 async function act(
   invocation: Invocation<typeof CLIENT_OPTIONS & typeof ACT_OPTIONS & typeof SEEN_OPTIONS, "ID">,
-  { kind, force, edit, answer }: Pick<LetterAct, "kind" | "force" | "edit" | "answer">,
+  {
+    kind,
+    force,
+    edit,
+    original,
+    answer,
+  }: Pick<LetterAct, "kind" | "force" | "edit" | "original" | "answer">,
 ): Promise<void> {
   const { options, args, output, signal } = invocation;
   const request = {
@@ -128,6 +136,7 @@ async function act(
     ...readSeen(options),
     force,
     edit,
+    original,
     answer,
   };
   await withClient(invocation, async (client) => {

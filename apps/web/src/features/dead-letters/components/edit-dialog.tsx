@@ -20,13 +20,18 @@ type Letter = RouterOutputs["deadLetters"]["get"];
  */
 export function EditDialog(props: {
   readonly letter: Letter;
+  /** Whether to start from the original instead of the latest edit. */
+  readonly original: boolean;
   /** The headers that an unedited replay of an imported message removes. */
   readonly alwaysRemoved: readonly string[];
   readonly onClose: () => void;
 }) {
-  const { letter, alwaysRemoved, onClose } = props;
+  const { alwaysRemoved, onClose } = props;
+  // The text is compared with the version that it was copied from, so that it cannot revert a colleague's later edit.
+  const [{ letter, original }] = useState(props);
+  const base = (original ? undefined : letter.edited) ?? letter;
   const isImported = letter.source === "external";
-  const { path, data, headers } = editableOf(letter);
+  const { path, data, headers } = editableOf({ source: letter.source, envelope: base.envelope });
   const before = useMemo(() => labelData(data ?? null, path, letter.id), [data, path, letter.id]);
   const [text, setText] = useState(() => stringifyTagged(before.data, 2));
   const [removed, setRemoved] = useState<readonly string[]>([]);
@@ -34,8 +39,11 @@ export function EditDialog(props: {
   const removals = removed.map(headerRemoval);
   const patch = edited.kind === "patch" ? [...edited.patch, ...removals] : [];
   const missing = edited.kind === "problem" ? edited.summary : "Nothing is edited yet.";
+  const seen = letter.version === undefined ? undefined : { state: letter.version };
   const order =
-    patch.length === 0 ? missing : ({ kind: "edit", id: letter.id, edit: patch as Edit } as const);
+    patch.length === 0
+      ? missing
+      : ({ kind: "edit", id: letter.id, edit: patch as Edit, original, seen } as const);
   const command = useOperatorCommand(order, { chart: useLetterChart(letter) });
   return (
     <Dialog
@@ -44,9 +52,13 @@ export function EditDialog(props: {
       label="Edit and replay 1 dead letter"
       className="m-auto w-[1020px]"
       sub={
-        isImported
-          ? "sends an edited copy; the dead letter keeps the original"
-          : "creates a new envelope with its own id, caused by this one"
+        letter.edited
+          ? original
+            ? "starts from the original, and discards the earlier edits"
+            : "starts from the latest edit"
+          : isImported
+            ? "sends an edited copy; the dead letter keeps the original"
+            : "creates a new envelope with its own id, caused by this one"
       }
     >
       <CommandForm
@@ -78,7 +90,7 @@ export function EditDialog(props: {
         {edited.kind === "patch" && (
           <EditChanges
             patch={[...edited.changes, ...removals]}
-            before={{ ...(letter.envelope as object), [path.slice(1)]: before.data }}
+            before={{ ...(base.envelope as object), [path.slice(1)]: before.data }}
           />
         )}
         {isImported ? (

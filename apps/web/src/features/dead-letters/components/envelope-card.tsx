@@ -6,6 +6,8 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";
 import { JsonView } from "@/ui/json-view.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
+import { VERSIONS, type Version } from "../edit-patch.ts";
 import { isBrokerMessage } from "../letter-format.ts";
 import { Redacted } from "./letter-preview.tsx";
 import { UnsealDialog } from "./unseal-dialog.tsx";
@@ -16,14 +18,17 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnseal: boolean }) {
   const { letter, mayUnseal } = props;
   const [isUnsealing, setIsUnsealing] = useState(false);
-  const { envelope, envelopeBytes, redacted, snapshot, revision, source } = letter;
+  const [version, setVersion] = useState<Version>("original");
+  const { edited, envelopeBytes, snapshot, revision, source } = letter;
+  const envelope = edited && version === "edited" ? edited.envelope : letter.envelope;
+  const redacted = letter.redacted + (edited?.redactedPaths.length ?? 0);
   const isRaw = isBrokerMessage(letter);
   const title = isRaw ? "Message" : "Envelope";
   return (
     <Card label={title} className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader
         title={title}
-        sub={envelope === null || isRaw ? undefined : formatBytes(envelopeBytes)}
+        sub={envelope === null || isRaw || edited ? undefined : formatBytes(envelopeBytes)}
       >
         {redacted > 0 && <Redacted count={redacted} />}
         {redacted > 0 && mayUnseal && letter.sealKeyId !== null && (
@@ -48,6 +53,15 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
       )}
       <div className="min-h-0 flex-1 overflow-y-auto max-narrow:max-h-96">
         <div className="px-3.5 py-2.5">
+          {edited && (
+            <Segmented
+              label="Version to show"
+              value={version}
+              options={VERSIONS}
+              onChange={setVersion}
+              className="mb-2"
+            />
+          )}
           {source === "external" && (
             <p className="mb-2 text-12 text-ink-3">
               The original bytes and headers are sealed. Only a JSON body, compressed or not, can be

@@ -18,6 +18,7 @@ import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
+import { VERSIONS } from "../edit-patch.ts";
 import { resolutionWarning } from "../letter-format.ts";
 import { useLetterChart } from "../use-letter-chart.ts";
 import type { LetterFamily } from "../use-letter-family.ts";
@@ -61,6 +62,7 @@ export function ReplayCard({
   const [force, setForce] = useState(false);
   const [found, setFound] = useState<Answer>();
   const [revisionText, setRevisionText] = useState("");
+  const [discarded, setDiscarded] = useState<string>();
   const [isEditing, setIsEditing] = useState(false);
   const [wasOpen] = useState(resolvedAt === null); // so that the card does not move when its replay succeeds
   const revision = revisionText.trim() === "" ? undefined : Number(revisionText);
@@ -68,7 +70,10 @@ export function ReplayCard({
     revision === undefined || (Number.isSafeInteger(revision) && revision >= 1)
       ? { kind: "resume", machineId, subject, letterId: id, revision }
       : "The revision must be a whole number from 1.";
-  const again: Order | string = isState ? resume : { kind: "replay", id, force };
+  // The choice of the original does not carry over to a colleague's later edit.
+  const original = letter.edits !== undefined && discarded === letter.version;
+  const ofEdit = letter.edits && letter.version && { original, seen: { state: letter.version } };
+  const again: Order | string = isState ? resume : { kind: "replay", id, force, ...ofEdit };
   const other: Order =
     action === "resolve" ? { kind: action, id, answer: found } : { kind: "put-back", id };
   const chart = useLetterChart(letter);
@@ -155,7 +160,27 @@ export function ReplayCard({
                   fill
                 />
               )}
-              {action && <p className="text-12 text-ink-2">{actionWords(action).description}</p>}
+              {action === main && letter.edits ? (
+                <>
+                  <Segmented
+                    label="Version to send"
+                    value={original ? "original" : "edited"}
+                    options={VERSIONS}
+                    onChange={(next) => {
+                      command.clear();
+                      setDiscarded(next === "original" ? letter.version : undefined);
+                    }}
+                    fill
+                  />
+                  <p className="text-12 text-ink-2">
+                    {original
+                      ? "Sends the original, and discards the edits."
+                      : "Sends the message with its edits."}
+                  </p>
+                </>
+              ) : (
+                action && <p className="text-12 text-ink-2">{actionWords(action).description}</p>
+              )}
               {action === "resume" && (
                 <TextField
                   label="From revision"
@@ -184,6 +209,7 @@ export function ReplayCard({
       {isEditing && (
         <EditDialog
           letter={letter}
+          original={original}
           alwaysRemoved={report?.delivery?.removedHeaders ?? []}
           onClose={() => setIsEditing(false)}
         />

@@ -1,7 +1,9 @@
 import type { JsonObject, JsonValue } from "@sagascope/core";
 import {
   findLetterDetails,
+  findLetterVersions,
   type LetterDetails,
+  type LetterVersions,
   maskLetter,
   type SendStatus,
   withSendStatus,
@@ -52,9 +54,10 @@ type Selected = Prisma.DeadLetterGetPayload<{ select: typeof letterSelect }>;
 /** A dead letter with its related data. */
 export interface LetterView
   extends LetterDetails,
+    LetterVersions,
     Omit<Selected, "workKey" | "chartId" | "errors" | "redactedPaths" | "snapshot" | "envelope"> {
   readonly errors: readonly LetterError[];
-  /** The envelope, masked at capture and again by the current redaction rules. */
+  /** The original envelope, masked at capture and again by the current redaction rules. */
   readonly envelope: unknown;
   readonly envelopeBytes: number;
   readonly redacted: number;
@@ -86,6 +89,7 @@ export async function getLetter(
       snapshot: row.snapshot as JsonValue,
       redactedPaths: Array.isArray(row.redactedPaths) ? row.redactedPaths.map(String) : [],
       errors: [],
+      ...(await findLetterVersions(fromPg(pool), id, redactor)),
     },
     redactor,
   );
@@ -94,7 +98,7 @@ export async function getLetter(
     ...details,
     ...(replay && { replay }),
     errors: letterErrors(row.errors, redactor),
-    envelopeBytes: row.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(row.envelope)),
+    envelopeBytes: shown.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(shown.envelope)),
     redacted: redactedPaths.length,
     snapshot: shownSnapshot(snapshot),
     sagaStep: await findLetterStep(prisma, row, details.call?.ref),

@@ -106,7 +106,7 @@ export const deadLettersRouter = router({
       }),
     ),
 
-  /** Process the dead letter's original again, once. */
+  /** Process the dead letter again, once, with any earlier edit. */
   replay: protectedProcedure("replay")
     .input(replayInput.extend({ reason }))
     .mutation(({ ctx, input }) =>
@@ -119,6 +119,22 @@ export const deadLettersRouter = router({
         force: input.force,
         answer: input.answer,
       }),
+    ),
+
+  /**
+   * Replay the original, and discard earlier edits. A dry run by default. It is not an option of `replay`, because an older
+   * console would ignore the option.
+   */
+  replayOriginal: protectedProcedure("replay")
+    .input(
+      commandInput.extend({
+        dryRun: z.boolean().default(true),
+        reason: optionalReason,
+        force: z.boolean().default(false),
+      }),
+    )
+    .mutation(({ ctx, input: { id: letterId, ...request } }) =>
+      runLetterCommand(ctx, ctx.actor, { kind: "replay", original: true, letterId, ...request }),
     ),
 
   /** Report whether `lookup` can ask the provider. It asks nothing. */
@@ -239,6 +255,7 @@ export const deadLettersRouter = router({
     .input(
       commandInput.extend({
         edit: z.array(z.unknown()).min(1).max(100),
+        original: z.boolean().optional(),
         dryRun: z.boolean().default(true),
         reason: optionalReason,
         force: z.boolean().default(false),
