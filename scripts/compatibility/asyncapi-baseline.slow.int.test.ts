@@ -69,7 +69,7 @@ it.each(RELEASES)(
     const servers = { cache: { host: "redis.example", protocol: "redis" } };
     const variants = [
       (project: Project) => project,
-      (project: Project) => ({ ...project, intakes: [], documents: { servers } }),
+      (project: Project) => ({ ...project, intakes: [], relays: [], documents: { servers } }),
     ];
     for (const vary of variants) {
       const baselines = documentsOf(old, { shop: vary(configuredProject({}, old)) });

@@ -54,6 +54,7 @@ describe("a document of brokers with settings that are not the default", () => {
       expect.stringContaining("JetStream domain 'hub'."),
       expect.stringMatching(/queue 'out' .* The MessageGroupId is the subject,/),
       expect.stringContaining("The MessageGroupId is the subject's SHA-256"),
+      expect.stringContaining("stream 'eu:out' on redis://{host}. Database 3."),
       expect.stringContaining("stream 'sagascope:all:{partition}/2' on redis://redis. Database 3."),
     ]);
   });
@@ -74,10 +75,14 @@ describe("a document of brokers with settings that are not the default", () => {
   );
 });
 
-it("a layout has the database of a Redis client, and no part of a password that is not escaped", () => {
+it("a layout has the database and key prefix of a Redis client, and no part of a password that is not escaped", () => {
   const url = "redis://127.0.0.1:1/5";
   for (const client of [createClient({ url }), new Redis(url, { lazyConnect: true })])
     expect(redisStreamsBroker({ client }).layoutOf?.("t").database).toBe(5);
+  const prefixed = new Redis(url, { lazyConnect: true, keyPrefix: "eu:" });
+  expect(redisStreamsBroker({ client: prefixed, shards: 1 }).layoutOf?.("t").addresses).toEqual([
+    "eu:sagascope:t:0",
+  ]);
   const brokers = [
     redisStreamsBroker({ url: "redis://ada:12/3456@redis" }),
     rabbitMqBroker({ url: "amqp://ada:12/3456@rabbit" }),

@@ -15,9 +15,8 @@ import { withRequiredKeys } from "./instance-keys.ts";
 import { without } from "./with-traits.ts";
 
 /** The fields of an entry of `x-endpoints` that format 4 added. */
-const ADDED_FIELDS = "database domain account region messageGroup subjectPrefix defaultType".split(
-  " ",
-);
+const ADDED_FIELDS =
+  "database clientPrefix domain account region messageGroup subjectPrefix defaultType".split(" ");
 
 /**
  * Reduce a project's document without broker channels to what formats 3 and 4 both say about the same project. Apply it
@@ -90,7 +89,13 @@ function withFormerEndpoints(channel: JsonObject): JsonObject {
       .filter(({ feed }) => feed === undefined)
       .map((one) => {
         const isToExchange = one.action === "send" && one.exchange !== undefined;
-        return without(one, isToExchange ? [...ADDED_FIELDS, "vhost"] : ADDED_FIELDS);
+        const addresses = listOf(one.addresses).map((address) =>
+          String(address).slice(String(one.clientPrefix ?? "").length),
+        );
+        return without(
+          { ...one, addresses },
+          isToExchange ? [...ADDED_FIELDS, "vhost"] : ADDED_FIELDS,
+        );
       });
     // An intake's virtual host is still compared, in its endpoint.
     const exchange = binding.exchange && { exchange: without(partOf(binding.exchange), ["vhost"]) };

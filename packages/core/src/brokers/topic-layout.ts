@@ -17,6 +17,8 @@ export type TopicLayout = {
   readonly field?: string;
   /** The number of the Redis database. */
   readonly database?: number;
+  /** The `keyPrefix` of an `ioredis` client, with which the addresses begin. */
+  readonly clientPrefix?: string;
   /** The JetStream domain. */
   readonly domain?: string;
   /** The AWS account that owns an SQS queue, if its address names one. */

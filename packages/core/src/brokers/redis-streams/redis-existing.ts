@@ -5,8 +5,8 @@ import type { SizedInflow } from "../byte-window.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createTopicCache } from "../topic-cache.ts";
-import type { TopicLayout } from "../topic-layout.ts";
 import { NAME } from "./redis-commands.ts";
+import type { RedisLayoutOf } from "./redis-layout.ts";
 import { createRedisShard, type SendRedis } from "./redis-shard.ts";
 
 const POLL_MS = 25;
@@ -16,7 +16,7 @@ export function redisExisting(
   send: SendRedis,
   leaseMs: number,
   keyPrefix: string,
-  database: Pick<TopicLayout, "database">,
+  layoutOf: RedisLayoutOf,
 ): ExistingDriver {
   const missing = (key: string) => new BrokerAddressMissingError(NAME, `stream '${key}'`);
   const check = async (key: string): Promise<void> => {
@@ -35,13 +35,7 @@ export function redisExisting(
       });
       return {
         effect: `reads through consumer group '${group}' and deletes nothing`,
-        layout: {
-          protocol: "redis",
-          addresses: [key],
-          group,
-          field: field ?? "event",
-          ...database,
-        },
+        layout: { ...layoutOf([key]), group, field: field ?? "event" },
         check: () => check(key),
         open(inflow: SizedInflow) {
           const consumer = newId();
@@ -74,7 +68,7 @@ export function redisExisting(
       checkAddress(NAME, address, [[["stream"], ["field"]]]);
       const { stream: key = "", field = "event" } = address;
       return {
-        layout: { protocol: "redis", addresses: [key], field, ...database },
+        layout: { ...layoutOf([key]), field },
         check: () => check(key),
         async publish({ body, contentType, headers }) {
           const others = Object.entries({ ...(contentType && { contentType }), ...headers }).flat();

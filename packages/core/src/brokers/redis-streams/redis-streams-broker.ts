@@ -11,8 +11,8 @@ import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
 import { CLUSTER_HELP, NAME, redisCommands } from "./redis-commands.ts";
 import type { RedisClient } from "./redis-connection.ts";
-import { databaseOf } from "./redis-database.ts";
 import { redisExisting } from "./redis-existing.ts";
+import { redisLayout } from "./redis-layout.ts";
 import type { SendRedis } from "./redis-shard.ts";
 import { createRedisSource, type RedisSettings } from "./redis-source.ts";
 
@@ -62,7 +62,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
   const { leaseMs = LEASE_MS, timeoutMs = TIMEOUT_MS, url = "", client } = options;
   const { send, close } = redisCommands({ url, client, timeoutMs });
   const settings: RedisSettings = { keyPrefix, group, shards, leaseMs };
-  const database = databaseOf(options);
+  const layoutOf = redisLayout(options);
   const keyOf = (topic: string, shard: number) => `${keyPrefix}:${topic}:${shard}`;
   const topics = createTopicCache((topic) => makeTopic(send, settings, topic));
 
@@ -89,11 +89,9 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
         },
       }),
     layoutOf: (topic) => ({
-      protocol: "redis",
-      addresses: perShard(shards, (shard) => keyOf(topic, shard)),
+      ...layoutOf(perShard(shards, (shard) => keyOf(topic, shard))),
       group,
       field: "event",
-      ...database,
     }),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
@@ -108,7 +106,7 @@ function redisStreamsDriver(options: RedisStreamsOptions): BrokerDriver {
       if (Number(/cluster_size:(\d+)/.exec(String(cluster))?.[1]) > 1)
         throw new BrokerNotReadyError(NAME, CLUSTER_HELP);
     },
-    existing: redisExisting(send, leaseMs, keyPrefix, database),
+    existing: redisExisting(send, leaseMs, keyPrefix, layoutOf),
     close,
   };
 }

@@ -5,7 +5,7 @@ import {
   type RedisClient,
   type RedisConnection,
 } from "../../../brokers/redis-streams/redis-connection.ts";
-import { databaseOf } from "../../../brokers/redis-streams/redis-database.ts";
+import { redisLayout } from "../../../brokers/redis-streams/redis-layout.ts";
 import { perShard } from "../../../brokers/topic-layout.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { isError } from "../../../kernel/realm.ts";
@@ -93,11 +93,9 @@ export function toRedisStream(options: RedisStreamOptions): FeedSink {
   return withFeedLayout(sink, (feed, partitions) => ({
     server: serverOf("redis-streams", { url }),
     layout: {
-      protocol: "redis",
-      addresses: perShard(partitions, (partition) =>
-        keyOf(options, { feed, partition, partitions }),
+      ...redisLayout(options)(
+        perShard(partitions, (partition) => keyOf(options, { feed, partition, partitions })),
       ),
-      ...databaseOf(options),
       ...(encoding === cloudEventEncoding ? { field: "event" } : { encoding: "custom" }),
     },
   }));
