@@ -134,7 +134,7 @@ describe("sagascope docs", () => {
     expect(existsSync(path.join(dir, "site/docs/system/shop.yaml"))).toBe(true);
   });
 
-  it("reads a project without a database, and rejects an --out path that is a file", async () => {
+  it("reads a project without a database, removes outdated pages, and rejects an --out path that is a file", async () => {
     const config = path.resolve(
       import.meta.dirname,
       "../../../../examples/fulfilment/sagascope.config.ts",
@@ -143,6 +143,13 @@ describe("sagascope docs", () => {
     expect(readFileSync(path.join(dir, "shop/index.html"), "utf8")).toContain(
       "machine/payment.html",
     );
+    writeFileSync(path.join(dir, "shop/machine/payment.yaml"), "edited");
+    expect(await run("docs", "--out", "shop")).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/; removed \d+ outdated files$/),
+      stderr: expect.stringContaining("machine/payment.yaml is outdated, but was kept"),
+    });
+    expect(existsSync(path.join(dir, "shop/machine/payment.html"))).toBe(false);
     writeFileSync(path.join(dir, "taken"), "");
     expect(await run("docs", "--out", "taken")).toMatchObject({ code: 2 });
     expect(await run("docs")).toMatchObject({ code: 2, stderr: "sagascope: --out is missing" });

@@ -54,7 +54,7 @@ export interface OutlineMessage {
   /** The key of the data's schema in `components.schemas`, if there is one. */
   readonly dataSchema: string | undefined;
   readonly examples: readonly JsonValue[];
-  /** Sentences that describe where and how the message is sent as plain JSON instead of as a CloudEvent. */
+  /** Where and how the message is sent as plain JSON instead of as a CloudEvent, with one line per mapping. */
   readonly plainJson: string | undefined;
   readonly bindings: JsonObject;
   /** For each machine that receives the message, the field that selects the instance. */
@@ -222,8 +222,9 @@ function messageOf(
     dataSchema: keyOf(data, SCHEMAS) ?? keyOf(ownData, SCHEMAS),
     examples: listOf(message.examples),
     plainJson:
-      plain.flatMap((one) => texts([one.summary ?? null, one.description ?? null])).join(" ") ||
-      undefined,
+      plain
+        .map((one) => texts([one.summary ?? null, one.description ?? null]).join(" "))
+        .join("\n") || undefined,
     bindings: partOf(resolved(document, message.bindings)),
     ...(first.direction === "receives" && keys.length > 0 && { keys }),
     ...(replies.length > 0 && { replies, copied: texts(copy) }),

@@ -74,6 +74,12 @@ it("keeps a page whose checksums are damaged, with its documents", async () => {
   expect(await generate()).toEqual({ removed: [], kept: FRAUD });
 });
 
+it("reports a page that a minifier has rewritten", async () => {
+  await generate("fraud");
+  change("machine/fraud.html", (text) => text.replace(/"|<!--.*/g, ""));
+  expect(await generate()).toEqual({ removed: [], kept: FRAUD });
+});
+
 it("removes files whose line endings a checkout has changed", async () => {
   await generate("fraud");
   for (const file of FRAUD) change(file, (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`);

@@ -42,7 +42,7 @@ function messageArticle(document: JsonObject, message: OutlineMessage): Html {
   return html`<article>
 <h3 id="${anchorOf(message)}"><a href="#${anchorOf(message)}"><code>${message.type}</code></a></h3>
 <p class="sub">${message.summary} Topic <code>${topic}</code>. ${partyWords(message)}${data.isEnvelope ? "CloudEvents 1.0, JSON." : message.contentType}</p>
-${message.plainJson === undefined ? "" : html`<p>Plain JSON. ${message.plainJson}</p>`}${facts.map((fact) => html`<p>${fact}</p>`)}${dataSection(data)}
+${message.plainJson?.split("\n").map((form) => html`<p>Plain JSON. ${form}</p>`)}${facts.map((fact) => html`<p>${fact}</p>`)}${dataSection(data)}
 ${foldedTable("Headers", otherFields(document, message, "headers"))}${data.isEnvelope && foldedTable("Envelope", otherFields(document, message, "envelope"))}
 ${example === undefined ? "" : html`<details><summary>Example</summary>${jsonBlock(example)}</details>`}
 ${Object.keys(message.bindings).length === 0 ? "" : html`<details><summary>Broker bindings</summary>${jsonBlock(message.bindings)}</details>`}

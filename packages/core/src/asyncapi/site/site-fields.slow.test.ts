@@ -41,8 +41,11 @@ function pathsOf(root: unknown, schema: unknown, path: string, refs: unknown[] =
   ];
 }
 
-function articleOf(document: JsonObject, key: string): string {
-  const page = docsSite([{ kind: "import", name: "a", document }]).get("import/a.html") ?? "";
+function pageOf(document: JsonObject): string {
+  return docsSite([{ kind: "import", name: "a", document }]).get("import/a.html") ?? "";
+}
+
+function articleOf(page: string, key: string): string {
   return page.split("<article>").find((one) => one.includes(`id="message-${key}"`)) ?? "";
 }
 
@@ -66,9 +69,10 @@ function omittedIn(article: string, paths: readonly string[]): string[] {
 
 function expectEveryField(document: JsonObject): void {
   const { messages } = outlineOf(document);
+  const page = pageOf(document);
   expect(messages).not.toEqual([]);
   for (const { key, payload, headers } of messages) {
-    const article = articleOf(document, key);
+    const article = articleOf(page, key);
     if (/x-schema-format|x-not-fetched/.test(JSON.stringify(payload ?? {})))
       expect(article).toContain("not shown");
     const paths = [...pathsOf(document, payload, ""), ...pathsOf(document, headers, "headers")];
@@ -143,12 +147,12 @@ it.each([
 ])("the site says that it does not show the fields of %s", (schemaFormat, schema) => {
   const wrapped = { schemaFormat, schema };
   for (const message of [{ payload: wrapped }, { headers: wrapped }])
-    expect(articleOf(selfContained(documentWith(message)), "m")).toContain(
+    expect(pageOf(selfContained(documentWith(message)))).toContain(
       `fields are not shown: the schema&#39;s format is ${schemaFormat}`,
     );
 });
 
 it("the site shows the headers that a message gets from a trait", () => {
   const traits = [{ headers: { properties: { tenant: { type: "string" } } } }];
-  expect(articleOf(documentWith({ traits }), "m")).toContain("<code>headers.tenant</code>");
+  expect(pageOf(documentWith({ traits }))).toContain("<code>headers.tenant</code>");
 });
