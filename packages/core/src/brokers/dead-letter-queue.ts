@@ -20,6 +20,8 @@ export interface DeadLetterQueue {
    * to be true.
    */
   readonly leavesMessages?: boolean;
+  /** True if a replay acts on the record of the latest failure, which must therefore replace the stored message. */
+  readonly replaysLatestRecord?: boolean;
   /** The queue that copy mode creates at the broker, if it needs one. */
   readonly copyQueue?: string;
   /** True if `inspect` also counts messages that are already imported, so that its count is not a backlog. */

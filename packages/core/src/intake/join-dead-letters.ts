@@ -32,7 +32,12 @@ export function joiningLanes(
   source: JoiningSource,
 ): Pick<LaneStore, "commit"> {
   const { identify, findStates } = source.queue;
-  if (identify === undefined && findStates === undefined) return pairingLanes(lanes, source);
+  if (identify === undefined && findStates === undefined)
+    return keylessLanes(
+      lanes,
+      source,
+      source.queue.replaysLatestRecord ? joinByBody : pairWithTwins,
+    );
   const join = identify === undefined ? joinByKey : joinByMarker;
   return {
     async commit(commits) {
@@ -49,19 +54,41 @@ export function joiningLanes(
   };
 }
 
-function pairingLanes(
+function keylessLanes(
   lanes: Pick<LaneStore, "commit">,
   source: JoiningSource,
+  join: typeof joinByBody,
 ): Pick<LaneStore, "commit"> {
   return {
     async commit(commits) {
-      const unpaired = commits.map(async (commit) => ({
+      const joined = commits.map(async (commit) => ({
         ...commit,
-        deadLetters: await pairWithTwins(source, commit.deadLetters),
+        deadLetters: await join(source, commit.deadLetters),
       }));
-      return lanes.commit(await Promise.all(unpaired));
+      return lanes.commit(await Promise.all(joined));
     },
   };
+}
+
+/** Let a replay's failure replace the stored message, unless that has another body by now. */
+async function joinByBody(
+  source: JoiningSource,
+  letters: readonly NewDeadLetter[],
+): Promise<readonly NewDeadLetter[]> {
+  const found = await source.store.listByWorkKeys(
+    source.name,
+    letters.map(({ workKey }) => workKey),
+  );
+  return letters.map((letter) => {
+    const sent = found.find(({ workKey }) => workKey === letter.workKey);
+    if (sent === undefined) return letter;
+    const [before, now] = [sent, letter].map(
+      (one) => findStoredMessage(source.keys, one)?.message.body,
+    );
+    return before && now && Buffer.compare(before, now) === 0
+      ? replacing(source, sent, letter)
+      : letter;
+  });
 }
 
 /**

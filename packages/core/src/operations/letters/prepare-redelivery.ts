@@ -75,7 +75,9 @@ export async function prepareRedelivery(
     (isDoubted ? undefined : origin.failedIn) ?? (await queue.findOrigin?.(original));
   const { to, warnings } = destinationOf(open, original, failedIn);
   const plan = (chosen: RawMessage, isEdited: boolean): Promise<Redelivery> => {
-    const message = withoutHeaders(chosen, (name) => dropsHeader(source, name));
+    // The properties may name the record of the latest failure, which the original does not know.
+    const latest = { ...chosen, properties: stored.properties };
+    const message = withoutHeaders(latest, (name) => dropsHeader(source, name));
     const marker = markerOf(letter, { body: message.body, destination: to });
     return queue.planReplay(message, to, marker, { isEdited, original });
   };

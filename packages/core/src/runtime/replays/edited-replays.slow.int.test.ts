@@ -285,7 +285,7 @@ describe("an imported message", () => {
       expect((await findScope(sql, { subjects: [subject] }, KEYS)).letterIds).toContain(id);
   });
 
-  it.concurrent("is sent as another tool has changed it in place, also the second time", async (context) => {
+  it.concurrent("is sent as another tool has changed it in place, after any number of failures", async (context) => {
     const { id, root, replay, receive, name } = await importedConsumer(context);
     const changed = { ...PAYOUT, cents: 7 };
     await database.pool.query(`UPDATE ${name}_dead SET payload = $1`, [JSON.stringify(changed)]);
@@ -293,7 +293,14 @@ describe("an imported message", () => {
       expect.stringContaining("changed at its source"),
     ]);
     expect(await receive(() => replay(id))).toEqual(changed);
-    expect(await receive(() => replay(id), true)).toEqual(changed);
+    expect(await receive(() => replay(id))).toEqual(changed);
+    await receive(() => replay(id, setting(root, "currency", "EUR")));
+    await database.pool.query(`UPDATE ${name}_dead SET payload = '{"cents":8}'`);
+    expect((await replay(id, { original: true })).refusals).toEqual([
+      expect.stringContaining("changed at its source"),
+    ]);
+    expect(await receive(() => replay(id), true)).toEqual({ cents: 8 });
+    expect((await database.pool.query(`SELECT FROM ${name}_dead`)).rows).toEqual([]);
   });
 
   it.concurrent("needs force once another tool's changed copy has come back", async (context) => {

@@ -44,6 +44,7 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
     kind: KIND,
     name: outbox.name,
     importEffect: "marks the table's dead letters as resolved",
+    replaysLatestRecord: true,
     async inspect() {
       await requireOutboxColumns(sql, outbox);
       const [row] = await sql.query<{ n: number }>("count outbox dead letters", statements.count);
@@ -51,12 +52,12 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
     },
     findWarnings: () => findLayoutWarnings(sql, outbox),
     open: async () => createReader(sql, outbox, statements.read),
-    async planReplay(stored, topic, marker) {
+    async planReplay(stored, topic, marker, { original = stored } = {}) {
       const id = String(stored.properties.id);
       const key = typeof stored.properties.key === "string" ? stored.properties.key : undefined;
       const rawHeaders = stored.rawHeaders.some(([name]) => name === ID_HEADER)
         ? stored.rawHeaders
-        : [...stored.rawHeaders, [ID_HEADER, id] as const];
+        : [...stored.rawHeaders, [ID_HEADER, String(original.properties.id)] as const];
       const message = {
         ...withMarker({ ...stored, rawHeaders }, marker),
         properties: { topic, key },
