@@ -1,0 +1,3 @@
+import { replayRulesContract } from "./replay-rules.contract.ts";
+
+replayRulesContract("rest");
