@@ -16,6 +16,9 @@ pre { background: var(--tint); padding: 12px; overflow-x: auto; border-radius: 6
 table { border-collapse: collapse; width: 100%; margin: 6px 0 12px; }
 .wide { overflow-x: auto; }
 th, td { text-align: left; padding: 5px 12px 5px 0; border-bottom: 1px solid var(--line); vertical-align: top; overflow-wrap: anywhere; }
+article th, article td:not(:last-child) { overflow-wrap: normal; }
+article td:first-child { white-space: nowrap; }
+article td:last-child { min-width: 16em; }
 th { color: var(--ink-2); font-weight: 500; font-size: 13px; }
 .sub { color: var(--ink-2); margin: 0 0 8px; }
 .to { display: flex; flex-wrap: wrap; gap: 4px 16px; padding: 0; list-style: none; }
