@@ -7,7 +7,7 @@ import { channelMessages, reference } from "./document-objects.ts";
 import { ENDPOINT } from "./extensions.ts";
 import { componentsOf, keyOfReference, mapObjects } from "./generated-messages.ts";
 import { unusedName } from "./message-keys.ts";
-import { isFormAt } from "./plain-json.ts";
+import { isFormAt } from "./plain-attributes.ts";
 import { without } from "./with-traits.ts";
 
 type Entry = readonly [key: string, object: JsonObject];

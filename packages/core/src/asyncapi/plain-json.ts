@@ -3,12 +3,11 @@
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import { groupBy } from "../kernel/group-by.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { escapePointerName } from "../kernel/json-pointer.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import type { BrokerEndpoint } from "./asyncapi-options.ts";
 import { reference } from "./document-objects.ts";
 import { ACCEPTS, ATTRIBUTES, INSTANCE_KEYS, PLAIN_JSON_OF } from "./extensions.ts";
-import { componentsOf, needsRequestId, ownPartOf } from "./generated-messages.ts";
+import { componentsOf, ownPartOf } from "./generated-messages.ts";
 import {
   describeKey,
   describeLocation,
@@ -20,18 +19,8 @@ import {
 } from "./instance-keys.ts";
 import { unusedName } from "./message-keys.ts";
 import type { OutlineMessage } from "./outline.ts";
+import { type Attribute, type Attributes, attributesOf, isPlainAt } from "./plain-attributes.ts";
 import { titleOf } from "./schema-titles.ts";
-
-/** Where a message holds an attribute of its event. There is no location if the application computes it. */
-type Attribute = {
-  readonly location?: string;
-  /** Put before the value. */
-  readonly prefix?: string;
-  /** Used if the message has no value. */
-  readonly default?: string;
-};
-
-type Attributes = Readonly<Record<string, Attribute>>;
 
 /** A value that the message holds. */
 interface Held {
@@ -39,9 +28,6 @@ interface Held {
   readonly schema: JsonObject;
   readonly isRequired: boolean;
 }
-
-/** Matches the words in which an endpoint's `attributes` name a place. */
-const PLACE = /^(body|header|property) (.*)$/s;
 
 /**
  * Add the plain JSON forms of a CloudEvent message, if intakes receive or relays send it as plain JSON. Each mapping has
@@ -62,37 +48,6 @@ export function withPlainJson(
   );
   const forms = groupBy(carriers, (endpoint) => canonicalJson(attributesOf(endpoint)));
   return [...forms.values()].reduce((changed, same) => withForm(changed, message, same), document);
-}
-
-/** Whether this form of a message is the one that an endpoint carries. */
-export function isFormAt(endpoint: BrokerEndpoint, message: JsonObject): boolean {
-  if (message[PLAIN_JSON_OF] === undefined) return !isPlainAt(endpoint, message.payload);
-  const isSame = canonicalJson(message[ATTRIBUTES] ?? {}) === canonicalJson(attributesOf(endpoint));
-  return endpoint.contentType !== undefined && isSame;
-}
-
-/** A reply stays a CloudEvent, which every intake accepts, because a mapping has no place for its `requestid`. */
-function isPlainAt({ contentType, action }: BrokerEndpoint, payload: JsonValue | undefined) {
-  return contentType !== undefined && !(action === "receive" && needsRequestId(payload));
-}
-
-function attributesOf({ attributes = {}, subjectPrefix, defaultType }: BrokerEndpoint): Attributes {
-  const entries = Object.entries(attributes).map(([name, words]): [string, Attribute] => {
-    const [, source, field = ""] = PLACE.exec(words) ?? [];
-    const location =
-      source === "body"
-        ? `$message.payload#${field}`
-        : `$message.${source}#/${escapePointerName(field)}`;
-    return [
-      name,
-      {
-        ...(source !== undefined && { location }),
-        ...(name === "subject" && subjectPrefix !== undefined && { prefix: subjectPrefix }),
-        ...(name === "type" && defaultType !== undefined && { default: defaultType }),
-      },
-    ];
-  });
-  return Object.fromEntries(entries);
 }
 
 function withForm(
