@@ -25,7 +25,11 @@ export {
   readComparableDocument,
   readForeignDocument,
 } from "./asyncapi/foreign-document.ts";
-export { withConsoleUrl, withoutAccounts, withoutBrokerHosts } from "./asyncapi/generated-servers.ts";
+export {
+  withConsoleUrl,
+  withoutAccounts,
+  withoutBrokerHosts,
+} from "./asyncapi/generated-servers.ts";
 export { fieldOf, locationOf } from "./asyncapi/instance-keys.ts";
 export { addressesOf, type MessageAddress } from "./asyncapi/message-addresses.ts";
 export { type MessageData, messageData } from "./asyncapi/message-data.ts";

@@ -1,4 +1,10 @@
-import { defineProject, type Project } from "@sagascope/core";
+import {
+  createClient,
+  defineProject,
+  PendingError,
+  type Project,
+  sagaBuilder,
+} from "@sagascope/core";
 import { checkDeploy, listVersionsInUse } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, publish, startTestEngine } from "@sagascope/core/testing";
@@ -116,4 +122,40 @@ it("an idle instance of a removed machine is held, as project check predicts", a
     (await runHere({ DATABASE_URL: database.url }, ["diagnose", "old-1"])).stdout;
   await eventually("the status", async () => /^walker +1 +a +held /m.test(await diagnose()));
   expect(await diagnose()).toContain(`it is held because ${verdict?.problem}`);
+});
+
+it("doctor and diagnose report a follow-up whose code is gone, although its saga has ended", async () => {
+  const database = await createTestDatabase();
+  const shop = (version: string, name: string) => {
+    const step = {
+      pendingMs: 1_000,
+      invoke: () => Promise.reject(new PendingError()),
+      lookup: async () => ({ found: "pending" }) as const,
+    };
+    return defineProject({
+      name: "shop",
+      machines: [sagaBuilder("order", { version }).step(name, step).machine()],
+    });
+  };
+  let engine = await startTestEngine(database, shop("1", "charge"));
+  const client = createClient({ databaseUrl: database.url });
+  onTestFinished(async () => {
+    await client.close();
+    await engine.stop();
+    await database.drop();
+  });
+  const cli = async (...argv: string[]) =>
+    (await runHere({ DATABASE_URL: database.url }, argv)).stdout;
+  await client.start("order", "o-1", {});
+  await eventually("its end", async () => (await client.get("order", "o-1"))?.status === "done");
+  expect(await cli("diagnose", "o-1")).not.toContain("it is held");
+
+  await engine.stop();
+  engine = await startTestEngine(database, shop("2", "debit"));
+  await client.wake("order", "o-1");
+
+  await eventually("the report", async () =>
+    (await cli("diagnose", "o-1")).includes("it is held because"),
+  );
+  expect(await cli("doctor")).toContain("1 in project 'shop', including 'o-1'");
 });

@@ -6,6 +6,7 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import { PARTLY_UNDONE, parentOf } from "../ports/child-calls.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import { reliesOnOperator, runOf } from "../ports/saga-snapshot.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { ChildFailure, SagaContext } from "../sagas/saga-types.ts";
 import { ChildSagaError } from "./errors.ts";
@@ -50,7 +51,9 @@ export function outcomeOfChild(
         "cannot be undone, because its pivot or an irreversible last step has succeeded",
         false,
       );
-    return { kind: "answered", output: context.results };
+    const reliance =
+      reliesOnOperator(runOf(child.snapshot)) && ({ reliesOnOperator: true } as const);
+    return { kind: "answered", output: context.results, ...reliance };
   }
   if (ledger === undefined)
     return fail("did not complete, and the store has no ledger to show its effects", true);

@@ -19,6 +19,7 @@ import type { CallControl } from "./call-control.ts";
 import { endsWithoutAttempt, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { findService } from "./find-service.ts";
 import { createGroupContexts } from "./group-contexts.ts";
+import { groupReliesOnOperator } from "./group-reliance.ts";
 import {
   itemsOfKey,
   itemsToUndo,
@@ -33,7 +34,7 @@ export interface ItemCallDependencies {
   readonly env: PlanEnvironment;
   readonly store: Partial<ItemStore>;
   readonly inFlightBytes?: number | undefined;
-  readonly lanes: Pick<LaneStore, "commit" | "findLedger">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
   readonly onRescheduled: (delayMs: number) => void;
 }
@@ -94,12 +95,23 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const { total } = (await store().findGroupProgress(group.id)) ?? {};
     const records = await store().listItems(group, group.ref);
     const made = itemsOfKey(records, group.idempotencyKey);
+    const repeatedItemKeys = [...made.values()].flatMap((one) =>
+      one.groupKey === undefined ? [] : one.idempotencyKey,
+    );
     const { undoes } = declared;
     const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
+    const withFactsOfItems = async (outcome: EffectOutcome): Promise<EffectOutcome> => {
+      const items = [...made.values()];
+      const relies =
+        outcome.kind === "answered" &&
+        (await groupReliesOnOperator(deps, { runtime, ref: group.ref, src: declared.src, items }));
+      return { ...outcome, repeatedItemKeys, ...(relies && { reliesOnOperator: true }) };
+    };
     const conclude = async (count: number): Promise<EffectOutcome> => {
       const step = runtime.saga?.calls.get(group.ref);
       const outcome = outcomeOfGroup(group, declared, count, made, step);
-      if (outcome.kind !== "answered" || undoes === undefined) return outcome;
+      if (undoes === undefined) return withFactsOfItems(outcome);
+      if (outcome.kind !== "answered") return outcome;
       const ledger = await deps.lanes.findLedger?.(group);
       return { ...outcome, output: outputOfUndo(group, undoes, ofStep, ledger) };
     };
@@ -108,9 +120,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
       return conclude(total);
     }
     // A resumed group has no `reusedItemKeys`, and repeats the keys that its predecessor reused.
-    const reused =
-      group.call.reusedItemKeys ??
-      [...made.values()].flatMap((one) => (one.groupKey === undefined ? [] : one.idempotencyKey));
+    const reused = group.call.reusedItemKeys ?? repeatedItemKeys;
     const all = undoes
       ? itemsToUndo(group, undoes, ofStep)
       : await withReusedKeys(store(), await selectItems(deps.env, group), records, reused);

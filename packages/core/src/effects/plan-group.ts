@@ -45,6 +45,8 @@ export interface PlannedItem {
   /** Only for a compensation. */
   readonly result?: JsonValue | undefined;
   readonly stepIdempotencyKey?: string;
+  /** Set if an operator supplied that result, so that the provider may have refused the item since. */
+  readonly isSupplied?: true | undefined;
 }
 
 /**
@@ -80,11 +82,12 @@ export function itemsToUndo(
   return made
     .filter(({ status }) => status === "done" || (isOnFailure && status === "failed"))
     .sort((one, other) => other.index - one.index)
-    .map(({ index, item, status, output, late, idempotencyKey }) => ({
+    .map(({ index, item, status, output, late, idempotencyKey, isSupplied }) => ({
       index,
       item,
       result: status === "done" ? output : lateOutputOf([late ?? null]).lateOutput,
       stepIdempotencyKey: idempotencyKey,
+      isSupplied,
       reusedKey: call.undoKeys?.[idempotencyKey],
     }));
 }
@@ -160,7 +163,7 @@ function itemWrite(
     replay,
   }: EffectRecord,
   src: string,
-  { index, item, result, stepIdempotencyKey, reusedKey, isRepeated }: PlannedItem,
+  { index, item, result, stepIdempotencyKey, reusedKey, isRepeated, isSupplied }: PlannedItem,
   shared: Pick<ItemOfGroup, "failuresMax" | "contextBytes">,
 ): EffectWrite {
   // A limit's key may come from the context, so it is computed before the context is removed.
@@ -184,8 +187,9 @@ function itemWrite(
       ...lookupMarkOf(runtime, ref),
       ...((isRepeated || reusedKey) && { repeatsKey: true }),
       stepIdempotencyKey,
-      // A step is checked once, with its group. So is a compensation, unless an earlier one may have been made.
-      ...(stepIdempotencyKey && (reusedKey || call.followsRestart) && { reliesOnOperator: true }),
+      // A step is checked once, with its group. So is a compensation, unless it may have nothing to undo.
+      ...(stepIdempotencyKey &&
+        (reusedKey || isSupplied || call.followsRestart) && { reliesOnOperator: true }),
       distrustsErrors: call.distrustsErrors,
       pausesOnBugs: call.pausesOnBugs,
       correlationId: call.correlationId,

@@ -55,9 +55,9 @@ export interface LateSuccessDependencies {
   readonly store: Pick<EffectStore, "findGroupProgress" | "listItems">;
 }
 
-/** A response, a lookup's finding of either kind, or the success of a compensation that has repeated an earlier run's key. */
+/** A response, a lookup's finding of either kind, or the timely success of a compensation that repeats an earlier run's key or is replayed. */
 interface News {
-  readonly kind: "late" | "found" | "refused" | "repeated";
+  readonly kind: "late" | "found" | "refused" | "repeated" | "replayed";
 }
 
 /** What a decision has seen that still holds if its commit conflicts. */
@@ -198,9 +198,14 @@ async function outcomeOfCompensation(
   if (step === undefined) return undefined;
   const records = await readStepRecords(lanes, effect);
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
-  const { revision } = (undoing.replays && abandonedCallOf(undoing.replays)) ?? effect;
+  const letter = undoing.replays ?? records.letters.find(({ id }) => id === entry.deadLetterId);
+  const { revision } = (letter && abandonedCallOf(letter)) ?? effect;
   const call = { ...effect, ref, src: step.src, revision };
   const own = records.calls.filter(({ idempotencyKey }) => idempotencyKey === confirms);
+  if (news.kind === "replayed") {
+    const { isSecondUndo } = decideStep(stepHistoryOf({ instance, records }, entry, { confirms }));
+    return isSecondUndo ? { call, evidence: { kind: "undone-twice" } } : undefined;
+  }
   if (news.kind === "repeated") {
     const isNew = !keyOutcomeOf(own).hasSucceeded;
     const history = stepHistoryOf({ instance, records }, entry, isNew ? { confirms } : {});

@@ -205,10 +205,10 @@ async function settleAttempt(
   }
   if (outcome.kind === "answered") {
     // Before the result, so that a crash cannot lose the report.
-    if (repeatsUndo(effect))
-      await whenAvailable(NEVER_ABORTED, () =>
-        reportLateSuccess(deps, effect, { kind: "repeated" }),
-      );
+    const kind = repeatsUndo(effect)
+      ? "repeated"
+      : effect.call.replays?.isAfterSuccess && "replayed";
+    if (kind) await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect, { kind }));
     if (!isCallback(effect.call)) deps.onResult(effect, outcome);
     return;
   }

@@ -4,7 +4,7 @@ import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { PastLetter } from "../ports/records.ts";
 import { awaitsOperator, isConfirmed } from "./ledger-standing.ts";
-import type { Judgement, UnknownOutcome } from "./outcome-reports.ts";
+import { type Judgement, reports, type UnknownOutcome } from "./outcome-reports.ts";
 import { decideStep, type StepHistory } from "./step-history/step-decision.ts";
 import { wasUndoneByHand } from "./step-history/undone-by-hand.ts";
 
@@ -54,7 +54,9 @@ export function judgeLateUndo(
   if (kind === undefined || letter?.errorName === LATE_COMPENSATION) return undefined;
   if (kind === "undone-late")
     return entry.state === "undone" ? undefined : { evidence: { kind }, resolution: "compensated" };
-  const isAsking = letter?.resolution === null && letter.source === "effect";
+  // The report of a late success says that no compensation has followed it.
+  const isAsking =
+    letter?.resolution === null && letter.source === "effect" && !reports(letter, "late");
   return kind === "undone-unordered" && isAsking ? undefined : { evidence: { kind } };
 }
 

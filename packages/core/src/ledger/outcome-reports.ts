@@ -1,5 +1,5 @@
 import type { LetterFacts } from "../dead-letters/build-letter.ts";
-import type { EffectRecord } from "../ports/records.ts";
+import type { EffectRecord, PastLetter } from "../ports/records.ts";
 import type { RequestLetterKey } from "../ports/saga-work-keys.ts";
 import type { UndoReport } from "./step-history/step-decision.ts";
 
@@ -17,12 +17,21 @@ export type Evidence =
   | { readonly kind: "overtaken" }
   /** Its service refused it, although an operator had answered that it took effect. */
   | { readonly kind: "late-refusal" }
+  /** Its service refused it, although an operator had sent the saga its success reply. */
+  | { readonly kind: "reply-refused" }
+  /** A restart kept its key, and the new run has not used it. */
+  | { readonly kind: "unused" }
   /** Its compensation was confirmed late. */
   | { readonly kind: UndoReport }
   /** The saga has compensated it under a key that may have been used up before. */
   | { readonly kind: "undo-spent" }
   /** A replay has sent its compensating command, which is not confirmed or was rejected. */
   | { readonly kind: "undo-sent" | "undo-rejected"; readonly why: string };
+
+/** Whether a dead letter's latest occurrence reports this. */
+export function reports(letter: PastLetter | undefined, kind: Evidence["kind"]): boolean {
+  return letter?.report === kind;
+}
 
 /** What to write in a step's dead letter. */
 export interface Judgement {

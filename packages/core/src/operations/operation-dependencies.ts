@@ -32,7 +32,7 @@ export interface OperationDependencies {
  */
 export interface Planning extends Omit<OperationDependencies, "lanes" | "commands"> {
   readonly facts: RepairFacts;
-  readonly lanes: Pick<LaneStore, "load" | "findLedger">;
+  readonly lanes: Pick<LaneStore, "load" | "findLedger" | "findPastLetters">;
   readonly commands: Omit<CommandStore, "findWork" | "findPast">;
 }
 

@@ -6,6 +6,7 @@ import { deferredEventsOf } from "../instances/deferred-events.ts";
 import type { DeferredCause, StepResult } from "../instances/step-result.ts";
 import { engineNow } from "../kernel/engine-time.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
+import { settleKeptKeys } from "../ledger/kept-keys.ts";
 import type { UnknownOutcome } from "../ledger/outcome-reports.ts";
 import { withSkipAnswers } from "../ledger/skip-answers.ts";
 import { type ParentLink, parentOf, wakeParent } from "../ports/child-calls.ts";
@@ -31,7 +32,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
-import { refuseContradictedRequest } from "./saga/contradicted-step.ts";
+import { refuseContradictedRequest, withoutRefusedUndos } from "./saga/contradicted-step.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { refuseInvalidTime } from "./saga/invalid-time.ts";
 import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
@@ -40,7 +41,12 @@ import { requestPauseOf } from "./saga/paused-request.ts";
 import { reportUnknownOutcome } from "./saga/report-unknown-outcome.ts";
 import { type CallFacts, lineageOf, trackCalls } from "./saga/saga-calls.ts";
 import { publicationsOfStep } from "./saga/saga-events.ts";
-import { type OutgoingEvent, trackRequests, unansweredRequests } from "./saga/saga-requests.ts";
+import {
+  type OutgoingEvent,
+  takesSuccessReply,
+  trackRequests,
+  unansweredRequests,
+} from "./saga/saga-requests.ts";
 import { runOfStep, withoutUsedKeys } from "./saga/saga-run.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
 import { stateLetter } from "./state-letter.ts";
@@ -65,7 +71,7 @@ export interface StepCause {
 }
 
 type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
-  Pick<CallFacts, "unconfirmed" | "refusedRef" | "repeatedKeys"> & {
+  Pick<CallFacts, "unconfirmed" | "refusedRef" | "repeatedKeys" | "endedGroup"> & {
     /** Given by a restart, which begins a new run of the saga. */
     readonly carried?: CarriedKeys;
     /** Set if the step takes a result that an operator has supplied or repaired, and that a provider may contradict. */
@@ -82,19 +88,32 @@ export function buildStepCommit(
   runtime: MachineRuntime,
   subject: string,
   instance: InstanceRecord | undefined,
-  step: StepResult,
+  taken: StepResult,
   givenCause: StepCause,
   settlements: readonly Settlement[],
   extras: StepExtras = {},
 ): StepCommit {
+  const step = withoutRefusedUndos(env, runtime, taken);
   const cause = withSagaCorrelation(runtime, instance, givenCause);
   const { receipt, audit = [], unconfirmed, refusedRef, repeatedKeys } = extras;
-  const { carried, parent, answers } = extras;
+  const { carried, parent, answers, endedGroup } = extras;
   const revision = (instance?.revision ?? 0) + 1;
   const ofStep = runtime.saga && runOfStep(runtime.saga, instance, cause, carried);
-  const run = ofStep && extras.reliesOnOperator ? { ...ofStep, reliesOnOperator: true } : ofStep;
+  const relies =
+    extras.reliesOnOperator || (cause.kind === "command" && takesSuccessReply(runtime, step));
+  const run = ofStep && relies ? { ...ofStep, reliesOnOperator: true } : ofStep;
   const { kind, event, causeEventId } = cause;
-  const facts = { revision, run, kind, event, causeEventId, unconfirmed, refusedRef, repeatedKeys };
+  const facts = {
+    revision,
+    run,
+    kind,
+    event,
+    causeEventId,
+    unconfirmed,
+    refusedRef,
+    repeatedKeys,
+    endedGroup,
+  };
   const tracked = trackStep(env, runtime, subject, instance, step, facts);
   const { outgoing, unknown } = tracked;
   const inherited = parentOf(instance?.snapshot) ?? parent;
@@ -158,7 +177,8 @@ export function buildStepCommit(
     deadLetters: [
       ...unknown.flatMap((outcome) => reportUnknownOutcome(env, runtime, position, outcome)),
       ...pause.deadLetters,
-      ...cancellationLetters(env, runtime, position, instance, step),
+      // The cancellation of the run before a restart was not too late.
+      ...(carried ? [] : cancellationLetters(env, runtime, position, instance, step)),
       ...leftoverLetters(env, runtime, position, step),
       ...(childStep === undefined ? stateLetters(env, runtime, position, step, cause) : []),
     ],
@@ -181,9 +201,17 @@ function trackStep(
   const { snapshot: withCalls, abandoned } = trackCalls(runtime, instance, step, facts);
   const announced = { ...step, publications: publicationsOfStep(runtime, step) };
   const { snapshot, outgoing } = trackRequests(env, runtime, subject, announced, withCalls, facts);
-  const run = facts.run && withoutUsedKeys(facts.run, stepCallsOf(snapshot) ?? {});
+  const settled =
+    facts.run?.kept &&
+    runtime.saga &&
+    settleKeptKeys(runtime.saga, facts.run, { ...step, snapshot }, facts);
+  const run = facts.run && withoutUsedKeys(settled?.run ?? facts.run, stepCallsOf(snapshot) ?? {});
   const tracked = { ...step, snapshot: run ? Object.assign({}, snapshot, { run }) : snapshot };
-  const unknown = [...abandoned, ...unansweredRequests(runtime, tracked, facts.causeEventId)];
+  const unknown = [
+    ...abandoned,
+    ...unansweredRequests(runtime, tracked, facts.causeEventId),
+    ...(settled?.unused ?? []),
+  ];
   return { outgoing, unknown, ...tracked };
 }
 

@@ -4,6 +4,7 @@ import { isCancelling } from "../instances/cancel-saga.ts";
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { EndedGroup } from "../ledger/kept-keys.ts";
 import { leavesEffects } from "../ports/child-calls.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { type EventWrite, type Settlement, settleOnly } from "../ports/step-commit.ts";
@@ -61,7 +62,10 @@ function answeredPlan(
       doneSettlements(effect, output),
       {
         audit: concludedAudit(effect, "processed", true),
-        reliesOnOperator: effect.call.child !== undefined && effect.commandId !== undefined,
+        reliesOnOperator:
+          work.outcome.reliesOnOperator ??
+          (effect.call.child !== undefined && effect.commandId !== undefined),
+        endedGroup: endedGroupOf(work),
       },
     );
     return { outcome: "processed", step, commit };
@@ -128,6 +132,7 @@ function failedPlan(
       {
         audit: concludedAudit(effect, isWanted ? "processed" : "failed"),
         unconfirmed,
+        endedGroup: endedGroupOf(work),
         refusedRef: error instanceof LookupRefusedError ? effect.ref : undefined,
       },
     );
@@ -135,6 +140,10 @@ function failedPlan(
   } catch (stepError) {
     return deadLetterCallPlan(env, work, runtime, instance, stepError);
   }
+}
+
+function endedGroupOf({ effect, outcome }: EffectResultWork): EndedGroup | undefined {
+  return outcome.repeatedItemKeys && { step: effect.ref, keys: outcome.repeatedItemKeys };
 }
 
 function sentOf({ outcome: { sent } }: EffectResultWork) {

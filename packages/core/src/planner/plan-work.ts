@@ -43,7 +43,10 @@ function planKindOfWork(shared: PlanEnvironment, prepared: PreparedWork, loaded:
   const lane = laneOf(work);
   if (work.kind !== "relay-result" && isReferring(loaded.instance(lane)?.snapshot))
     return { outcome: "held", why: RESULT_IS_MISSING };
-  const env = withContradiction(shared, loaded.ledger?.(lane));
+  const ledger = loaded.ledger?.(lane);
+  const env = ledger
+    ? withContradiction(shared, loaded.instance(lane), ledger, loaded.pastLetters?.(lane))
+    : shared;
   switch (work.kind) {
     case "delivery": {
       if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };

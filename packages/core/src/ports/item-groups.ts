@@ -98,6 +98,8 @@ export interface ItemRecord extends Partial<Pick<ItemOfGroup, "groupId" | "group
   /** How often a worker crashed during the call. */
   readonly deaths: number;
   readonly late: JsonObject | undefined;
+  /** Set if an operator supplied its result. */
+  readonly isSupplied?: true;
 }
 
 /** How far a call has come. */

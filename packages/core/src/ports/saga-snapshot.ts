@@ -55,6 +55,17 @@ export function firstRevisionOf(call: StepCall | undefined): number | undefined 
 /** The idempotency keys or request ids that a restart carries over, by step: one, or one for each item of a `forEach`. */
 export type ReusedKeys = Readonly<Record<string, readonly string[]>>;
 
+/** A key that is in effect after a restart, with the dead letter that would report it. */
+export type KeptKey = { readonly step: string; readonly key: string } & (
+  | {
+      readonly ref: string;
+      readonly src: string;
+      readonly revision: number;
+      readonly attempts: number;
+    }
+  | { readonly command: string; readonly undo: Exclude<Undo, "undo"> }
+);
+
 /**
  * What a saga's new keys are made from. Stored in the snapshot as `run`. An instance that started before 0.4 has none
  * until it is restarted, and numbers each key with the revision of its call.
@@ -74,6 +85,8 @@ export type SagaRun = {
   readonly origin?: string;
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;
+  /** The effects that the restart kept, until the run has used or passed their keys. */
+  readonly kept?: readonly KeptKey[];
   readonly isRestarted?: true;
   /**
    * The reused request ids whose compensation was confirmed before their command landed. A service would drop another
@@ -110,7 +123,10 @@ export function reliesOnOperator(run: SagaRun | undefined): boolean {
 }
 
 /** What a restart passes on to the new run. */
-export type CarriedKeys = Pick<SagaRun, "reused" | "spentUndos" | "undoKeys" | "reliesOnOperator">;
+export type CarriedKeys = Pick<
+  SagaRun,
+  "reused" | "kept" | "spentUndos" | "undoKeys" | "reliesOnOperator"
+>;
 
 /** The keys that a step's next call must reuse. */
 export function reusedKeysOf(

@@ -190,6 +190,8 @@ function unknownOutcomeText(problem: ProblemOf<"unknown-outcome">): string {
   if (compensation === "confirmed")
     return `The service confirmed late that it undid ${step}, after an operator had answered for that step${because(problem.report)}. Correct that in its service if necessary`;
   if (problem.isRefused) return `The service refused ${step} after an operator had settled it`;
+  if (problem.isUnused && compensation !== "sent")
+    return `${step} was kept for a restart, but the new run went on without it, so its effect may be a duplicate`;
   const replay = replayError === undefined ? "" : `, and undoing it failed${because(replayError)}`;
   return [
     problem.isFound

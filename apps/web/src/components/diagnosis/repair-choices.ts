@@ -145,6 +145,8 @@ export function instructionOf({ problem, actions }: DiagnosedCause): string {
   if (actions.some(({ isRepeatedByHand }) => isRepeatedByHand))
     return "A step that the saga relies on is no longer in effect. Cancel the saga, or first repeat that step in its service.";
   if (problem.kind === "stopped" && problem.hold) return "The step has not been called.";
+  if (problem.kind === "stopped" && problem.isRefusedSince)
+    return "The provider has refused this call, so it is not sent again. A resume passes that refusal to the saga.";
   if (problem.kind === "unknown-outcome" && problem.isRefused)
     return "There is nothing to undo. Check that its service has not compensated it.";
   if (problem.kind === "compensation-failed" && problem.isFollowed)

@@ -1,4 +1,4 @@
-import { heldBecause } from "@sagascope/core/internal";
+import { heldBecause, MISSING_CHARTS } from "@sagascope/core/internal";
 import type pg from "pg";
 import { type Finding, ok, problem } from "./finding.ts";
 
@@ -9,11 +9,16 @@ const WHAT = "held instances";
  * reported as missing.
  */
 const LIST_HELD = `
+  WITH missing AS (SELECT ARRAY(${MISSING_CHARTS}) AS charts)
   SELECT project, why, count(*)::int AS instances, min(subject) AS example
   FROM (
-    SELECT i.project, i.subject, ${heldBecause("i")} AS why FROM sagascope.instance i
-    WHERE i.status = 'active' AND i.chart_id = ANY (ARRAY(
-      SELECT json_object_keys(missing_versions)::int FROM sagascope.worker WHERE stopped_at IS NULL))) candidate
+    SELECT i.project, i.machine_id, i.subject, ${heldBecause("i")} AS why FROM sagascope.instance i
+    WHERE i.status = 'active' AND i.chart_id = ANY ((SELECT charts FROM missing)::int[])
+    UNION
+    SELECT i.project, i.machine_id, i.subject, ${heldBecause("i")}
+    FROM missing JOIN sagascope.effect e ON e.status = 'pending' AND missing.charts <> '{}'
+    JOIN sagascope.instance i ON i.machine_id = e.machine_id AND i.subject = e.subject AND i.status <> 'active'
+    WHERE i.chart_id = ANY (missing.charts)) candidate
   WHERE why IS NOT NULL GROUP BY project, why ORDER BY project, why`;
 
 interface HeldGroup {

@@ -58,7 +58,8 @@ function outcomeOf(
   if (calls.length === 0) return "unknown";
   if (settled.hasSucceeded) return "succeeded";
   if (isPassed || calls.some(({ isSupplied }) => isSupplied)) return "skipped";
-  if (isFoundRefused(calls)) return "refused";
+  // A call that is running again asks its provider once more.
+  if (settled.isRefused && calls.at(-1)?.status !== "pending") return "refused";
   if (calls.some(mayHaveTakenEffect)) return "unknown";
   // The service's decision on a key also covers the earlier requests with that key, but no later one.
   const refusals = calls
@@ -68,12 +69,6 @@ function outcomeOf(
   return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined)
     ? "refused"
     : "assumed";
-}
-
-/** A lookup's refusal covers every attempt before it. */
-function isFoundRefused(calls: readonly PastCall[]): boolean {
-  const last = calls.at(-1);
-  return last?.status !== "pending" && last?.errors.at(-1)?.found === "refused";
 }
 
 /** The call of a restarted child saga also stands for that child's earlier runs. */

@@ -9,6 +9,7 @@ import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../sagas/saga-names.ts";
+import { reports } from "../outcome-reports.ts";
 import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
 import { withChild, withoutChild } from "./child-entry.ts";
@@ -22,6 +23,13 @@ const LATE_REPORTS = [
   { name: LATE_COMPENSATION, message: "its service confirmed a compensation late" },
   { name: LATE_SUCCESS_AFTER_UNDO, message: "it succeeded after it was undone by hand" },
 ] as const;
+
+/** The error of an entry whose step and compensation were both confirmed late. */
+export const UNORDERED_REPORT = {
+  name: "UnknownOutcome",
+  message: "its service confirmed both the step and a compensation, in an unknown order",
+  code: "ORDER_UNKNOWN",
+} as const;
 
 /**
  * What a running or finished saga has done: one entry per idempotency key or request id, in step order and then oldest
@@ -133,9 +141,12 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
   const wasCompensated = evidence.isAnswered && compensation?.outcome === "succeeded";
   const twice = evidence.isUndoneTwice ? LATE_COMPENSATION : undefined;
-  const report = LATE_REPORTS.find(
-    ({ name }) => name === (letter?.resolution === null ? letter.errorName : twice),
-  );
+  const isUnordered = letter?.resolution === null && reports(letter, "undone-unordered");
+  const report = isUnordered
+    ? UNORDERED_REPORT
+    : LATE_REPORTS.find(
+        ({ name }) => name === (letter?.resolution === null ? letter.errorName : twice),
+      );
   const pending = step.pending ?? compensation?.pending;
   const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {

@@ -9,6 +9,7 @@ import {
   remainsInEffect,
   standingOf,
 } from "../ledger-standing.ts";
+import { UNORDERED_REPORT } from "./ledger-of.ts";
 
 /** The most items that a step's label names. */
 const NAMED_MAX = 10;
@@ -86,7 +87,7 @@ export function summarizeLedger(
   );
   const confirmed = labelsOf("unknown", (step) => doubtful.every((one) => one.step !== step));
   const untouched = listed.filter(
-    (one) => one.list === "unknown" && decisiveOf(one).error?.name !== LATE_COMPENSATION,
+    (one) => one.list === "unknown" && !isCompensatedLate(decisiveOf(one)),
   );
   const compensatedLate = labelsOf("unknown", (step) =>
     untouched.every((one) => one.step !== step),
@@ -105,6 +106,10 @@ export function summarizeLedger(
     undoneByHand: labelsOf("undoneByHand"),
     missing: labelsOf("missing"),
   };
+}
+
+function isCompensatedLate({ error }: LedgerEntry): boolean {
+  return error?.name === LATE_COMPENSATION || error?.code === UNORDERED_REPORT.code;
 }
 
 function labelOf(step: string, items: readonly number[]): string {

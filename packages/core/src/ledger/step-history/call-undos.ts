@@ -22,9 +22,11 @@ export function callUndosOf(stored: StoredStep): StoredUndos {
   const isSupplied =
     last?.isSupplied || (last?.status === "cancelled" && hasResult(instance.snapshot, entry.step));
   const isPassedOver = last?.answer ?? skipAnswersOf(instance.snapshot)?.[key]?.isStepSkipped;
+  // A refusal that follows a skip opens a dead letter. Without one, the operator knew of it, and made up for the step.
+  const isMadeUpFor = kept !== undefined || (isSupplied && entry.deadLetterId === undefined);
   return {
     undos,
-    isRefused: isRefused && kept === undefined,
+    isRefused: isRefused && !isMadeUpFor,
     isReliedOn:
       undoings.length > 0
         ? undoings.every(({ revision }) => revision < (last?.revision ?? 0))
@@ -52,11 +54,13 @@ function undoOf(
   // The answer to a repeat may be the stored one of an attempt that preceded the step.
   const mayBeStored = wasOpen && !isLate && isRepeatedAfterStep(calls, own);
   const order = orderOf(calls, own, history);
+  const [confirmedAtMs = 0] = own.flatMap(({ lateResponsesAtMs = [] }) => lateResponsesAtMs);
   return {
     key,
     outcome: isConfirmed ? "confirmed" : unconfirmed,
     order: isKeptSince ? "before" : order === "unknown" && mayBeStored ? "overtaken" : order,
     isLate,
+    ...(countLateResponses(calls, confirmedAtMs) > 0 && { isCrossed: true }),
   };
 }
 

@@ -9,6 +9,7 @@ import {
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { reports } from "../outcome-reports.ts";
 import type { Undo } from "./step-decision.ts";
 import type { StoredStep, StoredUndos } from "./stored-step.ts";
 
@@ -28,6 +29,7 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
     (one) => (all.find((same) => isBetter(same, one)) ?? all.findLast(hasKey(one.key))) === one,
   );
   const isReported = letters.some(({ errorName }) => errorName === LATE_COMPENSATION);
+  const isCrossed = letters.some((one) => reports(one, "undone-unordered"));
   const sent = withConfirmation(isReported ? withReport(distinct) : distinct, confirms);
   const hasSucceededLate = letters.some((one) => requestOfLetter(one)?.undo === "undo-late");
   const skip = skipAnswersOf(snapshot)?.[key];
@@ -41,12 +43,18 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
   };
   const calledAt = firstRevisionOf(findStepCall(snapshot, entry.step)) ?? 0;
   const isInUse = hasResult(snapshot, entry.step) || (status === "active" && entry.isPending);
+  const isRefused = !hasSucceededLate && letters.some((one) => reports(one, "reply-refused"));
   return {
-    undos: sent.map((one) => ({ ...one, order: orderOf(one) })),
-    isRefused: false,
+    undos: sent.map((one, at) => ({
+      ...one,
+      order: orderOf(one),
+      ...(isCrossed && at === 0 && { isCrossed }),
+    })),
+    isRefused: isRefused && kept === undefined,
     isReliedOn:
       entry.compensation === undefined &&
-      (calledAt > (skip?.revision ?? calledAt) || (isInUse === true && sent.length > 0)),
+      (calledAt > (skip?.revision ?? calledAt) ||
+        (isInUse === true && (isRefused || sent.length > 0))),
   };
 }
 

@@ -21,6 +21,8 @@ export interface Undo {
   readonly order: "after" | "unknown" | "overtaken" | "before";
   /** Set if it was confirmed only after nothing waited for it, and so possibly after a later key was sent. */
   readonly isLate?: boolean;
+  /** Set if it was confirmed late, and only after the step's own late success. It has then probably undone the step. */
+  readonly isCrossed?: boolean;
 }
 
 /** What is known of one key of a step, and of its compensations. */
@@ -50,6 +52,8 @@ export interface StepDecision {
   /** The compensation whose key the next one must use. If undefined, the next one needs a new key. */
   readonly repeats: Undo | undefined;
   readonly report: UndoReport | undefined;
+  /** Whether the latest compensation needs that report even if its confirmation is in time. */
+  readonly isSecondUndo: boolean;
   /** Whether the saga must start no further step. */
   readonly isContradicted: boolean;
 }
@@ -61,6 +65,7 @@ export function decideStep(history: StepHistory): StepDecision {
     isCleared: effect !== "stands" && effect !== "order-unknown",
     repeats: history.undos.findLast(mayHaveBeenMade),
     report: reportOf(history, effect),
+    isSecondUndo: effect === "undone-twice" && history.undos.slice(0, -1).some(hasProbablyUndone),
     isContradicted: history.isReliedOn && effect !== "stands",
   };
 }
@@ -70,13 +75,17 @@ function mayHaveBeenMade({ outcome, order }: Undo): boolean {
   return outcome === "open" || (outcome === "assumed" && order !== "overtaken");
 }
 
+function hasProbablyUndone({ outcome, order, isCrossed }: Undo): boolean {
+  return outcome === "confirmed" && order === "overtaken" && isCrossed === true;
+}
+
 function effectOf({ undos, isUndoneByHand, isRefused }: StepHistory): StepDecision["effect"] {
   // A key follows a confirmed one only if an operator has found that the step was still in effect.
   const made = undos.filter(
-    ({ outcome, order, isLate }, at) =>
+    ({ outcome, order, isLate, isCrossed }, at) =>
       outcome === "confirmed" &&
       order !== "before" &&
-      (order !== "overtaken" || isLate || at === undos.length - 1),
+      (order !== "overtaken" || isLate || isCrossed || at === undos.length - 1),
   );
   if (made.length + Number(isUndoneByHand) > 1) return "undone-twice";
   if (made[0]?.order === "overtaken") return "order-unknown";

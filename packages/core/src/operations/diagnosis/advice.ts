@@ -88,7 +88,7 @@ export function actionsOf({ links, at, problem }: Explanation): readonly Suggest
       );
       return unknownOutcomeActions(
         problem,
-        (isWanted || problem.wasKept === true) && !problem.isDuplicate,
+        (isWanted || problem.wasKept === true) && !problem.isDuplicate && !problem.isUnused,
       );
     }
     case "dead-letter":

@@ -97,7 +97,10 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
     .filter(({ links }) => links[0]?.kind !== "awaits-event");
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
   const unreported = facts.letters
-    .filter((letter) => story.letterIds.has(letter.id) && letter.subject !== subject)
+    .filter(
+      (letter) =>
+        story.letterIds.has(letter.id) && letter.subject !== subject && !letter.isRetrying,
+    )
     .filter((letter) => !facts.children?.some(({ child }) => child.subject === letter.subject))
     .filter(({ id }) => ![...own, ...found].some(({ problem }) => problem.letterId === id))
     .slice(0, 1)
@@ -225,6 +228,8 @@ function asides(
   if (blocked.length > 0) return blocked.map((cause) => ({ ...cause, isAside: true }));
   // A dead letter needs no operator while it is being replayed, or while the child that it reports is being repaired.
   const isInRepair = (letter: LetterFacts): boolean =>
+    (letter.isRetrying === true &&
+      instances.some(({ calls }) => calls.some(({ id }) => id === letter.effectId))) ||
     [...reported, ...open].some(
       ({ problem, links: [link] }) =>
         problem.letterId === letter.id ||
@@ -232,6 +237,7 @@ function asides(
     );
   return letters
     .filter((letter) => !isInRepair(letter))
+    .sort((one, other) => Number(one.isRetrying ?? false) - Number(other.isRetrying ?? false))
     .slice(0, 1)
     .map((letter) => aside(facts, letter));
 }

@@ -7,7 +7,7 @@ import { successorOf } from "../ledger/answer-findings.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Situation } from "./explanation.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
-import { type Inquiry, locate, throughChild } from "./own-causes.ts";
+import { heldCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { restartActions } from "./restart-advice.ts";
 import { childrenOf } from "./situation.ts";
@@ -31,7 +31,9 @@ export function endedCauses(
   const open = [
     ...(isOwn ? [locate(at, failedCompensation(facts, instance, step))] : []),
     ...unknownOutcomes(facts, at, instance, below),
-    ...followedKeys(instance).map((cause) => locate(at, cause)),
+    ...(instance.heldBecause === undefined
+      ? followedKeys(instance).map((cause) => locate(at, cause))
+      : [heldCause(at, instance, instance.heldBecause)]),
   ];
   // A replay can be refused until the saga's own compensations have run.
   const rank = ({ problem }: FoundCause): number => Number(problem.kind !== "compensation-failed");

@@ -90,6 +90,8 @@ interface Stopped {
   readonly isPaused: boolean;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set if a follow-up has found the call refused since it stopped. A resume gives the saga that refusal. */
+  readonly isRefusedSince?: true | undefined;
   /** What failed last, if the call has succeeded: the transition on its result, or a later retry. */
   readonly afterSuccess?: "transition" | "retry" | undefined;
   readonly pivot?: "at" | "after" | undefined;
@@ -118,6 +120,8 @@ interface UnknownOutcome {
   readonly isFound?: true | undefined;
   /** Set if an operator had answered `kept` before the dead letter opened. */
   readonly wasKept?: true | undefined;
+  /** Set if a restart kept the step, and the new run went on without it. */
+  readonly isUnused?: true | undefined;
   /** Set while its provider may still finish the step or its compensation. */
   readonly isFollowed?: true | undefined;
   /** Set if its provider has refused the step after an operator had settled it, and its saga no longer counts on it. */

@@ -34,7 +34,8 @@ export function withKeyAdvice(
   const others = actions.filter(({ kind }) => kind !== "resume" && kind !== "replay");
   const isFutile = keys.length > 0 && keys.every(({ history }) => history.isRefused);
   // A follow-up's refusal reaches a paused step only through a resume or a lookup, and a cancellation waits for that.
-  const awaitsRefusal = problem.kind === "stopped" && problem.isInDoubt && !problem.isCompensation;
+  const awaitsRefusal =
+    problem.kind === "stopped" && problem.isRefusedSince && !problem.isCompensation;
   if (isFutile && !awaitsRefusal && others.length > 0) return others;
   const isExpired = keys.some(isExpiredKey);
   // An earlier compensation has succeeded late, so there is nothing to send again or to answer.

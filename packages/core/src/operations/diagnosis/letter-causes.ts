@@ -1,6 +1,7 @@
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { answersOf } from "../../ledger/key-statements.ts";
 import { awaitsDecision, remainsInEffect } from "../../ledger/ledger-standing.ts";
+import { reports } from "../../ledger/outcome-reports.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
@@ -25,11 +26,18 @@ export type OwnCause = Pick<FoundCause, "status" | "root" | "problem" | "actions
 
 /** An open dead letter as a cause. */
 export function letterCause(letter: LetterFacts, instance: InstanceFacts | undefined): OwnCause {
+  const root = `letter ${letter.id}`;
+  if (letter.isRetrying)
+    return {
+      status: "running",
+      root,
+      problem: { kind: "call", src: workOf(letter), letterId: letter.id },
+    };
   const problem =
     letter.reason === "unknown_outcome"
       ? unknownOutcome(letter, instance)
       : plain(letter, instance);
-  return { status: "blocked", root: `letter ${letter.id}`, problem };
+  return { status: "blocked", root, problem };
 }
 
 /** The service of a call's dead letter, whose event type is `invoke.<src>` or `action.<src>`. */
@@ -92,6 +100,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     ...(history?.isRefused &&
       !entry?.isContradicted &&
       compensation !== "confirmed" && { isRefused: true }),
+    ...(reports(found?.letter, "unused") && { isUnused: true }),
     ...(entry?.followed && { isFollowed: true }),
     ...(entry?.isContradicted && isHeldBack(found) && { isContradicted: true }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),

@@ -1,5 +1,6 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry } from "../../kernel/display-status.ts";
+import { findKeyHistory, type KeyHistory } from "../../ledger/key-history.ts";
 import { standingOf } from "../../ledger/ledger-standing.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
@@ -74,11 +75,16 @@ export function ownCauses(
   });
   if (!hasWorker) return causes.map((cause) => (cause.status === "blocked" ? cause : noWorker));
   if (instance?.heldBecause === undefined) return causes;
-  const problem = { kind: "held", because: instance.heldBecause } as const;
   return [
-    locate(at, { status: "blocked", problem, root: `version ${at.machineId} ${instance.version}` }),
+    heldCause(at, instance, instance.heldBecause),
     ...causes.filter(({ status }) => status === "blocked"),
   ];
+}
+
+/** Work that waits for the code of its version. */
+export function heldCause(at: Situation, { version }: InstanceFacts, because: string): FoundCause {
+  const root = `version ${at.machineId} ${version}`;
+  return locate(at, { status: "blocked", problem: { kind: "held", because }, root });
 }
 
 /**
@@ -267,6 +273,9 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   const entry = instance.ledger?.findLast(
     ({ step, item, isSuperseded }) => step === place.step && item === place.item && !isSuperseded,
   );
+  const history =
+    call.isInDoubt && !letter?.afterSuccess ? historyOfCall(instance.reading, id) : undefined;
+  const isRefusedSince = history?.isRefused === true;
   const hold = call.isInDoubt ? undefined : holdOf(instance.reading, id);
   return {
     status: "blocked",
@@ -278,15 +287,29 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       key: entry?.key,
       letterId: letter?.id,
       attempts,
-      error: error ?? letter?.error,
+      error: findingText(history) ?? error ?? letter?.error,
       isPaused: letter?.reason === "paused",
-      isInDoubt: call.isInDoubt === true,
+      isInDoubt: call.isInDoubt === true && !isRefusedSince,
+      ...(isRefusedSince && { isRefusedSince }),
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),
       ...(hold && { hold }),
       pivot: place.isCompensation ? undefined : pivotOf(instance.chart, place.step),
     },
   };
+}
+
+/** What a lookup has found since a call stopped. It replaces the call's error, such as that of its deadline. */
+function findingText(history: KeyHistory | undefined): string | undefined {
+  if (history?.isRefused) return "its provider has since refused it, so it had no effect";
+  return history?.isFound && history.hasResult
+    ? "its provider has since finished it, so a resume goes on with its result"
+    : undefined;
+}
+
+function historyOfCall(reading: InstanceFacts["reading"], id: string): KeyHistory | undefined {
+  const key = reading?.records.calls.find((call) => call.id === id)?.idempotencyKey;
+  return reading && findKeyHistory(reading.records, key);
 }
 
 /** A pending event as a cause. */

@@ -147,6 +147,8 @@ export interface LetterFacts {
   readonly errorName?: string | undefined;
   /** If `error` reports that a transition failed: what the chart's code threw. */
   readonly thrown?: string | undefined;
+  /** Set while an operator's retry of its call is running. */
+  readonly isRetrying?: boolean | undefined;
   /** For an unknown outcome: its step or item, such as `pay[2]`. */
   readonly ref?: string | undefined;
   /** Set for the unknown outcome of a step that a replay cannot compensate. */

@@ -7,6 +7,7 @@ import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { StepCause } from "../../planner/build-step-commit.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
+import { withoutRefusedUndos } from "../../planner/saga/contradicted-step.ts";
 import type {
   CommandRecord,
   InstanceRecord,
@@ -182,10 +183,11 @@ export function failedPlan(
 
 /** A report with what an operator's step does. */
 export function withStep(
-  { env, instance }: ActionContext,
+  { env, instance, lookup }: ActionContext,
   report: InstanceReport,
-  step: StepResult,
+  taken: StepResult,
 ): InstanceReport {
+  const step = lookup.kind === "found" ? withoutRefusedUndos(env, lookup.runtime, taken) : taken;
   const outcome = "processed";
   return {
     ...report,

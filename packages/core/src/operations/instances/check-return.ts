@@ -1,9 +1,9 @@
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { standingOf } from "../../ledger/ledger-standing.ts";
+import { type ReturnRisk, returnRisksOf } from "../../ledger/return-risks.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { RevisionRecord } from "../../ports/records.ts";
-import { findStepCall } from "../../ports/saga-snapshot.ts";
-import { findStep } from "../../sagas/saga-model.ts";
+import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { ActionContext } from "./action-context.ts";
 
@@ -20,24 +20,13 @@ interface CheckedReturn {
  */
 export function checkReturn({ read }: ActionContext, record: RevisionRecord): CheckedReturn {
   if (read === undefined) return { findings: [], renewed: new Set() };
-  const { saga, records, ledger } = read;
+  const { saga, ledger } = read;
   const then = { ...record, status: "active" };
-  const isLost = (entry: LedgerEntry): boolean => {
-    const step = findStep(saga, entry.step);
-    if (step === undefined || entry.isReadOnly) return false;
-    const { result, isAtStep, isAtCompensation, hasPassedCompensation } = progressOf(step, then);
-    const firstCall = records.calls.find(({ idempotencyKey }) => idempotencyKey === entry.key);
-    const isKnown = firstCall
-      ? firstCall.revision <= record.revision
-      : entry.key === findStepCall(record.snapshot, step.name)?.requestId;
-    if (!isKnown) return standingOf(entry) !== "cleared";
-    if (isAtCompensation || hasPassedCompensation || !(isAtStep || result !== undefined))
-      return false;
-    return (
-      entry.compensation !== undefined || entry.state === "undone" || entry.answer === "undone"
-    );
-  };
-  const lost = new Set(ledger.filter(isLost).map(({ step }) => step));
+  const risks = returnRisksOf(read, saga, record);
+  // A resume repeats the keys of the calls that the revision waits for.
+  const lost = new Set(
+    risks.flatMap(({ entry, risk }) => (risk === "later" || risk === "undone" ? entry.step : [])),
+  );
   const renewed = new Set(
     [...saga.calls.values()]
       .filter((step) => lost.has(step.name) && progressOf(step, then).isAtStep)
@@ -46,5 +35,37 @@ export function checkReturn({ read }: ActionContext, record: RevisionRecord): Ch
   );
   const steps = [...lost].filter((step) => !renewed.has(step));
   const why = `since revision ${record.revision}, the saga has run or compensated '${steps.join("', '")}', which a resume from there could repeat or overlook: resume without a revision, restart it, or rewind it if you accept that`;
-  return { findings: steps.length === 0 ? [] : [finding("Revision", "refusal", why)], renewed };
+  const refusals = steps.length === 0 ? [] : [finding("Revision", "refusal", why)];
+  const ahead = warningsOf(risks.filter(({ risk }) => risk === "ahead"));
+  return { findings: [...refusals, ...ahead], renewed };
+}
+
+/** A warning for each effect that a rewind could repeat or lose. It gives every call a new key, and undoes nothing. */
+export function rewindFindings(
+  { read }: ActionContext,
+  saga: SagaModel | undefined,
+  record: RevisionRecord,
+): readonly Finding[] {
+  if (read === undefined || saga === undefined) return [];
+  const risks = returnRisksOf(read, saga, record);
+  // A request's compensation keeps its id, and a child saga is undone only once.
+  const keepsKey = ({ step, child }: LedgerEntry): boolean =>
+    child !== undefined || findStep(saga, step)?.kind === "request";
+  return warningsOf(risks.filter(({ entry, risk }) => risk !== "undoing" || !keepsKey(entry)));
+}
+
+function warningsOf(risks: ReturnType<typeof returnRisksOf>): readonly Finding[] {
+  const details = risks.map(({ entry, risk }) => `step '${entry.step}' ${riskText(entry, risk)}`);
+  return [...new Set(details)].map((detail) => finding("Revision", "warning", detail));
+}
+
+function riskText(entry: LedgerEntry, risk: ReturnRisk): string {
+  if (risk === "undone" || risk === "undoing") {
+    const undone = `${standingOf(entry) === "cleared" ? "has" : "may have"} been undone`;
+    return risk === "undone"
+      ? `${undone}, but the saga would go on as if it were in effect, and could compensate it again`
+      : `${undone}, and would be compensated again with a new idempotency key`;
+  }
+  const known = standingOf(entry) === "in-effect" ? "is in effect" : "may be in effect";
+  return `${known}, and would never be compensated: if the step runs again, it gets a new idempotency key and can take effect twice`;
 }

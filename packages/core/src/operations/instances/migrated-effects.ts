@@ -8,7 +8,7 @@ import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import type { ActionContext } from "./action-context.ts";
 
 /** A saga's chart and active states. */
-interface Place {
+export interface Place {
   readonly saga: SagaModel;
   readonly states: readonly string[];
 }

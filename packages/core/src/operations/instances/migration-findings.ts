@@ -10,6 +10,7 @@ import {
   endangeredEffects,
   hasEffect,
   isBehind,
+  type Place,
   repeatedCalls,
 } from "./migrated-effects.ts";
 
@@ -48,20 +49,28 @@ export function migrationFindings(
   const ofSteps = before.steps
     .filter((step) => hasBegun(step, instance))
     .flatMap((step) => {
-      const next = findStep(after, step.name);
-      return next === undefined
+      const changed = findStep(after, step.name);
+      return changed === undefined
         ? removalFindings(step, before, after)
-        : changeFindings(step, next, children.get(step.name), instance);
+        : changeFindings(step, changed, children.get(step.name), instance);
     });
-  const ofEffects = endangeredEffects(situation, {
-    from: { saga: before, states: instance.states },
-    to: { saga: after, states },
-    calls,
-  });
+  const own = { saga: before, states: instance.states };
+  const next = { saga: after, states };
+  const ofEffects = endangeredEffects(situation, { from: own, to: next, calls });
+  const passed = after.steps.filter(
+    (step) =>
+      step.kind !== "sleep" && isBehind(next, step) && isUntouched(step, { ...instance, states }),
+  );
+  const isSkippedEffect = (step: ModelStep): boolean => {
+    const earlier = findStep(before, step.name);
+    return earlier !== undefined && hasEffect(step) && !isBehind(own, earlier);
+  };
   return [
     ...ofEffects.map(forcible),
     ...ofSteps,
-    ...passedStepFindings(before, after, { ...instance, states }),
+    ...passed.filter(isSkippedEffect).map(skippedEffectText).map(forcible),
+    ...passed.filter((step) => !isSkippedEffect(step)).map(passedStepWarning),
+    ...droppedStepWarnings(own, after, instance),
   ];
 }
 
@@ -110,21 +119,28 @@ function removalFindings(step: ModelStep, before: SagaModel, after: SagaModel): 
   return step.compensation === undefined ? [] : [warning(`${lacks}, so it is not compensated`)];
 }
 
-/** The new steps that the instance will be past without having run them. */
-function passedStepFindings(
-  before: SagaModel,
-  after: SagaModel,
-  moved: Instance,
-): readonly Finding[] {
-  return after.steps
-    .filter((step) => isBehind({ saga: after, states: moved.states }, step))
-    .filter((step) => step.kind !== "sleep" && !findStep(before, step.name)?.choiceState)
-    .filter((step) => !hasBegun(step, moved))
-    .map(({ name, compensation }) =>
-      warning(
-        `the instance will be past step '${name}' without its result, which later steps ${compensation ? "and its compensation " : ""}may read`,
-      ),
-    );
+/** Whether the instance has neither begun a step, nor found its `when` false. */
+function isUntouched(step: ModelStep, instance: Instance): boolean {
+  return !hasBegun(step, instance) && !progressOf(step, instance).isSkipped;
+}
+
+function skippedEffectText({ name, compensation }: ModelStep): string {
+  const undoing = compensation ? ", although a failure would compensate it" : "";
+  return `step '${name}' has not run, and the instance would be past it, so it would never run${undoing}`;
+}
+
+function passedStepWarning({ name, compensation }: ModelStep): Finding {
+  return warning(
+    `the instance will be past step '${name}' without its result, which later steps ${compensation ? "and its compensation " : ""}may read`,
+  );
+}
+
+function droppedStepWarnings(own: Place, after: SagaModel, instance: Instance): readonly Finding[] {
+  if (instance.phase !== "running") return [];
+  return own.saga.steps
+    .filter((step) => hasEffect(step) && !isBehind(own, step) && isUntouched(step, instance))
+    .filter(({ name }) => findStep(after, name) === undefined)
+    .map(({ name }) => warning(`step '${name}' has not run, and the new version lacks it`));
 }
 
 function refusal(problem: string): Finding {

@@ -1,10 +1,11 @@
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
+import { isNotSent, remainsInEffect } from "../../ledger/ledger-standing.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import { endRequestPause } from "../../planner/saga/paused-request.ts";
 import { unusedEventLetters } from "../../planner/unused-events.ts";
 import { parentOf, wakeParent } from "../../ports/child-calls.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
-import { finding } from "../findings.ts";
+import { type Finding, finding } from "../findings.ts";
 import { acceptedFindings, isFollowUp } from "./accepted-calls.ts";
 import {
   type ActionContext,
@@ -35,6 +36,7 @@ export function planCancel(situation: ActionContext<CancelAction>): InstancePlan
     ...commonFindings(situation),
     activeFinding(situation),
     ...acceptedFindings(situation, work.calls, NOT_FOLLOWED),
+    ...remainingFindings(situation),
     ...orphanFindings(situation.family, work.calls, "warning"),
     ...endingFindings(situation.family),
   ]);
@@ -89,6 +91,17 @@ export function planCancel(situation: ActionContext<CancelAction>): InstancePlan
     resolves: cut.letters,
   };
   return donePlan(command, done, commit);
+}
+
+/** A warning that names the steps which a cancellation would have compensated or reported. */
+function remainingFindings({ instance, read }: ActionContext<CancelAction>): readonly Finding[] {
+  const ledger = instance.status === "active" ? (read?.ledger ?? []) : [];
+  const steps = ledger
+    .filter((entry) => remainsInEffect(entry) && !isNotSent(entry))
+    .filter(({ isIrreversible, state }) => !isIrreversible || state === "unknown")
+    .map(({ step }) => step);
+  const detail = `this compensates nothing, so whatever '${[...new Set(steps)].join("', '")}' did stays in effect: to undo that, cancel the saga instead`;
+  return steps.length === 0 ? [] : [finding("Not compensated", "warning", detail)];
 }
 
 /** Stop following the keys of a saga that has ended. This is the way out for a key that its provider never decides. */

@@ -101,7 +101,7 @@ function situationOf(
   if (member?.instance === undefined) return undefined;
   const { instance, lookup, work, past, read } = member;
   return {
-    env: withContradiction(env, instance.phase === "running" ? read?.ledger : undefined),
+    env: withContradiction(env, instance, read?.ledger, read?.records.letters),
     command,
     instance,
     lookup,

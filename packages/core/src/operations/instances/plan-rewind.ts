@@ -13,6 +13,7 @@ import {
   statesText,
   versionFinding,
 } from "./action-context.ts";
+import { rewindFindings } from "./check-return.ts";
 import type { RewindAction } from "./instance-action.ts";
 import { planRestoration } from "./plan-restoration.ts";
 import { unknownCalls, workChangesOfRewind } from "./work-changes.ts";
@@ -59,6 +60,7 @@ export function planRewind(
       standing,
       event: "operator.rewind",
       phase,
+      findings: rewindFindings(situation, runtime.saga, record),
       turnover: workChangesOfRewind(work, target),
       letters: work.letters.filter((letter) => isUndone(letter, revision)),
       resolution: "rewound",

@@ -1,5 +1,6 @@
 import { isReservedEventName } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
+import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { type MachineRuntime, takesEvent } from "../../planner/machines/machine-runtime.ts";
 import { withoutCompensated } from "../../planner/saga/saga-events.ts";
@@ -7,7 +8,7 @@ import { answeredRequest } from "../../planner/saga/saga-requests.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding } from "../findings.ts";
-import { contradictionFindings } from "../ledger/contradiction-findings.ts";
+import { contradictionFindings, suppliedResultFindings } from "../ledger/contradiction-findings.ts";
 import {
   type ActionContext,
   causeOf,
@@ -28,11 +29,18 @@ import type { SendAction } from "./instance-action.ts";
  * are events that no state of the chart handles. An event that the current state does not handle is ignored.
  */
 export function planSend(situation: ActionContext<SendAction>): InstancePlan {
-  const { action, lookup } = situation;
+  const { action, instance, lookup, read } = situation;
   const { event: type, payload } = action;
+  const answered = read?.saga.steps.find(
+    (step) =>
+      step.kind === "request" &&
+      step.request.success === type &&
+      progressOf(step, instance).isAtStep,
+  );
   const findings = [
     ...eventFindings(type, lookup.kind === "found" ? lookup.runtime : undefined),
-    ...contradictionFindings(situation.read, "warning"),
+    ...contradictionFindings(read, "warning"),
+    ...(answered ? suppliedResultFindings(read, answered.name) : []),
   ];
   return planEvent(situation, payload === undefined ? { type } : { type, payload }, findings);
 }

@@ -17,7 +17,7 @@ import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { type Finding, finding } from "../findings.ts";
-import { contradictionFindings } from "../ledger/contradiction-findings.ts";
+import { contradictionFindings, suppliedResultFindings } from "../ledger/contradiction-findings.ts";
 import { acceptedFindings } from "./accepted-calls.ts";
 import {
   type ActionContext,
@@ -325,6 +325,8 @@ function consequenceFindings(
     ...contradictionFindings(read, "warning"),
     ...acceptedFindings(situation, [call], STAYS_FOLLOWED),
     ...orphanFindings(family, [call], "warning"),
-    ...(isStepSkipped ? [] : failedChildFindings(family, call)),
+    ...(isStepSkipped
+      ? []
+      : [...failedChildFindings(family, call), ...suppliedResultFindings(read, call.ref)]),
   ];
 }

@@ -1,5 +1,6 @@
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { contradictionOf } from "../../planner/saga/contradicted-step.ts";
+import { groupRefOf, itemIndexOf } from "../../ports/item-groups.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { type Finding, finding } from "../findings.ts";
 
@@ -31,4 +32,31 @@ export function contradictionFindings(
     return [];
   const error = contradictionOf(read.ledger);
   return error ? [finding("Evidence", weight, error.message)] : [];
+}
+
+/**
+ * A warning if an operator supplies the result of a step that is known to have had no effect, or that a child saga has yet
+ * to decide. No dead letter follows in either case.
+ *
+ * @param ref - of a call or item; for a request, the name of its step
+ */
+export function suppliedResultFindings(
+  read: SagaLedger | undefined,
+  ref: string,
+): readonly Finding[] {
+  const [name, index] = [groupRefOf(ref), itemIndexOf(ref)];
+  const entry = read?.ledger.findLast(
+    ({ step, item, isSuperseded }) => step === name && item === index && !isSuperseded,
+  );
+  if (entry === undefined || entry.isReadOnly) return [];
+  const warning = (detail: string): readonly Finding[] => [finding("Evidence", "warning", detail)];
+  if (entry.child?.phase === "running")
+    return warning(
+      `the saga goes on as if '${ref}' had succeeded, and does not stop if its child saga fails: to keep that check, skip the child's step instead`,
+    );
+  return entry.state === "refused" && !entry.child
+    ? warning(
+        `'${ref}' has had no effect, and the saga goes on as if it had succeeded: do this only if you have performed the step in another way`,
+      )
+    : [];
 }

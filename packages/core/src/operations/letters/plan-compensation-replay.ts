@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { reports } from "../../ledger/outcome-reports.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { withQueue } from "../../planner/queue-call.ts";
@@ -152,7 +153,8 @@ export function compensationReplayFindings(
 function completionFindings(found: LetterEntry | undefined): readonly Finding[] {
   if (!found?.instance.states.includes(SAGA_STATES.completed)) return [];
   const detail = "the saga has completed, so this may undo an effect that it wanted";
-  return successorOf(found.ledger, found.entry) ? [] : [finding("Compensation", "warning", detail)];
+  const isUnwanted = successorOf(found.ledger, found.entry) ?? reports(found.letter, "unused");
+  return isUnwanted ? [] : [finding("Compensation", "warning", detail)];
 }
 
 /** The idempotency key has a finding of its own, so that a bulk job can group the warnings of many dead letters. */

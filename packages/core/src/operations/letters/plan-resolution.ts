@@ -1,6 +1,7 @@
 import { EVIDENCE_TEXTS, type LetterEvidence } from "../../dead-letters/evidence.ts";
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import {
   ANSWER_RESOLUTIONS,
   ANSWERS,
@@ -151,7 +152,7 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
   return [
     ...answerFindings(answer, [entry]),
     ...(successor ? [finding("Duplicate", "warning", twice)] : []),
-    ...deliveryFindings(step, entry, isUndoOpen),
+    ...(stepHistoryOf(found, entry).isRefused ? [] : deliveryFindings(step, entry, isUndoOpen)),
     ...pendingFindings(found),
   ];
 }

@@ -1,18 +1,29 @@
 // A saga starts no further step while a provider contradicts a step that it relies on.
 
 import { StepFailedError } from "../../instances/errors.ts";
-import type { StepResult } from "../../instances/step-result.ts";
+import { stepInstance } from "../../instances/step.ts";
+import { joinSteps, type StepResult } from "../../instances/step-result.ts";
 import { findContradicted } from "../../ledger/ledger-standing.ts";
+import { decideStep } from "../../ledger/step-history/step-decision.ts";
+import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
+import { parentOf } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
+import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
+import { requestsOf } from "../../sagas/chart-requests.ts";
+import { parseRequestId } from "../../sagas/request-id.ts";
 import { StepContradictedError } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 
 /** Whether the plan of a saga's next transition needs its ledger. */
 export function mayBeContradicted({ phase, snapshot }: InstanceRecord): boolean {
-  return phase === "running" && reliesOnOperator(runOf(snapshot));
+  // A parent can still undo a child that has completed.
+  const mayGoOn =
+    phase === "running" ||
+    phase === "compensating" ||
+    (phase === "completed" && parentOf(snapshot) !== undefined);
+  return mayGoOn && reliesOnOperator(runOf(snapshot));
 }
 
 /** Why a running saga with this ledger starts no further step; undefined if it may. */
@@ -25,13 +36,53 @@ export function contradictionOf(
   return new StepContradictedError(steps.join(" › "));
 }
 
-/** The environment for planning the work of the saga with this ledger. */
+/** The environment for planning the work of the saga with this ledger and these dead letters. */
 export function withContradiction(
   env: PlanEnvironment,
+  instance: InstanceRecord | undefined,
   ledger: readonly LedgerEntry[] | undefined,
+  letters: readonly PastLetter[] = [],
 ): PlanEnvironment {
-  const contradiction = contradictionOf(ledger);
-  return contradiction ? { ...env, contradiction } : env;
+  if (instance === undefined || ledger === undefined || !mayBeContradicted(instance)) return env;
+  const contradiction = instance.phase === "running" ? contradictionOf(ledger) : undefined;
+  const saga = { instance, records: { calls: [], letters } };
+  const refusedRequests = ledger
+    .filter(({ key, isContradicted }) => isContradicted && parseRequestId(key))
+    .filter((entry) => decideStep(stepHistoryOf(saga, entry)).effect === "refused")
+    .map(({ step }) => step);
+  return { ...env, contradiction, refusedRequests };
+}
+
+/** The event, in a saga's history, that passes over the compensation of a refused request. */
+const NOTHING_TO_UNDO = "sagascope.nothingToUndo";
+
+/** A step that goes on past the compensation of each refused request, as the worker does for a call, without its command. */
+export function withoutRefusedUndos(
+  env: PlanEnvironment,
+  runtime: MachineRuntime,
+  step: StepResult,
+): StepResult {
+  const { refusedRequests = [] } = env;
+  if (refusedRequests.length === 0) return step;
+  const request = requestsOf(runtime.compiled.chart).find(
+    ({ step: name, isCompensation, dataField }) =>
+      isCompensation &&
+      refusedRequests.includes(name) &&
+      step.publications.some(({ dataFrom }) => dataFrom === dataField),
+  );
+  if (request === undefined) return step;
+  const { dataField, success } = request;
+  const publications = step.publications.filter(({ dataFrom }) => dataFrom !== dataField);
+  if (success === undefined) return withoutRefusedUndos(env, runtime, { ...step, publications });
+  const next = stepInstance(runtime.compiled, step.snapshot, { type: success, payload: {} });
+  const transitions = next.transitions.map((one) =>
+    one.event === success ? { ...one, event: NOTHING_TO_UNDO } : one,
+  );
+  return withoutRefusedUndos(
+    env,
+    runtime,
+    joinSteps({ ...step, publications }, { ...next, transitions }),
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { awaitsCompensation, judgeLateUndo } from "../../ledger/late-answers.ts";
 import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
+import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { wasUndoneThroughLetter } from "../../ledger/step-history/undone-by-hand.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
@@ -39,8 +40,15 @@ export function planAfterCompensation(reply: Reply): Plan {
     source: command,
   };
   const cause = { eventType: event.type, envelopeId: envelope.id, update };
-  const deadLetters = [stateLetter(env, runtime, positionOf(instance), cause)];
+  const deadLetters = [
+    stateLetter(env, runtime, positionOf(instance), cause),
+    ...(hasSucceededLate(reply) ? (planLateCompensation(reply).commit?.deadLetters ?? []) : []),
+  ];
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
+}
+
+function hasSucceededLate({ handling, id }: Reply): boolean {
+  return lettersOf(handling, id).some((one) => requestOfLetter(one)?.undo === "undo-late");
 }
 
 /** Whether an operator passed over the request's compensation. If not, a further confirmation is only a duplicate. */
@@ -57,10 +65,7 @@ function planSkippedUndo(reply: Reply): Plan {
   if (second !== undefined) return second;
   const { handling, id, entry } = reply;
   // Without a late success, the step was confirmed before this compensation, and only a restart's copy is unanswered.
-  const isAfterSuccess =
-    entry !== undefined &&
-    isConfirmed(entry) &&
-    !lettersOf(handling, id).some((one) => requestOfLetter(one)?.undo === "undo-late");
+  const isAfterSuccess = entry !== undefined && isConfirmed(entry) && !hasSucceededLate(reply);
   if (isAfterSuccess && awaitsCompensation(entry) && findOpenTimeout(reply) !== undefined) {
     const evidence = { kind: "undone-after-restart" } as const;
     return reported(reply, { ...id, undo: "undo-unconfirmed" }, { evidence });
@@ -110,11 +115,18 @@ function findSettledReplay({ handling, instance, id }: Reply): PastLetter | unde
   );
 }
 
+/** The request's history, with the confirmation that this reply brings. */
+function confirmedHistoryOf({ handling, instance, id }: Reply, entry: LedgerEntry): StepHistory {
+  const records = { calls: [], letters: lettersOf(handling, id) };
+  const { isUndoneAbove } = handling.work;
+  const confirms = `${id.ofStep}:${id.undo}`;
+  return stepHistoryOf({ instance, records }, entry, { confirms, isUndoneAbove });
+}
+
 function planLateCompensation(reply: Reply): Plan {
   const { handling, instance, id, entry } = reply;
   const saga = { instance, records: { calls: [], letters: lettersOf(handling, id) } };
   const confirms = `${id.ofStep}:${id.undo}`;
-  const { isUndoneAbove } = handling.work;
   const isKnown = (known: LedgerEntry): boolean =>
     stepHistoryOf(saga, known).undos.some(
       ({ key, outcome }) => key === confirms && outcome === "confirmed",
@@ -122,11 +134,7 @@ function planLateCompensation(reply: Reply): Plan {
   const judged =
     entry &&
     !isKnown(entry) &&
-    judgeLateUndo(
-      stepHistoryOf(saga, entry, { confirms, isUndoneAbove }),
-      entry,
-      saga.records.letters,
-    );
+    judgeLateUndo(confirmedHistoryOf(reply, entry), entry, saga.records.letters);
   if (!entry || !judged) return settled(handling, "ignored");
   // An entry that is undone no longer counts as confirmed, but the replay's own dead letter must record this reply.
   const isAfterSuccess =
@@ -155,6 +163,8 @@ export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
     const evidence = { kind: "undone-after-restart" } as const;
     return reported(reply, { ...key, undo: "undo-unconfirmed" }, { evidence });
   }
+  if (entry && decideStep(confirmedHistoryOf(reply, entry)).isSecondUndo)
+    return reported(reply, key, { evidence: { kind: "undone-twice" } });
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
 }

@@ -4,6 +4,8 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { judgeLateRefusal, judgeLateSuccess } from "../../ledger/late-answers.ts";
+import { isConfirmed } from "../../ledger/ledger-standing.ts";
+import { reports } from "../../ledger/outcome-reports.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { resolveRequestLetter } from "../../ports/saga-work-keys.ts";
@@ -165,7 +167,14 @@ function planAfterStep(reply: Reply): Plan {
     .context;
   const skip = skipAnswersOf(instance.snapshot)?.[id.ofStep];
   const hasResult = isCurrent(instance, id) && Object.hasOwn(results, step) && !skip?.isStepSkipped;
-  if (hasResult || skip?.hasSucceeded) {
+  const unconfirmed = { ...id, undo: "undo-unconfirmed" } as const;
+  const isSupplied = hasResult && findStepCall(instance.snapshot, step)?.reply === "operator";
+  if (isSupplied && event.type !== success && !(entry && isConfirmed(entry)))
+    return reported(reply, unconfirmed, { evidence: { kind: "reply-refused" } });
+  // A success changes the picture if the saga has sent its compensation, or has been told of a refusal.
+  const isNews =
+    isSupplied && event.type === success && (entry?.compensation ?? entry?.deadLetterId);
+  if ((hasResult || skip?.hasSucceeded) && !isNews) {
     const isSame =
       event.type === success &&
       (!hasResult || canonicalJson(event.payload ?? null) === canonicalJson(results[step] ?? null));
@@ -176,7 +185,6 @@ function planAfterStep(reply: Reply): Plan {
       `differs from the reply that completed step '${step}'; check whether '${command}' was applied twice, or reversed`,
     );
   }
-  const unconfirmed = { ...id, undo: "undo-unconfirmed" } as const;
   if (event.type !== success) {
     const judged = judgeLateRefusal(entry);
     // A failure reply resolves the timeout's dead letter. The dead letter of a late success has a different key, so it
@@ -187,6 +195,9 @@ function planAfterStep(reply: Reply): Plan {
   }
   const { saga } = handling.runtime;
   if (saga && findStep(saga, step)?.isReadOnly) return settled(handling, "ignored");
+  // A further copy of the success must not hide that a compensation has been confirmed since the first.
+  if (lettersOf(handling, id).some((one) => !one.resolution && reports(one, "undone-unordered")))
+    return settled(handling, "duplicate");
   // A dead letter keeps its first envelope, so the timeout's dead letter is replaced by a new one that holds this
   // result.
   const replaced = resolveRequestLetter(unconfirmed, "superseded");

@@ -27,8 +27,14 @@ export function reportUnknownOutcome(
   if (step?.isReadOnly) return [];
   const at = env.clock.now().toISOString();
   const { evidence } = outcome;
-  const isAnswer = evidence.kind !== "unconfirmed" && evidence.kind !== "undo-sent";
-  const error = { ...errorOf(ref, step, evidence), at, attempt: facts.attempts, source };
+  const isAnswer = !["unconfirmed", "undo-sent", "unused"].includes(evidence.kind);
+  const error = {
+    ...errorOf(ref, step, evidence),
+    at,
+    attempt: facts.attempts,
+    source,
+    report: evidence.kind,
+  };
   const errors: readonly ErrorRecord[] = [isAnswer ? { ...error, isLateAnswer: true } : error];
   const kind = { source: "effect", reason: "unknown_outcome" } as const;
   const letter = instanceLetter(env, runtime, { ...position, ...facts, ...kind, errors });
@@ -87,7 +93,13 @@ function errorOf(
         "LateSuccess",
         "may have taken effect again: an earlier attempt succeeded after the compensation had started",
       );
+    case "unused":
+      return error(
+        "UnknownOutcome",
+        "was kept for a restart, but the new run went on without it, so its effect may be a duplicate",
+      );
     case "late-refusal":
+    case "reply-refused":
       return error("UnknownOutcome", "was refused after an operator had settled it");
     case "undone-late":
       return error(LATE_COMPENSATION, "is compensated: its service confirmed that late");

@@ -1,6 +1,7 @@
 import { startInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { keptKeysOf } from "../../ledger/kept-keys.ts";
 import { keysToReuse } from "../../ledger/reused-keys.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
@@ -99,8 +100,10 @@ function carriedKeys(
     ([key]) => parseRequestId(key) && !reusedKeys.has(key),
   );
   const undoKeys = [...earlier, ...repeated];
+  const inEffect = keptKeysOf(saga, ledger, records);
   return {
     reused,
+    ...(inEffect.length > 0 && { kept: inEffect }),
     ...(spentUndos.length > 0 && { spentUndos }),
     ...(undoKeys.length > 0 && { undoKeys: Object.fromEntries(undoKeys) }),
     reliesOnOperator: answered.length > 0 || kept.some(({ child }) => child),

@@ -1,5 +1,6 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { EndedGroup } from "../../ledger/kept-keys.ts";
 import type { UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
@@ -37,6 +38,8 @@ export interface CallFacts {
   readonly refusedRef?: string | undefined;
   /** The idempotency keys of the calls that repeat an earlier call, by ref. */
   readonly repeatedKeys?: ReadonlyMap<string, string>;
+  /** The `forEach` whose end led to the step. */
+  readonly endedGroup?: EndedGroup | undefined;
 }
 
 /** How a step changes a saga's tracked calls. */

@@ -2,7 +2,13 @@ import type { Publication, StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { UnknownOutcome } from "../../ledger/outcome-reports.ts";
-import { findStepCall, ownUndoOf, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
+import {
+  findStepCall,
+  hasResult,
+  ownUndoOf,
+  reusedKeysOf,
+  stepCallsOf,
+} from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import {
   buildRequestId,
@@ -111,6 +117,12 @@ function deadlineOf(
       [DEADLINE]: new Date(engineNow() + Math.min(timer.delayMs, SLEEP_MAX_MS)).toISOString(),
     }
   );
+}
+
+/** Whether a step takes a reply as the result of one of the saga's steps. */
+export function takesSuccessReply({ compiled }: MachineRuntime, step: StepResult): boolean {
+  const request = answeredRequest(requestsOf(compiled.chart), step);
+  return request?.isCompensation === false && hasResult(step.snapshot, request.step);
 }
 
 /** The request whose reply caused this step, if any. */

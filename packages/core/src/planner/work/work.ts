@@ -78,6 +78,10 @@ export type EffectOutcome = (
 ) & {
   /** Events that an XState machine's promise or callback actor sent before it finished. */
   readonly sent?: readonly SentEvent[];
+  /** Set if the result of a child saga or a `forEach` rests on an operator's statement. */
+  readonly reliesOnOperator?: true;
+  /** For a `forEach`: the keys of earlier runs that its items have repeated. */
+  readonly repeatedItemKeys?: readonly string[];
 };
 
 /** A work item with the data that was decoded or loaded for it. */

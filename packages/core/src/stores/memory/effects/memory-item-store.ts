@@ -23,7 +23,17 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
         .filter(({ status }) => status !== "waiting")
         .sort((first, second) => first.id - second.id)
         .map(
-          ({ revision, idempotencyKey, call, status, output = "null", errors, deaths, late }) => {
+          ({
+            revision,
+            idempotencyKey,
+            call,
+            status,
+            output = "null",
+            errors,
+            deaths,
+            late,
+            items,
+          }) => {
             const { input, forEach } = JSON.parse(call) as Required<EffectCall>;
             return {
               revision,
@@ -37,6 +47,7 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
               errors,
               deaths,
               late,
+              ...(items?.isSupplied && { isSupplied: true as const }),
             };
           },
         ),

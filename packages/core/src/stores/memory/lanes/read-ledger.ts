@@ -149,6 +149,7 @@ export function findPastLetters(
       const isSent = row.sentOccurrence === row.occurrences;
       const sent = { isSent, sentOccurrence: row.sentOccurrence ?? null };
       const answers = { resolution, earlierAnswers: row.earlierAnswers ?? null };
-      return { id, workKey, source, effectId, errorName, ...sent, ...answers, revision };
+      const report = row.errors.at(-1)?.report ?? null;
+      return { id, workKey, source, effectId, errorName, report, ...sent, ...answers, revision };
     });
 }

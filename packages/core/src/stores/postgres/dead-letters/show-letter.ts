@@ -2,8 +2,11 @@ import { maskLetter } from "../../../dead-letters/letter-display.ts";
 import type { PauseInDoubt } from "../../../dead-letters/reasons.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import { stringifyTagged } from "../../../kernel/json-text.ts";
+import { keyOutcomeOf } from "../../../ledger/key-history.ts";
 import { doubtOf, type StoredPause } from "../../../operations/diagnosis/letter-step.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { isOwnLetter } from "../instances/life-sql.ts";
+import { findKeyCalls } from "../operations/find-past.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { countOpenLetters } from "./count-letters.ts";
@@ -15,7 +18,8 @@ const WAITING_MAX = 1_000;
 const FIND_DETAILS = `
   SELECT d.chart_id AS "chartId", d.seal_key_id AS "sealKeyId", d.archived_at AS "archivedAt",
          d.source, d.event_type AS "eventType", d.fingerprint,
-         (SELECT json_build_object('workKey', d.work_key, 'errors', d.errors, 'deaths', coalesce(e.deaths, 0), 'key', e.idempotency_key)
+         (SELECT json_build_object('workKey', d.work_key, 'errors', d.errors, 'deaths', coalesce(e.deaths, 0), 'key', e.idempotency_key,
+                                   'machineId', d.consumer, 'subject', d.subject)
           FROM (SELECT) one LEFT JOIN sagascope.effect e ON e.id = d.effect_id WHERE d.reason = 'paused') AS pause,
          (SELECT s.event FROM sagascope.subscription s
           WHERE s.topic = d.topic AND s.type = d.event_type AND s.sink = d.consumer) AS event,
@@ -52,12 +56,14 @@ export interface LetterDetails {
 export async function findLetterDetails(sql: Sql, id: string): Promise<LetterDetails | undefined> {
   type Row = Omit<LetterDetails, "openOfCause"> &
     Pick<LetterView, "source" | "eventType" | "fingerprint"> & {
-      readonly pause: StoredPause | null;
+      readonly pause: (StoredPause & InstanceKey) | null;
     };
   const [row] = await sql.query<Row>("find details of dead letter", FIND_DETAILS, [id]);
   if (row === undefined) return undefined;
   const { source, eventType, fingerprint, pause, ...details } = row;
-  const inDoubt = pause && doubtOf(pause);
+  const doubt = pause && doubtOf(pause);
+  const calls = pause && doubt?.kind === "call" ? await findKeyCalls(sql, pause, [doubt.key]) : [];
+  const inDoubt = !keyOutcomeOf(calls).isRefused && doubt;
   return {
     ...details,
     ...(inDoubt && { inDoubt }),

@@ -9,7 +9,9 @@ const FIND_PROGRESS = "SELECT status, token::text, items FROM sagascope.effect W
 const FIND_CALL = "SELECT sagascope.whole(call) AS call FROM sagascope.effect WHERE id = $1";
 
 const LIST_ITEMS = `
-  SELECT revision, idempotency_key, sagascope.whole(call) AS call, status, output, errors, deaths, late FROM sagascope.effect
+  SELECT revision, idempotency_key, sagascope.whole(call) AS call, status, output, errors, deaths, late,
+         items -> 'isSupplied' IS NOT NULL AS is_supplied
+  FROM sagascope.effect
   WHERE machine_id = $1 AND subject = $2 AND kind = 'invoke' AND starts_with(ref, $3 || '[') AND status <> 'waiting'
   ORDER BY id`;
 
@@ -22,6 +24,7 @@ interface ItemRow {
   readonly errors: readonly ErrorRecord[];
   readonly deaths: number;
   readonly late: JsonObject | null;
+  readonly is_supplied: boolean;
 }
 
 export function postgresItemStore(sql: Sql): ItemStore {
@@ -45,7 +48,17 @@ export function postgresItemStore(sql: Sql): ItemStore {
     async listItems({ machineId, subject }, ref) {
       const rows = await sql.query<ItemRow>("list items", LIST_ITEMS, [machineId, subject, ref]);
       return rows.map(
-        ({ revision, idempotency_key, call, status, output, errors, deaths, late }) => ({
+        ({
+          revision,
+          idempotency_key,
+          call,
+          status,
+          output,
+          errors,
+          deaths,
+          late,
+          is_supplied,
+        }) => ({
           revision,
           idempotencyKey: idempotency_key,
           groupId: call.forEach.groupId,
@@ -57,6 +70,7 @@ export function postgresItemStore(sql: Sql): ItemStore {
           errors,
           deaths,
           late: late ?? undefined,
+          ...(is_supplied && { isSupplied: true as const }),
         }),
       );
     },

@@ -73,6 +73,7 @@ type KeyCallRow = PastCallRow & { readonly output: string | null };
 const LETTERS = `
   SELECT l.id, l.work_key AS "workKey", l.source, l.revision, l.effect_id::text AS "effectId",
          CASE WHEN l.source = 'state' OR l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'name' END AS "errorName",
+         CASE WHEN l.reason = 'unknown_outcome' THEN l.errors -> -1 ->> 'report' END AS report,
          (l.sent_occurrence = l.occurrences) IS TRUE AS "isSent", l.sent_occurrence AS "sentOccurrence", l.earlier_answers AS "earlierAnswers",
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l

@@ -127,6 +127,7 @@ export async function readSubjectFacts(
     effectId: letter.effectId ?? undefined,
     revision: letter.revision ?? undefined,
     reason: letter.reason ?? undefined,
+    isRetrying: letter.isRetrying || undefined,
     lastSeenAt: new Date(letter.lastSeenAt),
   }));
   const isSaga = (at: Position): boolean => {

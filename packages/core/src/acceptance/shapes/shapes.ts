@@ -1,0 +1,95 @@
+// One order, with its charge written in each shape that a step can have.
+
+import type { MachineDefinition } from "../../projects/project.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
+
+/** The shapes of the charge, from the order down. All but the last part run a child saga. */
+export const SHAPES = [
+  "call",
+  "conditional",
+  "branch",
+  "item",
+  "request",
+  "child call",
+  "child item",
+  "child request",
+  "item call",
+  "child child call",
+] as const;
+
+export type Shape = (typeof SHAPES)[number];
+
+/** The versions of the order. `moved` charges before the approval, and `free` does not charge. */
+export const VERSIONS = ["usual", "moved", "free"] as const;
+
+export type Version = (typeof VERSIONS)[number];
+
+/** The options of the steps. Their types depend on the order of the steps, which varies. */
+export interface Steps {
+  readonly call: object;
+  readonly request: object;
+  readonly wallet: object;
+  readonly ship: object;
+  /** Given if the card is charged in only some runs. */
+  readonly isDue: (() => boolean) | undefined;
+  /** What `isDue` last returned. */
+  readonly wasDue: () => boolean;
+}
+
+type Builder = { machine(): MachineDefinition } & {
+  readonly [Method in "step" | "forEach" | "request" | "parallel" | "waitFor"]: (
+    name: string,
+    options: object,
+  ) => Builder;
+};
+
+function builderOf(id: string, version = "usual"): Builder {
+  return sagaBuilder(id, { version }) as unknown as Builder;
+}
+
+export function innermostOf(shape: Shape): string {
+  return shape.split(" ").at(-1) ?? shape;
+}
+
+/** The order's versions, and its child sagas from the outermost to the innermost. */
+export function machinesOf(shape: Shape, steps: Steps) {
+  const { call, request, isDue } = steps;
+  const children: MachineDefinition[] = [];
+
+  function chargeOf([part, ...inner]: readonly string[]): (saga: Builder) => Builder {
+    // The innermost step decides whether the card is charged.
+    const isLast = inner.length === 0;
+    const when = isLast && (isDue ?? (part === "conditional" && (() => true)));
+    const condition = when ? { when } : {};
+    let options = call;
+    if (!isLast) {
+      const child = chargeOf(inner)(builderOf(`payment${inner.length}`)).machine();
+      children.unshift(child);
+      options = { invoke: child, input: () => ({}) };
+    }
+    const items = () => (when && !when() ? [] : ["card"]);
+    const quote = { invoke: async () => 1, readOnly: true };
+    return (saga) => {
+      if (part === "request") return saga.request("charge", { ...request, ...condition });
+      if (part === "item") return saga.forEach("charge", { ...options, items });
+      if (part !== "branch") return saga.step("charge", { ...options, ...condition });
+      return saga.parallel("pay", { charge: { ...options, ...condition }, quote });
+    };
+  }
+
+  const charge = chargeOf(shape.split(" "));
+  const approve = (saga: Builder) => saga.waitFor("approval", { event: "APPROVE" });
+  const beginnings: Record<Version, (saga: Builder) => Builder> = {
+    usual: (saga) => charge(approve(saga)),
+    moved: (saga) => approve(charge(saga)),
+    free: approve,
+  };
+  const orderOf = (version: Version): MachineDefinition =>
+    beginnings[version](builderOf("order", version))
+      .step("wallet", { ...steps.wallet, when: () => !steps.wasDue() })
+      .waitFor("packing", { event: "PACK" })
+      .step("ship", steps.ship)
+      .waitFor("delivery", { event: "DELIVER", rejectEvent: "RETURN" })
+      .machine();
+  return { orderOf, children };
+}
