@@ -1,7 +1,7 @@
 import { readLine } from "../dispatcher/batches/read-line.ts";
 import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
-import { keyOutcomeOf } from "../ledger/key-history.ts";
+import { findKeyHistory, keyOutcomeOf } from "../ledger/key-history.ts";
 import { isAnswered } from "../ledger/key-statements.ts";
 import {
   judgeFinding,
@@ -150,9 +150,21 @@ async function outcomeOfRefusal(
   entry: LedgerEntry | undefined,
 ): Promise<UnknownOutcome | undefined> {
   const judged = judgeLateRefusal(entry);
-  if (judged === undefined || (judged.resolution && entry?.declared !== "applied"))
-    return undefined;
-  return { call: await asFirstAttempt(lanes, effect), evidence: judged.evidence };
+  const isContradiction = judged
+    ? judged.resolution === undefined || entry?.declared === "applied"
+    : entry?.state === "refused" && (await wasAnsweredAsApplied(lanes, effect));
+  if (!isContradiction) return undefined;
+  return { call: await asFirstAttempt(lanes, effect), evidence: { kind: "late-refusal" } };
+}
+
+/** The ledger shows a refusal as soon as it is recorded, in place of the answer that it contradicts. */
+async function wasAnsweredAsApplied(
+  lanes: LateSuccessDependencies["lanes"],
+  effect: EffectRecord,
+): Promise<boolean> {
+  const history = findKeyHistory(await readStepRecords(lanes, effect), effect.idempotencyKey);
+  const latest = history?.statements.findLast((one) => one.kind === "answer");
+  return latest !== undefined && latest.answer !== "no-effect";
 }
 
 /** A saga's step, with the ledger entry of the key that has succeeded. */

@@ -112,14 +112,17 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
       expect(await shop.operate({ kind: "restart" })).toMatchObject({ refusals: [] });
     });
 
-    it("is reported if it is refused after the answer kept", async () => {
-      const { bank, charge } = createSlowBank();
-      const shop = await open(bank, sagaBuilder("order").step("charge", charge).machine());
-      await shop.pass(14 * DAY_MS);
-      await shop.onLetter("resolve", "kept");
-      await shop.finish("refused");
-      expect((await shop.diagnose())?.summary).toContain("was refused after an operator");
-    });
+    it.each(["kept", "undone"] as const)(
+      "is reported if it is refused after the answer %s",
+      async (answer) => {
+        const { bank, charge } = createSlowBank();
+        const shop = await open(bank, sagaBuilder("order").step("charge", charge).machine());
+        await shop.pass(14 * DAY_MS);
+        await shop.onLetter("resolve", answer);
+        await shop.finish("refused");
+        expect((await shop.diagnose())?.summary).toContain("was refused after an operator");
+      },
+    );
   });
 
   it("terminating a saga warns of its pending call", async () => {

@@ -110,7 +110,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
         await shop.accept();
         await shop.finish("refused");
         await shop.cancel();
-        expect(await shop.advice()).toEqual(["resume", "lookup", "skip"]);
+        expect(await shop.advice()).toEqual(["resume"]);
         await shop.operate({ kind: "resume" });
         expect([await shop.state(), await shop.letters()]).toEqual(["failed", []]);
         expect(await shop.entry()).toMatchObject({ state: "refused" });

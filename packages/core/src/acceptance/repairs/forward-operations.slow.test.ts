@@ -69,7 +69,11 @@ describe("an operator of a saga with a pivot", () => {
   });
 
   it.each([
-    ["email", "ship", { refusals: [], warnings: [] }],
+    [
+      "email",
+      "ship",
+      { refusals: [], warnings: [expect.stringContaining("'invoice' has not run")] },
+    ],
     ["email", "email", { refusals: including("passed its pivot") }],
     ["email", "none", { refusals: [], warnings: including("will compensate") }],
     ["ship", "ship", { refusals: [] }],

@@ -55,12 +55,13 @@ function undoOf(
   const mayBeStored = wasOpen && !isLate && isRepeatedAfterStep(calls, own);
   const order = orderOf(calls, own, history);
   const [confirmedAtMs = 0] = own.flatMap(({ lateResponsesAtMs = [] }) => lateResponsesAtMs);
+  const isCrossed = !own[0]?.replays && countLateResponses(calls, confirmedAtMs) > 0;
   return {
     key,
     outcome: isConfirmed ? "confirmed" : unconfirmed,
     order: isKeptSince ? "before" : order === "unknown" && mayBeStored ? "overtaken" : order,
     isLate,
-    ...(countLateResponses(calls, confirmedAtMs) > 0 && { isCrossed: true }),
+    ...(isCrossed && { isCrossed }),
   };
 }
 

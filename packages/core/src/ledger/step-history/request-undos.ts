@@ -45,10 +45,10 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
   const isInUse = hasResult(snapshot, entry.step) || (status === "active" && entry.isPending);
   const isRefused = !hasSucceededLate && letters.some((one) => reports(one, "reply-refused"));
   return {
-    undos: sent.map((one, at) => ({
+    undos: sent.map((one) => ({
       ...one,
       order: orderOf(one),
-      ...(isCrossed && at === 0 && { isCrossed }),
+      ...(isCrossed && own.some(hasKey(one.key)) && { isCrossed }),
     })),
     isRefused: isRefused && kept === undefined,
     isReliedOn:

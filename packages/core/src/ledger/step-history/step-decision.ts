@@ -21,7 +21,7 @@ export interface Undo {
   readonly order: "after" | "unknown" | "overtaken" | "before";
   /** Set if it was confirmed only after nothing waited for it, and so possibly after a later key was sent. */
   readonly isLate?: boolean;
-  /** Set if it was confirmed late, and only after the step's own late success. It has then probably undone the step. */
+  /** Set if the saga itself sent it, and it was confirmed late, after the step's own late success. It has then probably undone the step. */
   readonly isCrossed?: boolean;
 }
 
