@@ -23,6 +23,7 @@ describe("random families in memory", () => {
     ["no answer is true of a child, so its dead letter is resolved without one", 1_798_817_565],
     ["no answer is true of a child, so its compensation is skipped without one", 1_798_878_780],
     ["a machine's resume completes its saga on a stored result", 1_798_877_522],
+    ["a machine's resume fails its saga again at a lookup, without a request", 1_798_964_482],
   ])("the books and the advice are right if %s", async (_, seed) => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);

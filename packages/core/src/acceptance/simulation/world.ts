@@ -64,6 +64,8 @@ export interface Report {
   readonly letters: readonly Letter[];
   readonly entries: readonly Entry[];
   readonly requests: readonly Request[];
+  /** How many lookups the providers have received. */
+  readonly lookupCount: number;
   readonly children: readonly Report[];
 }
 
@@ -116,6 +118,7 @@ export async function readReports(
     ).length,
     entries: entries.filter((entry) => entry.order === order),
     requests: providers.requests.filter((request) => request.order === order),
+    lookupCount: providers.lookups.filter((lookup) => lookup.order === order).length,
     children: await Promise.all(orders.filter(({ parent }) => parent?.order === order).map(read)),
   });
   return Promise.all(wanted.map(read));

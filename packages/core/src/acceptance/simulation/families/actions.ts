@@ -51,6 +51,8 @@ export interface Taken extends Action {
   restartsChild: boolean;
   /** How many requests the providers had received from its family. */
   readonly requestCount: number;
+  /** The same for lookups. */
+  readonly lookupCount: number;
   commandId?: string;
   /** What has happened between its plan and its commit. */
   crossedBy?: "late answer" | "second operator";

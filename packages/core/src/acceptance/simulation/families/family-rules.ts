@@ -226,14 +226,23 @@ function* noDuplicateRemains(root: Report, taken: readonly Taken[]): Iterable<st
       yield `${id} and ${earlier.id} are both in effect`;
 }
 
-/** Require a machine's advised resume to reach a provider, if its dry run said that it restarts the failed saga. */
+/**
+ * Require a machine's advised resume to reach a provider, if its dry run said that it restarts the failed saga. A lookup
+ * counts, because a step that reuses a key may have to ask first, and sends nothing if that lookup fails.
+ */
 export function* resumeRestartsChild(root: Report, taken: readonly Taken[]): Iterable<string> {
   // A saga can also complete on the stored results of late successes.
   if (root.children.every(({ result }) => result === "completed")) return;
-  const total = membersOf(root).flatMap(({ requests }) => requests).length;
-  for (const { name, order, restartsChild, requestCount } of taken)
-    if (name === "advised resume" && order.saga.isXState && restartsChild && requestCount === total)
+  const members = membersOf(root);
+  const requestTotal = members.flatMap(({ requests }) => requests).length;
+  const lookupTotal = members.reduce((sum, { lookupCount }) => sum + lookupCount, 0);
+  for (const [at, { name, order, restartsChild, requestCount, lookupCount }] of taken.entries()) {
+    if (name !== "advised resume" || !order.saga.isXState || !restartsChild) continue;
+    // An operator's lookup does not show that the saga has run.
+    const byOperator = taken.slice(at).find(({ command }) => command.kind === "lookup");
+    if (requestCount === requestTotal && lookupCount === (byOperator?.lookupCount ?? lookupTotal))
       yield "its resume did not run the failed saga again";
+  }
 }
 
 /** Whether every saga of the family has ended, has finished compensating, and has no open dead letter. */

@@ -69,6 +69,7 @@ export async function playTurn(
         wasWarned: report.checks.some(({ code }) => code === "open_request"),
         restartsChild: restartsChild(report),
         requestCount: world.providers.requests.filter(({ order }) => rootOf(order) === root).length,
+        lookupCount: world.providers.lookups.filter(({ order }) => rootOf(order) === root).length,
       };
       taken.push(one);
       const meanwhile = cross?.(one);
