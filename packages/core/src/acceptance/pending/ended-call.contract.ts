@@ -112,6 +112,26 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
       expect(await shop.operate({ kind: "restart" })).toMatchObject({ refusals: [] });
     });
 
+    it.each([
+      ["applied", { hasSucceeded: true }, ["unknown_outcome"]],
+      ["refused", { state: "refused" }, []],
+    ] as const)(
+      "keeps the finding '%s' of a lookup that is in flight when the saga is terminated",
+      async (status, entry, letters) => {
+        const { bank, ...shop } = await expire(false);
+        const answer = new Promise<() => void>((onAsked) => {
+          bank.onLookup = () => new Promise<void>((resolve) => onAsked(resolve));
+        });
+        bank.finish(status);
+        await shop.wake();
+        expect(await shop.operate({ kind: "cancel" })).toMatchObject({ outcome: "processed" });
+        (await answer)();
+        await shop.pass(1_000);
+        expect(await shop.entry()).toMatchObject(entry);
+        expect(await shop.letters()).toEqual(letters);
+      },
+    );
+
     it.each(["kept", "undone"] as const)(
       "is reported if it is refused after the answer %s",
       async (answer) => {

@@ -8,6 +8,7 @@ import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { endedCallContract } from "./ended-call.contract.ts";
 import { followUpContract } from "./follow-up.contract.ts";
+import { repairedStepContract } from "./repaired-step.contract.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
 
@@ -33,6 +34,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
 
   followUpContract(openBackend);
   endedCallContract(openBackend);
+  repairedStepContract(openBackend);
 
   describe("a pending call", () => {
     it.each([
