@@ -72,7 +72,7 @@ export function repairedStepContract(openBackend: () => Promise<Backend>): void 
     });
 
     it("that is being retried offers no replay of its dead letter", async () => {
-      const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 10_000, jitter: false });
+      const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 10_000, jitter: "none" });
       const shop = await open((saga) =>
         saga.step("charge", { invoke: lost, retry, pauseOn: "any-error" }),
       );
