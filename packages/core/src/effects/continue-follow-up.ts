@@ -7,6 +7,7 @@ import type { Found } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
+import { StateLeftError } from "./errors.ts";
 import { type GuardedAttempt, stillPending } from "./guard-key.ts";
 import type { StillPending } from "./pending-calls.ts";
 import { recordLateAnswer } from "./record-late.ts";
@@ -28,8 +29,11 @@ export async function continueFollowUp(
     signal,
     async () => (await deps.lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [],
   );
-  if (control.reason !== undefined) return { kind: "failed", error: control.reason };
   const { hasSucceeded, isRefused } = keyOutcomeOf(calls);
+  const isNews = !hasSucceeded && !isRefused && ["applied", "refused"].includes(reply.found);
+  // If an operator has stopped the follow-up during this lookup, no other will find the provider's decision.
+  if (control.reason !== undefined && !(isNews && control.reason instanceof StateLeftError))
+    return { kind: "failed", error: control.reason };
   if (hasSucceeded) {
     // After a crash or a stop, the stored success may be this follow-up's own, and still unreported.
     if (wasInterrupted(effect) && !calls.some(isAnswered)) {

@@ -118,7 +118,14 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
     ] as const)(
       "keeps the finding '%s' of a lookup that is in flight when the saga is terminated",
       async (status, entry, letters) => {
-        const { bank, ...shop } = await expire(false);
+        const { bank, charge } = createSlowBank();
+        // Rounds must not wait for the lookup.
+        const sleepers = { count: () => Number.POSITIVE_INFINITY, onSleep: () => undefined };
+        const order = sagaBuilder("order").step("charge", { ...charge, compensate: done });
+        const shop = await openShop({ ...(await openBackend()), sleepers }, order.machine());
+        await shop.start();
+        await shop.pass(14 * DAY_MS);
+        await shop.onLetter("resolve", "no-effect");
         const answer = new Promise<() => void>((onAsked) => {
           bank.onLookup = () => new Promise<void>((resolve) => onAsked(resolve));
         });
