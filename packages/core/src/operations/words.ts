@@ -106,14 +106,14 @@ const ACTIONS = {
   replay: {
     label: "Replay",
     verb: "Replay 1 dead letter",
-    description: "Delivers the original event again, with the same id.",
+    description: "Delivers the event again with the same id, or its latest edit.",
     onStep: ["replay the dead letter", "replaying the dead letter"],
     inBulk: ["Replay {dead letter}", "processed"],
   },
   resend: {
     label: "Replay",
     verb: "Replay 1 dead letter",
-    description: "Sends the original bytes. A second replay would send them again.",
+    description: "Sends the message, or its latest edit. A second replay would send it again.",
   },
   edit: { label: "Edit and replay", verb: "Replay 1 edited dead letter" },
   "retry-call": {

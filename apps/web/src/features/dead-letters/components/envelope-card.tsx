@@ -20,7 +20,11 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
   const [isUnsealing, setIsUnsealing] = useState(false);
   const [version, setVersion] = useState<Version>("original");
   const { edited, envelopeBytes, snapshot, revision, source } = letter;
-  const envelope = edited && version === "edited" ? edited.envelope : letter.envelope;
+  const [envelope, masks] =
+    edited && version === "edited"
+      ? [edited.envelope, edited.redactedPaths.length]
+      : [letter.envelope, letter.redacted];
+  // Unsealing covers both versions.
   const redacted = letter.redacted + (edited?.redactedPaths.length ?? 0);
   const isRaw = isBrokerMessage(letter);
   const title = isRaw ? "Message" : "Envelope";
@@ -30,7 +34,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
         title={title}
         sub={envelope === null || isRaw || edited ? undefined : formatBytes(envelopeBytes)}
       >
-        {redacted > 0 && <Redacted count={redacted} />}
+        {masks > 0 && <Redacted count={masks} />}
         {redacted > 0 && mayUnseal && letter.sealKeyId !== null && (
           <Button size="sm" kind="ghost" onClick={() => setIsUnsealing(true)}>
             Unseal…

@@ -175,7 +175,9 @@ export function ReplayCard({
                   <p className="text-12 text-ink-2">
                     {original
                       ? "Sends the original, and discards the edits."
-                      : "Sends the message with its edits."}
+                      : letter.edits.every(({ isStored }) => isStored)
+                        ? "Sends the message with its edits."
+                        : "Sends the last edit only if it can be recovered. Read the dry run."}
                   </p>
                 </>
               ) : (
