@@ -123,6 +123,10 @@ const ACTIONS = {
     inBulk: ["Retry {call}", "retried"],
   },
   "retry-step": { label: "Retry the step", onStep: ["retry {step}", "retrying {step}"] },
+  "take-refusal": {
+    label: "Resume with the refusal",
+    onStep: ["fail {step} as refused", "failing {step} as refused"],
+  },
   "retry-undo": {
     label: "Retry the compensation",
     description: "Runs the compensation again, so fix the cause first. Any remaining ones follow.",

@@ -49,7 +49,8 @@ function Brief(props: {
   const [isOpen, setIsOpen] = useState(false);
   const verdict = changedVerdict(report) ?? verdictOf(report);
   const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
-  const first = calls ? `Calls ${calls}.` : "Makes no call of its own.";
+  const isCalling = calls !== "" && kind !== "take-refusal";
+  const first = isCalling ? `Calls ${calls}.` : "Makes no call of its own.";
   // The report covers one transition of one saga.
   const movesSaga = "kind" in report && report.kind !== "retry";
   const next = movesSaga

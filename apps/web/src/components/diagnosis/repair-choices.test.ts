@@ -168,3 +168,10 @@ it("does not ask whether a step took effect if only the transition after it fail
     "Continue with its result",
   ]);
 });
+
+it("does not call the resume of a refused step a retry", () => {
+  const cause = causeOf({ kind: "stopped", isPaused: true, isRefusedSince: true }, act("resume"));
+  expect(choicesOf(cause)).toMatchObject([
+    { label: "Resume with the refusal", effect: "fail pay as refused" },
+  ]);
+});

@@ -234,6 +234,7 @@ function wordsOf(
     case "abandon-pivot":
       return [kind, "No, cancel and compensate"];
     case "resume":
+      if (isRefusedStep(problem)) return ["take-refusal"];
       return [
         problem.isCompensation ? "retry-undo" : "retry-step",
         isQuestion && "No, or not sure: retry with the same key",
@@ -242,6 +243,11 @@ function wordsOf(
       kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over";
       return undefined;
   }
+}
+
+/** Whether a provider has refused a step since it paused, which outdates the error that it paused on. */
+export function isRefusedStep(problem: DiagnosedCause["problem"]): boolean {
+  return problem.kind === "stopped" && problem.isRefusedSince === true && !problem.isCompensation;
 }
 
 function undoLabelOf({ compensation, isDuplicate }: ProblemOf<"unknown-outcome">): string {

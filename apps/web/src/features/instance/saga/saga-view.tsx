@@ -1,5 +1,6 @@
 import { useRef } from "react";
 import { statedErrorsOf } from "@/components/diagnosis/cause-words.ts";
+import { isRefusedStep } from "@/components/diagnosis/repair-choices.ts";
 import { SagaDiagram } from "@/components/saga/saga-diagram.tsx";
 import { marksOfRun } from "@/components/saga/step-marks.ts";
 import { useSagaRun } from "@/components/saga/use-saga-run.ts";
@@ -59,6 +60,11 @@ function Run({ run, children, ...found }: SagaViewProps & { readonly run: SagaRu
             run={run}
             open={open}
             onToggle={toggle}
+            refusedSteps={
+              found.diagnosis?.causes.flatMap(({ problem }) =>
+                isRefusedStep(problem) ? problem.step : [],
+              ) ?? []
+            }
             statedErrors={found.diagnosis?.causes.flatMap(statedErrorsOf) ?? []}
           />
         </div>

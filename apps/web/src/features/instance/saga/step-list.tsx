@@ -46,6 +46,8 @@ interface StepListProps {
   readonly run: SagaRun;
   readonly open: string | undefined;
   readonly onToggle: (step: string) => void;
+  /** The paused steps whose refusal the diagnosis shows, in place of their errors. */
+  readonly refusedSteps: readonly (string | undefined)[];
   /** The errors that the diagnosis shows, which no row repeats. */
   readonly statedErrors: readonly string[];
 }
@@ -99,7 +101,9 @@ function StepRow(props: RowsProps & { readonly step: StepRun }) {
   // A child's rows show its errors, which the parent only quotes.
   const isQuoting = step.children?.some((child) => child.instance && child.hasProblem);
   const isStated = (error: string): boolean =>
-    isQuoting === true || props.statedErrors.some((one) => error.startsWith(one));
+    isQuoting === true ||
+    props.refusedSteps.includes(name) ||
+    props.statedErrors.some((one) => error.startsWith(one));
   const isBare = effects.length === 0 && step.spans.length === 0;
   return (
     <li className="border-t border-line">
