@@ -65,6 +65,45 @@ async function restartBeforeRefund(kind: string, isConfirmed: boolean) {
   return { ...shop, bank, land, timeOut, refundKeys };
 }
 
+describe.each([
+  ["after", true],
+  ["without", false],
+])(
+  "a replayed request's refund, sent %s the charge's confirmation, that is refused after a restart",
+  (_, isConfirmed) => {
+    async function refuseRefund() {
+      const shop = await restartBeforeRefund("request", isConfirmed);
+      shop.bank.faults.set("undo charge", "refused");
+      await shop.land("replayed refund");
+      shop.bank.faults.delete("undo charge");
+      return shop;
+    }
+
+    it("leaves the answer 'kept' in place, so that the order ships without a dead letter", async () => {
+      const { bank, land, summary } = await refuseRefund();
+      bank.faults.clear();
+      await land("repeated charge");
+      expect(bank.books()).toHaveLength(2);
+      expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
+    });
+
+    it("does not ask for another refund once the saga's own has succeeded", async () => {
+      const { bank, land, summary } = await refuseRefund();
+      await land("repeated charge", "own refund");
+      expect(bank.books()).toEqual([]);
+      expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
+    });
+
+    it("stops the saga if its own refund is refused too", async () => {
+      const { bank, land, summary } = await refuseRefund();
+      bank.faults.set("undo charge", "refused");
+      await land("repeated charge", "own refund");
+      expect(bank.books()).toHaveLength(1);
+      expect(await summary()).toMatchObject({ state: "compensationFailed" });
+    });
+  },
+);
+
 describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind) => {
   describe.each([
     ["after", true],

@@ -4,7 +4,7 @@ import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { wasUndoneThroughLetter } from "../../ledger/step-history/undone-by-hand.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { findStepCall, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import {
@@ -150,6 +150,9 @@ function planLateCompensation(reply: Reply): Plan {
 export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   const { handling, instance, request, event, entry } = reply;
   if (event.type !== request.success) {
+    // The refusal agrees with the answer that the restart relied on, and the new run compensates the step itself if it fails.
+    if (findReplayBeforeRestart(reply)?.resolution === ANSWER_RESOLUTIONS.kept)
+      return settled(handling, "ignored");
     const why = `${request.service} replied '${event.type}' to '${request.command}'`;
     return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
   }
