@@ -162,6 +162,7 @@ export {
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
 export { letterIdsOf, mainSubjectsOf, type Story } from "./operations/story/story.ts";
+export { isNamesake } from "./operations/story/story-members.ts";
 export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";

@@ -39,6 +39,31 @@ export function publicationsOf(chart: Chart): PublicationSpec[] {
   return [...declared, ...emitted];
 }
 
+/** A transition, with the states that it enters. */
+export interface TakenTransition {
+  readonly from: string;
+  readonly event: string;
+  readonly entered: readonly string[];
+}
+
+/** The path of the state that declares a publication; empty for the root. */
+export function declaringPathOf(chart: Pick<Chart, "id">, { from }: PublicationSpec): string {
+  return from.slice(chart.id.length + 1);
+}
+
+/** Whether a transition may make a publication. Any may, if the chart does not say where its type is emitted. */
+export function mayPublish(
+  chart: Pick<Chart, "id">,
+  publication: PublicationSpec,
+  { from, event, entered }: TakenTransition,
+): boolean {
+  const path = declaringPathOf(chart, publication);
+  if (publication.event !== null) return path === from && publication.event === event;
+  if (entered.includes(path)) return true;
+  // An emit without an event is a state's entry or exit action.
+  return publication.source === "transition" && (path === "" || path === from);
+}
+
 function statePublication(chart: Chart, state: IndexedState): PublicationSpec[] {
   if (state.state.tags?.includes(PUBLISH_TAG) !== true) return [];
   return [

@@ -1,5 +1,5 @@
 import type { Chart } from "../charts/chart.ts";
-import { type ChartGraph, chartGraph } from "../charts/graph.ts";
+import { chartGraph } from "../charts/graph.ts";
 import { publicationsOf } from "../charts/publications.ts";
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import { directTopicOf } from "../projects/names.ts";
@@ -7,7 +7,7 @@ import { acceptsEvent } from "../sagas/accepts-event.ts";
 import { childSagasOf } from "../sagas/chart-children.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { findCycles } from "./find-cycles.ts";
-import { type Response, responseTo } from "./responses.ts";
+import { type PublishingGraph, type Response, responseTo } from "./responses.ts";
 
 /** A machine's chart and outbound topic. */
 export interface ChoreographyMachine {
@@ -96,7 +96,12 @@ export function choreographyOf(project: {
   readonly observers?: readonly ChoreographyObserver[];
 }): Choreography {
   const machines = new Map(project.machines.map((machine) => [machine.chart.id, machine]));
-  const graphs = new Map(project.machines.map(({ chart }) => [chart.id, chartGraph(chart)]));
+  const graphs = new Map(
+    project.machines.map(({ chart }) => [
+      chart.id,
+      { ...chartGraph(chart), publications: publicationsOf(chart) },
+    ]),
+  );
   const routes = project.routes.filter(({ machine }) => machines.has(machine));
   const published = project.machines.flatMap(({ chart, topic }) =>
     [...new Set(publicationsOf(chart).map(({ type }) => type))].map((type) => ({
@@ -208,7 +213,7 @@ function cyclesOf(hops: readonly Hop[]): readonly ChoreographyCycle[] {
 function hopOf(
   route: ChoreographyRoute,
   machines: ReadonlyMap<string, ChoreographyMachine>,
-  graphs: ReadonlyMap<string, ChartGraph>,
+  graphs: ReadonlyMap<string, PublishingGraph>,
 ): Hop {
   const event = eventOf(route);
   return {
@@ -219,8 +224,18 @@ function hopOf(
   };
 }
 
-function graphOf(graphs: ReadonlyMap<string, ChartGraph>, route: ChoreographyRoute): ChartGraph {
-  return graphs.get(route.machine) ?? { id: route.machine, states: [], transitions: [] };
+function graphOf(
+  graphs: ReadonlyMap<string, PublishingGraph>,
+  route: ChoreographyRoute,
+): PublishingGraph {
+  return (
+    graphs.get(route.machine) ?? {
+      id: route.machine,
+      states: [],
+      transitions: [],
+      publications: [],
+    }
+  );
 }
 
 function linkOf(from: string, route: ChoreographyRoute): ChoreographyLink {

@@ -1,7 +1,6 @@
 import type { ChartGraph, GraphState, GraphTransition } from "../charts/graph.ts";
-import { transitionEventType } from "../charts/graph.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
-import { PUBLISH_TAG } from "../charts/publish-declaration.ts";
+import { mayPublish, type PublicationSpec } from "../charts/publications.ts";
 
 /** How a machine may respond to an event, according to its chart. */
 export interface Response {
@@ -14,13 +13,18 @@ export interface Response {
   readonly repeats: boolean;
 }
 
+/** A chart's graph, with everything that the chart publishes. */
+export interface PublishingGraph extends ChartGraph {
+  readonly publications: readonly PublicationSpec[];
+}
+
 /** Derive a machine's response from its chart. Guards are assumed to pass, so every possible path counts. */
-export function responseTo(graph: ChartGraph, event: string): Response {
+export function responseTo(graph: PublishingGraph, event: string): Response {
   const first = graph.transitions.filter((transition) => handlesEvent(transition, event));
   const before = withFollowers(graph, first, ({ kind }) => kind !== "event");
   const ever = withFollowers(graph, first, () => true);
   return {
-    publishes: [...new Set(before.flatMap((transition) => publicationsOf(graph, transition)))],
+    publishes: [...new Set(before.flatMap((transition) => typesOf(graph, transition)))],
     repeats: enteredBy(graph, ever).some((state) => first.some(({ from }) => from === state.path)),
   };
 }
@@ -79,12 +83,10 @@ function isDefaultWithin(graph: ChartGraph, path: string, ancestor: string): boo
   return byDefault && isDefaultWithin(graph, state.parent, ancestor);
 }
 
-function publicationsOf(graph: ChartGraph, transition: GraphTransition): readonly string[] {
-  const announced = transition.publishes === undefined ? [] : [transition.publishes.type];
-  const tagged = enteredBy(graph, [transition])
-    .filter(({ tags }) => tags.includes(PUBLISH_TAG))
-    .map(({ path }) => transitionEventType(graph.id, path));
-  return transition.to.length === 0 ? announced : [...announced, ...tagged];
+function typesOf(graph: PublishingGraph, transition: GraphTransition): readonly string[] {
+  const entered = transition.to.length === 0 ? [] : enteredBy(graph, [transition]);
+  const taken = { ...transition, entered: entered.map(({ path }) => path) };
+  return graph.publications.filter((one) => mayPublish(graph, one, taken)).map(({ type }) => type);
 }
 
 function handlesEvent({ kind, event: pattern }: GraphTransition, event: string): boolean {

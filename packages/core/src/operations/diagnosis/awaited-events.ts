@@ -1,11 +1,17 @@
 import type { Chart } from "../../charts/chart.ts";
-import { type ChartGraph, chartGraph, transitionEventType } from "../../charts/graph.ts";
+import { type ChartGraph, chartGraph } from "../../charts/graph.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
-import { PUBLISH_TAG } from "../../charts/publish-declaration.ts";
-import { reachabilityOf } from "../../charts/reachability.ts";
+import {
+  declaringPathOf,
+  mayPublish,
+  type PublicationSpec,
+  publicationsOf,
+} from "../../charts/publications.ts";
+import { type NextTransition, reachabilityOf } from "../../charts/reachability.ts";
 import type { InstanceFacts, RouteFacts } from "./subject-facts.ts";
 
 const graphs = new WeakMap<Chart, ChartGraph>();
+const publications = new WeakMap<Chart, readonly PublicationSpec[]>();
 
 /** A chart's graph, cached. */
 export function graphOf(chart: Chart): ChartGraph {
@@ -23,24 +29,26 @@ export function initialStatesOf(chart: Chart, path = ""): string[] {
   return regions.length === 0 ? [path] : regions.flatMap((one) => initialStatesOf(chart, one.path));
 }
 
+/** The places at which a chart publishes an event type. */
+function publicationsOfType(chart: Chart, type: string): readonly PublicationSpec[] {
+  const all = publications.get(chart) ?? publicationsOf(chart);
+  publications.set(chart, all);
+  return all.filter((one) => one.type === type);
+}
+
 /** Whether any transition or state of the chart publishes the event type. */
 export function declaresType(chart: Chart, type: string): boolean {
-  const { states, transitions } = graphOf(chart);
-  return (
-    transitions.some(({ publishes }) => publishes?.type === type) ||
-    states.some(({ path }) => publishesOnEntry(chart, path, type))
-  );
+  return publicationsOfType(chart, type).length > 0;
 }
 
 /** Whether an instance in these states may still publish the event type. Guards are assumed to pass. */
 export function canPublish(chart: Chart, states: readonly string[], type: string): boolean {
   const { unreachable, reachable, possibleNext } = reachabilityOf(chart, states);
   if (possibleNext.length === 0 && reachable.length === 0) return false;
-  return (
-    graphOf(chart).transitions.some(
-      ({ from, publishes }) => publishes?.type === type && !unreachable.includes(from),
-    ) || reachable.some((path) => publishesOnEntry(chart, path, type))
-  );
+  return publicationsOfType(chart, type).some((publication) => {
+    const path = declaringPathOf(chart, publication);
+    return publication.source === "state" ? reachable.includes(path) : !unreachable.includes(path);
+  });
 }
 
 /**
@@ -51,7 +59,7 @@ export function canPublish(chart: Chart, states: readonly string[], type: string
 export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: string): string[] {
   const events = reachabilityOf(chart, states)
     .possibleNext.filter(({ kind }) => kind === "event")
-    .filter(({ id, to }) => wanted === undefined || leadsTo(chart, states, { id, to }, wanted));
+    .filter((next) => wanted === undefined || leadsTo(chart, states, next, wanted));
   return [...new Set(events.map(({ event }) => event))];
 }
 
@@ -70,18 +78,13 @@ export function awaitedRoutes(
 function leadsTo(
   chart: Chart,
   states: readonly string[],
-  { id, to }: { readonly id: string; readonly to: readonly string[] },
+  { from, event, to }: NextTransition,
   type: string,
 ): boolean {
-  if (graphOf(chart).transitions.some((one) => one.id === id && one.publishes?.type === type)) {
-    return true;
-  }
-  const entered = to.flatMap((path) => initialStatesOf(chart, path));
-  if ([...to, ...entered].some((path) => publishesOnEntry(chart, path, type))) return true;
-  return canPublish(chart, to.length === 0 ? states : entered, type);
-}
-
-function publishesOnEntry(chart: Chart, path: string, type: string): boolean {
-  if (transitionEventType(chart.id, path) !== type) return false;
-  return graphOf(chart).states.some((one) => one.path === path && one.tags.includes(PUBLISH_TAG));
+  const leaves = to.flatMap((path) => initialStatesOf(chart, path));
+  const taken = { from, event, entered: [...to, ...leaves] };
+  return (
+    publicationsOfType(chart, type).some((one) => mayPublish(chart, one, taken)) ||
+    canPublish(chart, to.length === 0 ? states : leaves, type)
+  );
 }

@@ -1,6 +1,9 @@
 import { omit } from "../../kernel/omit.ts";
 import { childSagasOf } from "../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { isNamesake } from "../story/story-members.ts";
+import { initialStatesOf } from "./awaited-events.ts";
+import { deepestWaitFirst } from "./deepest-wait.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
@@ -44,9 +47,11 @@ export interface SubjectDiagnosis {
 export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   const inquiry = inquiryOf(facts);
   const { subject } = facts;
-  const letters = facts.letters.filter((letter) => letter.subject === subject);
+  const letters = facts.letters.filter(
+    (letter) => letter.subject === subject && !isByChance(facts, letter),
+  );
   const own = facts.instances
-    .filter((instance) => instance.subject === subject)
+    .filter((instance) => instance.subject === subject && !isByChance(facts, instance))
     .map((instance) => ({
       instance,
       found: causesOf(inquiry, instance),
@@ -81,26 +86,41 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   };
 }
 
+/** Whether a machine, or its dead letter, has one of the story's subjects only by chance. */
+function isByChance(
+  { story }: SubjectFacts,
+  { machineId, subject }: Pick<LetterFacts, "machineId" | "subject">,
+): boolean {
+  return (
+    story !== undefined && machineId !== undefined && isNamesake(story, { machineId, subject })
+  );
+}
+
 /**
- * What the rest of a story adds for the subject that began it: a dead letter if nothing blocks the subject itself, and
- * unfinished work once its own instances have ended.
+ * What a subject's consequences add: a dead letter if nothing blocks the subject itself, and unfinished work once its own
+ * instances have ended.
  */
 function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly FoundCause[] {
   const { story, subject } = facts;
-  if (story?.subject !== subject || own.some(({ status }) => status === "blocked")) return [];
-  const started = facts.instances.filter(
-    (one) => one.subject !== subject && story.subjects.includes(one.subject),
-  );
+  if (story === undefined || own.some(({ status }) => status === "blocked")) return [];
+  const { consequences } = story;
+  const isStarted = (one: Pick<LetterFacts, "machineId" | "subject">): boolean =>
+    consequences.started.some(({ subject }) => subject === one.subject) && !isByChance(facts, one);
   // An instance that waits for another adds nothing to the cause in that one.
-  const found = started
-    .flatMap((one) => [...causesOf(facts, one), ...lettersBelow(facts, one)])
+  const found = facts.instances
+    .filter(isStarted)
+    .flatMap((one) => [
+      ...causesOf(facts, one).filter(({ status }) => status === "blocked" || !isIdle(facts, one)),
+      ...lettersBelow(facts, one),
+    ])
     .filter(({ links }) => links[0]?.kind !== "awaits-event");
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
+  const isConsequence = (letter: LetterFacts): boolean =>
+    story.letterIds.has(letter.id) &&
+    (story.subject === subject || consequences.letterIds.has(letter.id) || isStarted(letter));
   const unreported = facts.letters
-    .filter(
-      (letter) =>
-        story.letterIds.has(letter.id) && letter.subject !== subject && !letter.isRetrying,
-    )
+    .filter((letter) => isConsequence(letter) && !letter.isRetrying)
+    .filter((letter) => letter.subject !== subject || isByChance(facts, letter))
     .filter((letter) => !facts.children?.some(({ child }) => child.subject === letter.subject))
     .filter(({ id }) => ![...own, ...found].some(({ problem }) => problem.letterId === id))
     .slice(0, 1)
@@ -110,6 +130,18 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
     ...(failures.length > 0 ? failures : unreported),
     ...(isOver ? found.filter(isUnfinishedWork) : []),
   ].map((cause) => ({ ...cause, isElsewhere: true }));
+}
+
+/** Whether an instance has handled an event, and is back where it only waits to be started again. */
+function isIdle({ deliveries }: SubjectFacts, instance: InstanceFacts): boolean {
+  const { chart, states, consumed = [], calls } = instance;
+  const initial = initialStatesOf(chart);
+  return (
+    consumed.length > 0 &&
+    calls.length === 0 &&
+    !deliveries.some(isAt(instance)) &&
+    states.every((state) => initial.includes(state))
+  );
 }
 
 /** An instance that only listens for a further event does not keep a story open. */
@@ -127,7 +159,9 @@ function blockedElsewhere(facts: SubjectFacts, causes: readonly FoundCause[]): I
     .map(
       ({ links, at }) => links[links.findLastIndex(({ kind }) => kind !== "child") + 1]?.at ?? at,
     );
-  return facts.instances.filter((one) => one.subject !== facts.subject && tops.some(isAt(one)));
+  return facts.instances.filter(
+    (one) => (one.subject !== facts.subject || isByChance(facts, one)) && tops.some(isAt(one)),
+  );
 }
 
 function effectsOf(
@@ -185,9 +219,14 @@ function causesOfChild(facts: Inquiry, child: Position): readonly FoundCause[] {
 function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
   const at = situationOf(facts, instance);
   const found = instance.failure ? [] : followCauses(facts, instance);
-  const live = found.filter(({ isDeadEnd }) => !isDeadEnd);
+  const live = deepestWaitFirst(
+    instance,
+    found.filter(({ isDeadEnd }) => !isDeadEnd),
+  );
   const causes = mostUrgent(
-    (live.length > 0 ? live : found.slice(0, 1)).map((cause) => omit(cause, ["hops", "isDeadEnd"])),
+    (live.length > 0 ? live : found.slice(0, 1)).map((cause) =>
+      omit(cause, ["hops", "exit", "isDeadEnd"]),
+    ),
   );
   const [first] = causes;
   // A resume cannot run a machine's failed saga again until what that saga has left open is settled.
@@ -287,9 +326,9 @@ function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {
   return { ...locate(at, letterCause(letter, instance)), machineId, isAside: true };
 }
 
-function queued({ deliveries }: SubjectFacts, subject: string): FoundCause[] {
-  return deliveries
-    .filter((delivery) => delivery.subject === subject)
+function queued(facts: SubjectFacts, subject: string): FoundCause[] {
+  return facts.deliveries
+    .filter((delivery) => delivery.subject === subject && !isByChance(facts, delivery))
     .slice(0, 1)
     .map((delivery) => ({
       ...locate(notStarted(delivery), deliveryCause(delivery)),

@@ -258,4 +258,13 @@ export interface Explanation {
   readonly isElsewhere?: true | undefined;
   /** Why another event that the instance waits for can no longer be published. */
   readonly deadEnd?: Explanation | undefined;
+  /** For a wait: what else would move the first instance of the chain. */
+  readonly exits?: Exits | undefined;
+}
+
+/** The other ways out of an instance's state. */
+export interface Exits {
+  readonly events: readonly string[];
+  /** When its earliest timer is due, in ISO 8601. */
+  readonly deadline?: string | undefined;
 }

@@ -1,6 +1,7 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { isLongLived } from "../story/long-lived.ts";
+import { isNamesake } from "../story/story-members.ts";
 import {
   awaitedEvents,
   awaitedRoutes,
@@ -11,7 +12,7 @@ import {
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
 import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
-import type { Position } from "./place.ts";
+import { isAt, type Position } from "./place.ts";
 import { sagaWaitCause } from "./saga-waits.ts";
 import { notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts";
@@ -19,6 +20,8 @@ import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts
 /** A cause, with the number of machines in its chain. */
 export interface FollowedCause extends FoundCause {
   readonly hops: number;
+  /** The event type by which the chain leaves the diagnosed instance, and its rank among those that the instance takes. */
+  readonly exit?: { readonly event: string; readonly index: number } | undefined;
   /**
    * Set if the producer can never publish the event. That is normal for a branch not taken, so this cause is reported
    * only if there is no other.
@@ -54,7 +57,19 @@ export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedC
       queue.push(next);
     }
   }
-  return causes;
+  const awaited = awaitedEvents(instance.chart, instance.states).flatMap((event) =>
+    routesTo(facts, machineId, event).map(({ type }) => type),
+  );
+  return causes.map((cause) => {
+    const first = cause.links[0] ?? cause.problem;
+    const index = first.kind === "awaits-event" ? awaited.indexOf(first.event) : -1;
+    const event = awaited[index];
+    return event === undefined ? cause : { ...cause, exit: { event, index } };
+  });
+}
+
+function routesTo({ routes }: SubjectFacts, machineId: string, event: string): RouteFacts[] {
+  return routes.filter((one) => one.machineId === machineId && matchesEvent(one.event, event));
 }
 
 interface Examined {
@@ -70,8 +85,7 @@ function examine(facts: Inquiry, visit: Visit): Examined {
   const at = instance === undefined ? notStarted(visit, states) : situationOf(facts, instance);
   const isOver = instance !== undefined && instance.status !== "active";
   const events = isOver ? [] : awaitedEvents(chart, states, wanted);
-  const routesOf = (event: string) =>
-    facts.routes.filter((one) => one.machineId === machineId && matchesEvent(one.event, event));
+  const routesOf = (event: string) => routesTo(facts, machineId, event);
   const types = events.flatMap(routesOf).map(({ type }) => type);
   const isPossible = wanted === undefined || (!isOver && canPublish(chart, states, wanted));
   const own = ownCauses(facts, at, instance, types)
@@ -182,8 +196,9 @@ function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
     .filter(({ topic }) => topic === undefined || topic === route.topic)
     .flatMap(({ machineId, chart }): Omit<Visit, "wanted" | "links">[] => {
       const own = facts.instances.filter((one) => one.machineId === machineId);
-      const same = own.filter(({ subject }) => subject === visit.subject);
-      const instances = same.length > 0 || !route.isKeyed ? same : own;
+      const instances = route.isKeyed
+        ? answerersOf(facts, visit, own)
+        : own.filter(({ subject }) => subject === visit.subject);
       if (instances.length === 0) {
         // A start that is pending or has failed shows which subject the producer will have.
         const start = route.isKeyed ? findStart(facts, machineId) : undefined;
@@ -196,17 +211,42 @@ function producersOf(facts: SubjectFacts, visit: Visit, route: RouteFacts) {
     });
 }
 
+/** Those of a machine's instances that the visited one has asked. An equal subject counts only if it has asked none. */
+function answerersOf(
+  facts: SubjectFacts,
+  visit: Position,
+  instances: readonly InstanceFacts[],
+): readonly InstanceFacts[] {
+  const exchanges = facts.story?.exchanges ?? [];
+  const own = instances.filter((one) => isInStory(facts, one));
+  const asked = own.filter((one) =>
+    exchanges.some(({ from, to }) => isAt(visit)(from) && isAt(one)(to)),
+  );
+  const same = own.filter(({ subject }) => subject === visit.subject);
+  return [asked, same].find(({ length }) => length > 0) ?? own;
+}
+
+function isInStory({ story }: SubjectFacts, at: Position): boolean {
+  return (
+    story === undefined ||
+    !isNamesake(story, at) ||
+    story.exchanges.some(({ from, to }) => [from, to].some(isAt(at)))
+  );
+}
+
 /**
  * Whether the known producers say nothing about who will send the instance its next event: it serves many stories, or it
  * is one of several in a batch.
  */
 function hasManySenders(
-  { story, instances }: SubjectFacts,
+  facts: SubjectFacts,
   { instance }: Visit,
   producers: readonly Position[],
 ): boolean {
   if (instance === undefined) return false;
   if (isLongLived(instance.chart, null)) return true;
+  const { story } = facts;
+  const instances = facts.instances.filter((one) => isInStory(facts, one));
   const hasTwin = (one: Position, all: readonly Position[]): boolean =>
     all.some(({ machineId, subject }) => machineId === one.machineId && subject !== one.subject);
   if (!producers.some((one) => hasTwin(one, producers))) return false;
@@ -217,10 +257,12 @@ function hasManySenders(
 }
 
 function findStart(
-  { letters, deliveries }: SubjectFacts,
+  facts: SubjectFacts,
   machineId: string,
 ): { readonly subject: string } | undefined {
-  return [...letters, ...deliveries].find((one) => one.machineId === machineId);
+  return [...facts.letters, ...facts.deliveries].find(
+    ({ machineId: own, subject }) => own === machineId && isInStory(facts, { machineId, subject }),
+  );
 }
 
 /**

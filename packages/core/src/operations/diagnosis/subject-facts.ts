@@ -8,6 +8,7 @@ import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
+import type { Consequences, Exchange } from "../story/story-members.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
 
@@ -203,6 +204,12 @@ export interface SubjectFacts {
     readonly subject: string;
     readonly subjects: readonly string[];
     readonly letterIds: ReadonlySet<string>;
+    readonly namesakes: readonly Position[];
+    /** The instances that also serve other stories. */
+    readonly shared: readonly Position[];
+    readonly exchanges: readonly Exchange[];
+    /** Of `subject`, which need not have begun the story. */
+    readonly consequences: Consequences;
   };
   /** The subject's instances, those of its story and the `children` that exist, oldest first. */
   readonly instances: readonly InstanceFacts[];

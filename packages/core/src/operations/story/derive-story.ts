@@ -1,6 +1,18 @@
-import { STORY_LIMITS, type Story, type StoryEnvelope, type StoryInstance } from "./story.ts";
+import { machineOf, readParticipants, subjectOf } from "./participants.ts";
+import {
+  STORY_LIMITS,
+  type Story,
+  type StoryEnvelope,
+  type StoryInstance,
+  type StoryRelation,
+} from "./story.ts";
 import { type Findings, type Selection, selectEnvelopes, selectStarted } from "./story-rules.ts";
-import type { ConversationSample, MetInstance, StorySource } from "./story-source.ts";
+import type {
+  ConversationSample,
+  MetInstance,
+  StoredStories,
+  StorySource,
+} from "./story-source.ts";
 
 /** A subject at which a story may begin. */
 interface Beginning {
@@ -15,8 +27,41 @@ const ORIGINS_MAX = 6;
 /**
  * The story that a subject belongs to. That is the story of the subject that started it, unless that one has started
  * several of its kind, as a batch does.
+ *
+ * @param machineId - says which is meant, if several things have the same number
  */
-export async function deriveStory(source: StorySource, subject: string): Promise<Story> {
+export async function deriveStory(
+  store: StoredStories,
+  subject: string,
+  machineId?: string,
+): Promise<Story> {
+  const source = readParticipants(store);
+  const asked = await source.find(subject, machineId);
+  const story = await climb(source, asked);
+  const { startedBy } = story;
+  const withSubject = <One extends { readonly subject: string }>(one: One): One => ({
+    ...one,
+    subject: subjectOf(one.subject),
+  });
+  const subjects = new Map<string, Exclude<StoryRelation, "shared">>();
+  for (const [participant, relation] of story.subjects)
+    if (!subjects.has(subjectOf(participant))) subjects.set(subjectOf(participant), relation);
+  return {
+    ...withSubject(story),
+    machineId: machineOf(story.subject),
+    startedBy: startedBy && subjectOf(startedBy),
+    subjects,
+    namesakes: source.listNamesakes(new Set([...story.subjects.keys(), asked, startedBy ?? asked])),
+    envelopes: story.envelopes.map((one) => ({
+      ...withSubject(one),
+      consumers: one.consumers.map(withSubject),
+    })),
+    instances: story.instances.map(withSubject),
+  };
+}
+
+/** The widest story that a participant is the only one of its kind in. */
+async function climb(source: StorySource, subject: string): Promise<Story> {
   let beginning = await readBeginning(source, subject, await source.listInstances([subject]));
   let story: Story | undefined;
   let startedBy = beginning.own[0]?.parent ?? undefined;
@@ -176,6 +221,7 @@ function toStory(found: Findings, { kept }: Selection, isCut: boolean): Story {
     isLongLived: first?.isLongLived === true,
     isChild: Boolean(first?.parent),
     subjects,
+    namesakes: [],
     envelopes,
     instances: participantsOf(found, envelopes),
     isCut: isCut || envelopes.length < kept.length,

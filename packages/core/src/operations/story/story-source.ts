@@ -35,7 +35,7 @@ export interface Frontier {
   readonly known: readonly string[];
 }
 
-/** The bounded reads from which a story is derived. */
+/** The bounded reads from which a story is derived. Each subject is a participant: see `participants.ts`. */
 export interface StorySource {
   /** Oldest first. */
   listInstances(subjects: readonly string[]): Promise<readonly MetInstance[]>;
@@ -46,6 +46,40 @@ export interface StorySource {
     readonly envelopes: readonly StoryEnvelope[];
     /** The subjects of the child sagas of `frontier.subjects`. */
     readonly children: readonly string[];
+    readonly isCut: boolean;
+  }>;
+}
+
+/** An instance as it is stored. */
+export interface StoredInstance extends Omit<MetInstance, "parent"> {
+  readonly parent: Position | null;
+  /** Whether it can take the event that started it again, until another event ends it. */
+  readonly takesStartAgain: boolean;
+  /** The machines whose events it has taken, if they had its subject. */
+  readonly ownSenders: readonly string[];
+  /** For a serial subject: the event types that its chart may publish. */
+  readonly publishes: readonly string[];
+}
+
+/** A route to a machine. */
+export interface StoryRoute extends Pick<StoryEnvelope, "topic" | "type"> {
+  readonly machineId: string;
+  /** Null if the event's subject selects the instance. */
+  readonly keyFrom: string | null;
+}
+
+/** The reads of a {@link StorySource}, by stored subjects. */
+export interface StoredStories extends Pick<StorySource, "sampleConversation"> {
+  listInstances(subjects: readonly string[]): Promise<readonly StoredInstance[]>;
+  listRoutes(): Promise<readonly StoryRoute[]>;
+  /** The senders in the chains of events that started these machines, or any machine, under the subject. Nearest first. */
+  listOrigins(
+    subject: string,
+    machineIds: readonly string[] | null,
+  ): Promise<readonly Pick<StoryEnvelope, "subject" | "machineId">[]>;
+  advance(frontier: Frontier): Promise<{
+    readonly envelopes: readonly StoryEnvelope[];
+    readonly children: readonly { readonly subject: string; readonly parent: Position }[];
     readonly isCut: boolean;
   }>;
 }

@@ -57,6 +57,13 @@ export interface Story {
   readonly isChild: boolean;
   /** The subjects that belong to it entirely. */
   readonly subjects: ReadonlyMap<string, Exclude<StoryRelation, "shared">>;
+  /** The machine that distinguishes `subject` from other things with the same number; absent if it is no number. */
+  readonly machineId?: string | undefined;
+  /**
+   * The machines that have one of its subjects, or the subject that was asked for, only by chance: payment 42 in the story
+   * of order 42. A shared instance is also in `instances`.
+   */
+  readonly namesakes: readonly Position[];
   /** In recorded order. */
   readonly envelopes: readonly StoryEnvelope[];
   /** Oldest first. */

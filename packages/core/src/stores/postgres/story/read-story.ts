@@ -1,26 +1,37 @@
+import { publicationsOf } from "../../../charts/publications.ts";
 import { deriveStory } from "../../../operations/story/derive-story.ts";
-import { isLongLived } from "../../../operations/story/long-lived.ts";
+import { isLongLived, takesStartAgain } from "../../../operations/story/long-lived.ts";
+import { isSerial } from "../../../operations/story/namesakes.ts";
 import type { Story, StoryEnvelope } from "../../../operations/story/story.ts";
-import type { MetInstance } from "../../../operations/story/story-source.ts";
+import type { StoredInstance } from "../../../operations/story/story-source.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import type { Sql } from "../sql.ts";
-import { ADVANCE, LIST_INSTANCES, LIST_ORIGINS, SAMPLE_CONVERSATION } from "./story-statements.ts";
+import {
+  ADVANCE,
+  LIST_INSTANCES,
+  LIST_ORIGINS,
+  LIST_ROUTES,
+  SAMPLE_CONVERSATION,
+} from "./story-statements.ts";
 
-interface InstanceRow extends Omit<MetInstance, "isLongLived"> {
+interface InstanceRow
+  extends Omit<StoredInstance, "isLongLived" | "takesStartAgain" | "publishes"> {
   readonly version: ChartVersion;
   readonly startEvent: string | null;
 }
 
-/** The story that a subject belongs to, derived from the rows that `sql` can see. It contains no business data. */
-export function readStory(sql: Sql, subject: string): Promise<Story> {
+/**
+ * The story that a subject belongs to, derived from the rows that `sql` can see. It contains no business data.
+ *
+ * @param machineId - says which is meant, if several things have the same number
+ */
+export function readStory(sql: Sql, subject: string, machineId?: string): Promise<Story> {
   return deriveStory(
     {
       listInstances: (subjects) => listInstances(sql, subjects),
       sampleConversation: (correlationId) => readRow(sql, SAMPLE_CONVERSATION, [correlationId]),
-      async listOrigins(started) {
-        const rows = await sql.query<{ subject: string }>("read story", LIST_ORIGINS, [started]);
-        return rows.map((row) => row.subject);
-      },
+      listRoutes: () => sql.query("read story", LIST_ROUTES, []),
+      listOrigins: (...values) => sql.query("read story", LIST_ORIGINS, values),
       advance: ({ subjects, causes, correlationId = null, known }) =>
         readRow(sql, ADVANCE, [
           subjects,
@@ -30,6 +41,7 @@ export function readStory(sql: Sql, subject: string): Promise<Story> {
         ]),
     },
     subject,
+    machineId,
   );
 }
 
@@ -47,7 +59,7 @@ export async function readLongLivedCharts(
   return new Set([...charts].flatMap(([id, { chart }]) => (isLongLived(chart, null) ? id : [])));
 }
 
-async function listInstances(sql: Sql, subjects: readonly string[]): Promise<MetInstance[]> {
+async function listInstances(sql: Sql, subjects: readonly string[]): Promise<StoredInstance[]> {
   if (subjects.length === 0) return [];
   const rows = await sql.query<InstanceRow>("read story", LIST_INSTANCES, [subjects]);
   const charts = await readCharts(
@@ -56,7 +68,13 @@ async function listInstances(sql: Sql, subjects: readonly string[]): Promise<Met
   );
   return rows.map(({ version, startEvent, ...row }) => {
     const chart = charts.get(version.id)?.chart;
-    return { ...row, isLongLived: chart !== undefined && isLongLived(chart, startEvent) };
+    return {
+      ...row,
+      isLongLived: chart !== undefined && isLongLived(chart, startEvent),
+      takesStartAgain: chart !== undefined && takesStartAgain(chart, startEvent),
+      publishes:
+        chart && isSerial(row.subject) ? publicationsOf(chart).map(({ type }) => type) : [],
+    };
   });
 }
 

@@ -18,7 +18,10 @@ interface ReportedInstance extends StoryInstance, StatusFacts {
 
 /** A story without its envelopes. */
 export interface StoryReport
-  extends Pick<Story, "subject" | "startedBy" | "correlationId" | "isChild" | "isCut"> {
+  extends Pick<
+    Story,
+    "subject" | "machineId" | "startedBy" | "correlationId" | "isChild" | "isCut"
+  > {
   /** Oldest first, without child sagas. */
   readonly instances: readonly ReportedInstance[];
   /** Its open dead letters, oldest first. */
@@ -50,6 +53,7 @@ export async function reportStory(
   });
   return {
     subject,
+    ...(story.machineId !== undefined && { machineId: story.machineId }),
     startedBy,
     correlationId,
     isChild,

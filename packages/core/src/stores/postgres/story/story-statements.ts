@@ -72,20 +72,21 @@ const STEPS = `
   WHERE h.machine_id = i.machine_id AND h.subject = i.subject AND h.at >= i.life_start AND h.cause_kind = 'event'`;
 
 /** A `REFERENCE` to each event that a subject's machines have yet to handle, or have dead-lettered. */
-const unhandledBy = (subject: string): string => `
+const unhandledBy = (subject: string, isMeant = (_machine: string): string => "true"): string => `
   (SELECT subject, event_at, NULL::text, event_seq FROM sagascope.delivery
-   WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND kind = 'queue' LIMIT ${ENVELOPES})
+   WHERE hashtext(subject) = hashtext(${subject}) AND subject = ${subject} AND kind = 'queue' AND ${isMeant("sink")} LIMIT ${ENVELOPES})
   UNION ALL
   (SELECT subject, captured_at, envelope_id, NULL FROM (SELECT * FROM sagascope.dead_letter WHERE subject = ${subject} OFFSET 0) l
-   WHERE resolved_at IS NULL AND source = 'envelope' LIMIT ${ENVELOPES})`;
+   WHERE resolved_at IS NULL AND source = 'envelope' AND ${isMeant("consumer")} LIMIT ${ENVELOPES})`;
 
 /** $1 the subjects. */
 export const LIST_INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.status = 'active' AS "isActive", i.correlation_id AS "correlationId",
          (extract(epoch FROM i.started_at) * 1000)::float8 AS "startedAtMs",
-         floor(extract(epoch FROM i.life_start) * 1000)::float8 AS "lifeStartMs", ${parentOfRow("i")} ->> 'subject' AS parent,
+         floor(extract(epoch FROM i.life_start) * 1000)::float8 AS "lifeStartMs", ${parentOfRow("i")} AS parent,
          (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version,
-         opening.event AS "startEvent", opening.start, coalesce(opening.senders, '{}') AS "otherSenders"
+         opening.event AS "startEvent", opening.start, coalesce(opening.senders, '{}') AS "otherSenders",
+         coalesce(opening.own_senders, '{}') AS "ownSenders"
   FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${instancesOf("s.subject")}) i
   LEFT JOIN LATERAL (
     WITH taken AS MATERIALIZED (
@@ -96,7 +97,8 @@ export const LIST_INSTANCES = `
              'seq', seq::text, 'subject', subject, 'machineId', machine_id, 'causationId', causation_id) END AS start,
            ARRAY(SELECT DISTINCT sent.subject FROM taken sent
                  WHERE began.subject <> i.subject AND sent.subject NOT IN (i.subject, began.subject)
-                   AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS senders
+                   AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS senders,
+           ARRAY(SELECT DISTINCT sent.machine_id FROM taken sent WHERE sent.subject = i.subject AND sent.machine_id IS NOT NULL) AS own_senders
     FROM taken began WHERE revision = 1 LIMIT 1) opening ON true
   ORDER BY i.started_at, i.machine_id`;
 
@@ -108,21 +110,29 @@ export const SAMPLE_CONVERSATION = `
            SELECT machine_id, subject, started_at FROM sagascope.instance WHERE correlation_id = $1 LIMIT ${SUBJECTS}) i
            ORDER BY started_at, machine_id`)} AS instances`;
 
-/** $1 the subject. Causes are matched by id alone, because the story of each origin is then read forwards. */
+export const LIST_ROUTES = `
+  SELECT s.topic, s.type, s.sink AS "machineId", coalesce(s.key_from, t.key_from) AS "keyFrom"
+  FROM sagascope.subscription s LEFT JOIN sagascope.topic t ON t.name = s.topic
+  WHERE s.kind = 'queue' AND s.type <> '*' ORDER BY s.sink, s.topic, s.type`;
+
+const isMeant = (machine: string): string => `coalesce(${machine} = ANY ($2::text[]), true)`;
+
+/** $1 the subject, $2 its machines or NULL. Causes are matched by id alone, because the story of each origin is then read forwards. */
 export const LIST_ORIGINS = `
   WITH RECURSIVE chain AS (
-    SELECT e.seq, e.subject, e.causation_id, 0 AS depth FROM (
+    SELECT e.seq, e.subject, e.machine_id, e.causation_id, 0 AS depth FROM (
       SELECT step.* FROM (${instancesOf("$1")}) i CROSS JOIN LATERAL (SELECT ${REFERENCE} ${STEPS} AND h.revision = 1 LIMIT 1) step
+      WHERE ${isMeant("i.machine_id")}
       UNION ALL
-      (SELECT * FROM (${unhandledBy("$1")}) unhandled
-       WHERE NOT EXISTS (SELECT FROM sagascope.instance WHERE subject = $1) LIMIT 1)) starts
+      (SELECT * FROM (${unhandledBy("$1", isMeant)}) unhandled
+       WHERE NOT EXISTS (SELECT FROM sagascope.instance WHERE subject = $1 AND ${isMeant("machine_id")}) LIMIT 1)) starts
     CROSS JOIN LATERAL (${eventOf("starts")}) e
     UNION
     SELECT cause.*, depth + 1 FROM chain CROSS JOIN LATERAL (
-      SELECT * FROM (SELECT seq, subject, causation_id FROM sagascope.event WHERE id = chain.causation_id LIMIT ${SUBJECTS}) named
+      SELECT * FROM (SELECT seq, subject, machine_id, causation_id FROM sagascope.event WHERE id = chain.causation_id LIMIT ${SUBJECTS}) named
       WHERE seq < chain.seq ORDER BY subject = chain.subject DESC, seq DESC LIMIT 1) cause
     WHERE depth < ${CAUSES_MAX})
-  SELECT subject FROM chain WHERE subject <> $1 GROUP BY subject ORDER BY min(depth), min(seq)`;
+  SELECT subject, machine_id AS "machineId" FROM chain GROUP BY 1, 2 ORDER BY min(depth), min(seq)`;
 
 /** An event from before a subject's instances may have come too early, so it is left out only if the subject has had an earlier life. */
 const OF_SUBJECTS = `
@@ -169,10 +179,10 @@ const CONSUMERS = `
    WHERE l.resolved_at IS NULL AND (e.is_unique OR l.subject = e.subject) LIMIT ${MACHINES_MAX})`;
 
 const CHILDREN = `
-  SELECT child.subject FROM members i CROSS JOIN LATERAL (
+  SELECT child.subject, json_build_object('machineId', i.machine_id, 'subject', i.subject) AS parent FROM members i CROSS JOIN LATERAL (
     SELECT ${childOfCall("e")} ->> 'subject' AS subject FROM sagascope.effect e
     WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND ${childOfCall("e")} IS NOT NULL LIMIT ${ENVELOPES}) child
-  GROUP BY 1 LIMIT ${SUBJECTS}`;
+  GROUP BY 1, i.machine_id, i.subject LIMIT ${SUBJECTS}`;
 
 /**
  * One round. $1 subjects, $2 causes as JSON, $3 a correlation id, $4 the positions to leave out. Planning takes longer than
@@ -197,7 +207,7 @@ export const ADVANCE = `
            e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs", ${list(CONSUMERS)} AS consumers
     FROM (SELECT *, ${hasUniqueId("e")} AS is_unique
           FROM (SELECT DISTINCT ON (seq) * FROM met ORDER BY seq DESC LIMIT ${ENVELOPES}) e OFFSET 0) e`)} AS envelopes,
-    ARRAY(${CHILDREN}) AS children,
+    ${list(CHILDREN)} AS children,
     (SELECT count(*) = ${ROWS_MAX} OR count(DISTINCT seq) >= ${ENVELOPES} FROM met)
       OR EXISTS (SELECT FROM members WHERE revision > ${ENVELOPES})
       OR (SELECT count(*) FROM conversation) = ${ENVELOPES} AS "isCut"`;

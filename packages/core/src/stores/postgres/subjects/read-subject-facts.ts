@@ -20,6 +20,11 @@ import type {
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
 import type { Story } from "../../../operations/story/story.ts";
+import {
+  consequencesOf,
+  exchangesOf,
+  isNamesake,
+} from "../../../operations/story/story-members.ts";
 import { type StoryScope, scopeOf } from "../../../operations/story/story-scope.ts";
 import { maskLastLookup } from "../../../ports/last-lookup.ts";
 import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.ts";
@@ -110,7 +115,12 @@ export async function readSubjectFacts(
   for (const { child } of children) whole.add(child.subject);
   const letterIds = new Set([
     ...scope.letterIds,
-    ...row.letters.flatMap((letter) => (whole.has(letter.subject) ? letter.id : [])),
+    ...row.letters
+      .filter(
+        ({ subject, consumer }) =>
+          whole.has(subject) && !isNamesake(story, { machineId: consumer, subject }),
+      )
+      .map(({ id }) => id),
   ]);
   // A shared instance's failed call stops every story, but an event that it could not handle concerns only one.
   const relevant = row.letters.filter(
@@ -156,7 +166,15 @@ export async function readSubjectFacts(
   }
   return {
     subject,
-    story: { subject: story.subject, subjects: scope.mainSubjects, letterIds },
+    story: {
+      subject: story.subject,
+      subjects: scope.mainSubjects,
+      letterIds,
+      namesakes: story.namesakes,
+      shared: story.instances.filter(({ relation }) => relation === "shared"),
+      exchanges: exchangesOf(story),
+      consequences: consequencesOf(story, subject),
+    },
     instances,
     children,
     letterOwners: await readLetterOwners(sql, instances),

@@ -1,0 +1,67 @@
+// Which instances with the same subject are about the same thing. docs/explanation/stories.md states these rules for users.
+
+import type { StoredInstance, StoryRoute } from "./story-source.ts";
+
+/** A machine under one subject, where it may have no instance yet. */
+export type Candidate = Pick<StoredInstance, "machineId" | "publishes">;
+
+/** Whether two machines can have given this subject to different things, because each counts for itself. */
+export function isSerial(subject: string): boolean {
+  return /^\d[\d./-]{0,19}$/.test(subject);
+}
+
+/** The instances of one serial subject, in groups that are each about one thing. Both keep the order of `instances`. */
+export function groupNamesakes(
+  instances: readonly StoredInstance[],
+  routes: readonly StoryRoute[],
+): readonly (readonly StoredInstance[])[] {
+  let groups: readonly (readonly StoredInstance[])[] = [];
+  for (const instance of instances) {
+    const joined = groups.filter((group) =>
+      group.some((one) => areRecordedTogether(one, instance) || sharesIds(one, instance, routes)),
+    );
+    const merged = instances.filter((one) => one === instance || joined.flat().includes(one));
+    const others = groups.filter((group) => !joined.slice(1).includes(group));
+    groups = joined[0]
+      ? others.map((one) => (one === joined[0] ? merged : one))
+      : [...groups, merged];
+  }
+  return groups;
+}
+
+/** Whether one has taken an event of the other, or the same instance has started both. That can be chance for a shared instance. */
+function areRecordedTogether(one: StoredInstance, other: StoredInstance): boolean {
+  if ([one, other].some(({ takesStartAgain, start }) => takesStartAgain && start?.machineId))
+    return false;
+  if (one.isLongLived || other.isLongLived) return false;
+  if (one.ownSenders.includes(other.machineId) || other.ownSenders.includes(one.machineId))
+    return true;
+  const [first, second] = [one.start, other.start];
+  if (first === null || second === null) return false;
+  return first.machineId === null
+    ? first.seq === second.seq
+    : first.machineId === second.machineId && first.subject === second.subject;
+}
+
+/** Whether the routes show that two machines use the same ids. */
+export function sharesIds(
+  one: Candidate,
+  other: Candidate,
+  routes: readonly StoryRoute[],
+): boolean {
+  const routesTo = ({ machineId }: Candidate) => routes.filter((to) => to.machineId === machineId);
+  const passesOn = (from: Candidate, to: Candidate): boolean =>
+    routesTo(to).some(({ type, keyFrom }) => keyFrom === null && from.publishes.includes(type));
+  return (
+    passesOn(one, other) ||
+    passesOn(other, one) ||
+    routesTo(one).some((route) => routesTo(other).some((same) => selectsSameKey(route, same)))
+  );
+}
+
+/** A field such as `orderId` names the same thing in every event. A field such as `id` does so only within one type. */
+function selectsSameKey(one: StoryRoute, other: StoryRoute): boolean {
+  if (one.keyFrom !== other.keyFrom) return false;
+  const isSpecific = one.keyFrom !== null && !/\/(id|key|number|ref|subject)$/i.test(one.keyFrom);
+  return isSpecific || (one.topic === other.topic && one.type === other.type);
+}
