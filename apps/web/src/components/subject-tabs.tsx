@@ -95,7 +95,13 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
           </Tab>
         )}
         {!isLimited && (
-          <Tab href={paths.choreography({ subject })} isCurrent={false}>
+          <Tab
+            href={paths.choreography({
+              subject,
+              machine: typeof current === "object" ? current.machineId : undefined,
+            })}
+            isCurrent={false}
+          >
             Map
           </Tab>
         )}

@@ -16,6 +16,7 @@ import { Note } from "@/ui/note.tsx";
 import type { ChoreographyView, SubjectPath } from "./choreography.ts";
 import { MapContent } from "./components/map-content.tsx";
 import { MapTitle } from "./components/map-title.tsx";
+import { PathChoices } from "./components/path-choices.tsx";
 import { useMapUrl } from "./use-map-url.ts";
 
 const REFRESH_MS = 2_000; // counts over a day do not need faster updates
@@ -23,7 +24,7 @@ const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 /** A map of event producers and consumers, derived from the running charts and routes, and one subject's path on it. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
-  const { subject } = useMapUrl();
+  const { subject, machineId } = useMapUrl();
   useEffect(prepareElk, []);
   const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
@@ -31,7 +32,7 @@ export function ChoreographyPage() {
     { intervalMs: REFRESH_MS },
   );
   const path = useLiveQuery(
-    trpc.choreography.path.queryOptions(subject === undefined ? skipToken : { subject }),
+    trpc.choreography.path.queryOptions(subject === undefined ? skipToken : { subject, machineId }),
     SUBJECT_CHANGES,
     { ...SUBJECT_PACE, pollWhile: isInFlight },
   );
@@ -61,12 +62,14 @@ export function ChoreographyPage() {
                   consequence="Its instances may still be running."
                   rows={1}
                 >
-                  {(found) => <PathSummary path={found} />}
+                  {(found) => <PathSummary subject={subject} path={found} />}
                 </QueryView>
               )}
               <MapContent
                 data={data}
-                path={path.data && !isEmpty(path.data) ? path.data : undefined}
+                path={
+                  path.data && !isEmpty(path.data) && !path.data.choices ? path.data : undefined
+                }
               />
             </>
           )
@@ -85,7 +88,8 @@ function isInFlight({ envelopes }: SubjectPath): boolean {
   return envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"));
 }
 
-function PathSummary({ path }: { readonly path: SubjectPath }) {
+function PathSummary({ subject, path }: { readonly subject: string; readonly path: SubjectPath }) {
+  if (path.choices) return <PathChoices subject={subject} choices={path.choices} />;
   if (!isEmpty(path))
     return path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />;
   return (

@@ -9,9 +9,11 @@ interface MapUrl {
   readonly view: "map" | "table";
   readonly focus: MapFocus;
   readonly subject: string | undefined;
+  /** Says which `subject` is meant, if several things have the same number. */
+  readonly machineId: string | undefined;
   readonly showsFindings: boolean;
   readonly setView: (view: MapUrl["view"]) => void;
-  /** Replaces the focus. The subject stays unless the target has one; an empty one removes it. */
+  /** Replaces the focus. The subject and its machine stay unless the target has one; an empty one removes it. */
   readonly look: (target: MapMatch["target"]) => void;
   readonly toggleFindings: () => void;
 }
@@ -19,18 +21,32 @@ interface MapUrl {
 /** The page's state, all of which is in its URL. */
 export function useMapUrl(): MapUrl {
   const url = useUrlParams();
-  const [at, type, project, subject] = ["at", "type", "project", "subject"].map(
-    (name) => url.get(name) || undefined,
-  );
+  const [at, type, project, subject, machineId] = [
+    "at",
+    "type",
+    "project",
+    "subject",
+    "machine",
+  ].map((name) => url.get(name) || undefined);
   const showsFindings = url.get("findings") !== undefined;
   return {
     view: url.get("view") === "table" ? "table" : "map",
     focus: useMemo(() => ({ at, type, project }), [at, type, project]),
     subject,
+    machineId,
     showsFindings,
     setView: (view) => url.set({ view: view === "map" ? undefined : view }),
     look: (target) =>
-      url.set({ at: undefined, type: undefined, project: undefined, ...target }, "push"),
+      url.set(
+        {
+          at: undefined,
+          type: undefined,
+          project: undefined,
+          ...("subject" in target && { machine: undefined }),
+          ...target,
+        },
+        "push",
+      ),
     toggleFindings: () => url.set({ findings: showsFindings ? undefined : 1 }),
   };
 }

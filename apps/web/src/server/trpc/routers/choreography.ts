@@ -10,9 +10,14 @@ export const choreographyRouter = router({
 
   /** The envelopes of a subject's story with their consumers, and where it waits or has failed. */
   path: readProcedure()
-    .input(z.object({ subject: z.string().min(1).max(2_048) }))
+    .input(
+      z.object({
+        subject: z.string().min(1).max(2_048),
+        machineId: z.string().min(1).max(2_048).optional(),
+      }),
+    )
     .query(({ ctx, input }) => {
       if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
-      return getSubjectPath(ctx, input.subject);
+      return getSubjectPath(ctx, input.subject, input.machineId);
     }),
 });
