@@ -28,11 +28,11 @@ export interface OperationDependencies {
 
 /**
  * What a command is planned with. Beside its facts, a planner can read only what no longer changes: charts, history, the
- * arguments of calls and the audit log. The replay of an event also loads its receipt and instance, which its step checks.
+ * arguments and results of calls and the audit log. The replay of an event also loads its receipt and instance, which its step checks.
  */
 export interface Planning extends Omit<OperationDependencies, "lanes" | "commands"> {
   readonly facts: RepairFacts;
-  readonly lanes: Pick<LaneStore, "load" | "findLedger" | "findPastLetters">;
+  readonly lanes: Pick<LaneStore, "load" | "findLedger" | "findPastLetters" | "findKeyCalls">;
   readonly commands: Omit<CommandStore, "findWork" | "findPast">;
 }
 

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
+import { withAnswer } from "../../operations/diagnosis/advice.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
@@ -7,6 +9,7 @@ import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS } from "./slow-bank.ts";
 
 const done = async () => "done";
+const declines = () => Promise.reject(new NonRetryableError("declined"));
 const lost = () => Promise.reject(Object.assign(new Error("reset"), { code: "ECONNRESET" }));
 
 /** Test what the money rules read from a store. `acceptance/shapes` has the rules. Call this function inside a `describe` named after the stores. */
@@ -70,6 +73,42 @@ export function repairedStepContract(openBackend: () => Promise<Backend>): void 
 
       expect((await shop.diagnose())?.summary).toContain("the new run went on without it");
     });
+
+    it.each(["call", "child"])(
+      "that is a kept %s is refunded with its result, or not at all",
+      async (shape) => {
+        let isDue = true;
+        const refunds: unknown[] = [];
+        const charge = {
+          invoke: async () => "ch-1",
+          compensate: async ({ result }: { readonly result?: unknown }) =>
+            isDue ? declines() : void refunds.push(result),
+        };
+        const child = sagaBuilder("payment").step("charge", charge).machine();
+        const order = sagaBuilder("order")
+          .step("charge", {
+            ...(shape === "call" ? charge : { invoke: child, input: () => ({}) }),
+            when: () => isDue,
+          } as never)
+          .step("ship", { invoke: () => (isDue ? declines() : done()) });
+        const backend = await openBackend();
+        const shop = await openShop(backend, order.machine(), ...(shape === "call" ? [] : [child]));
+        await shop.start();
+        await shop.pass(DAY_MS);
+        const { diagnosis } = await backend.diagnose("o-1");
+        const skip = diagnosis?.causes[0]?.actions.find(({ kind }) => kind === "skip");
+        const by = { project: "shop", actor: "operator", reason: "checked", dryRun: false };
+        await backend.request({ ...by, ...withAnswer(skip as never, "kept") } as never);
+        await shop.pass(1_000);
+        isDue = false;
+        await shop.operate({ kind: "restart" });
+        await shop.onLetter("replay");
+
+        expect([refunds, await shop.letters()]).toEqual(
+          shape === "call" ? [["ch-1"], []] : [[], ["unknown_outcome"]],
+        );
+      },
+    );
 
     it("that is being retried offers no replay of its dead letter", async () => {
       const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 10_000, jitter: "none" });

@@ -236,6 +236,11 @@ export const SCRIPTS = {
     ],
     "running, paid 1, refunded 1, shipped 1",
   ],
+  "a restart does not need the charge whose skipped refund lands": [
+    WALLET,
+    [...REFUND_OVERDUE, "skip refund as kept", "wallet pays", ...AGAIN, "apply refund"],
+    "running, paid 1, refunded 1, shipped 1",
+  ],
   "a restart needs the kept charge": [
     WALLET,
     [...LOST, "answer kept", ...AGAIN],

@@ -5,7 +5,7 @@ import { play } from "./play.ts";
 import { drawScript } from "./random-script.ts";
 import { SCRIPTS } from "./scripts.ts";
 import { SHAPES } from "./shapes.ts";
-import { openShop } from "./shop.ts";
+import { openShop, type Shop } from "./shop.ts";
 
 describe("the shape of a charge does not matter", () => {
   it.each(Object.entries(SCRIPTS))(
@@ -44,12 +44,12 @@ describe("the shape of a charge does not matter", () => {
 });
 
 describe("the judge", () => {
-  const violationsOf = async (name, distort) => {
-    const [settings, moves] = SCRIPTS[name];
+  const violationsOf = async (name: string, distort: (shop: Shop) => Partial<Shop>) => {
+    const [settings, moves] = SCRIPTS[name as keyof typeof SCRIPTS];
     const shop = await openShop("call", settings);
     return (await play({ ...shop, ...distort(shop) }, (_, at) => moves[at])).violations;
   };
-  const withoutWarnings = ({ command }) => ({
+  const withoutWarnings = ({ command }: Shop): Partial<Shop> => ({
     command: async (...args) => ({ ...(await command(...args)), warnings: [] }),
   });
 
@@ -67,7 +67,9 @@ describe("the judge", () => {
   });
 
   it("excuses nothing without the dead letter", async () => {
-    const withoutLetters = ({ engine }) => ({ engine: { ...engine, openLetters: async () => [] } });
+    const withoutLetters = ({ engine }: Shop) => ({
+      engine: { ...engine, openLetters: async () => [] },
+    });
     expect(
       await violationsOf("a skipped charge is refused after the shipment", withoutLetters),
     ).toEqual(["shipped with 0 payments, with no dead letter"]);

@@ -31,7 +31,7 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
   const isReported = letters.some(({ errorName }) => errorName === LATE_COMPENSATION);
   const isCrossed = letters.some((one) => reports(one, "undone-unordered"));
   const sent = withConfirmation(isReported ? withReport(distinct) : distinct, confirms);
-  const hasSucceededLate = letters.some((one) => requestOfLetter(one)?.undo === "undo-late");
+  const hasSucceededLate = letters.some(isAboutLateSuccess);
   const skip = skipAnswersOf(snapshot)?.[key];
   const hasSucceeded = hasResult(snapshot, entry.step) || skip?.hasSucceeded;
   const orderOf = (one: Sent): Undo["order"] => {
@@ -56,6 +56,11 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
       (calledAt > (skip?.revision ?? calledAt) ||
         (isInUse === true && (isRefused || sent.length > 0))),
   };
+}
+
+/** The report of a kept request that a restart did not use has the same work key, but the request had succeeded in time. */
+export function isAboutLateSuccess(letter: PastLetter): boolean {
+  return requestOfLetter(letter)?.undo === "undo-late" && !reports(letter, "unused");
 }
 
 function hasKey(key: string): (one: Sent) => boolean {

@@ -82,6 +82,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const replayError = isReport ? repeated : letter.error;
   const letters = found ? [...requestLettersOf(found), found.letter] : [];
   const compensation = replayOf(letter, found);
+  const isContradicted = entry?.isContradicted && isHeldBack(found);
   return {
     kind: "unknown-outcome",
     ...(instance && placeOfCall(instance.chart, letter.ref)),
@@ -98,11 +99,11 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
       }),
     ...(isFound && { isFound: true }),
     ...(history?.isRefused &&
-      !entry?.isContradicted &&
+      !isContradicted &&
       compensation !== "confirmed" && { isRefused: true }),
     ...(reports(found?.letter, "unused") && { isUnused: true }),
     ...(entry?.followed && { isFollowed: true }),
-    ...(entry?.isContradicted && isHeldBack(found) && { isContradicted: true }),
+    ...(isContradicted && { isContradicted }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),
     ...(entry && successorOf(instance?.ledger ?? [], entry) && { isDuplicate: true }),
     ...(compensation === "none" && found && needsForce(found) && { needsForce: true }),

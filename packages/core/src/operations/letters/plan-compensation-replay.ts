@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../kernel/json.ts";
+import { keyHistoryOf } from "../../ledger/key-history.ts";
 import { reports } from "../../ledger/outcome-reports.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
@@ -55,7 +56,8 @@ export async function planCompensationReplay(
   const history = found && stepHistoryOf(found, found.entry);
   const past = found?.records.calls ?? [];
   const replayKey = replayUndoOf(target.call, target.compensation.ref, history, past);
-  const undoing = { ...target, call: withResultToUndo(target.call, replayKey, found) };
+  const call = await withTimelyResult(deps, target.call, found);
+  const undoing = { ...target, call: withResultToUndo(call, replayKey, found) };
   const twice = undoFindings(found);
   const keys = undoing.call.call.child ? [] : [replayKey.key];
   const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
@@ -107,6 +109,17 @@ async function loadCompensationTarget(
     : runtime.saga?.calls.get(step)?.compensation;
   if (compensation === undefined) return [refusal(noCompensationText(step)), keyFinding(call)];
   return { runtime, call, compensation };
+}
+
+/** A call that gave an earlier run its result has no late one. */
+async function withTimelyResult(
+  { lanes }: Planning,
+  call: EarlierCall,
+  found: LetterEntry | undefined,
+): Promise<EarlierCall> {
+  if (!found?.hasResult || call.hasSucceededLate || call.call.child) return call;
+  const history = keyHistoryOf((await lanes.findKeyCalls?.(call, [call.idempotencyKey])) ?? []);
+  return history?.hasResult ? { ...call, lateOutput: history.output ?? null } : call;
 }
 
 /** After another compensation, a late success can be a new effect with a new id. A repeated key gets the same result again. */
@@ -176,7 +189,7 @@ function resultOf(
     return finding(
       "Compensation",
       "fine",
-      `the call succeeded late, and '${callLabel(src)}' receives its result`,
+      `the call succeeded${call.hasSucceededLate ? " late" : ""}, and '${callLabel(src)}' receives its result`,
     );
   }
   const detail = call.hasSucceededLate

@@ -1,10 +1,10 @@
 import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { leavesOf, standingOf } from "../../ledger/ledger-standing.ts";
+import { reports } from "../../ledger/outcome-reports.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -28,7 +28,7 @@ export function undoFindings(found: LetterEntry | undefined): readonly Finding[]
     const detail = `the saga was restarted with the same idempotency key for '${step.name}', and relies on its effect: wait until the saga has ended, and resolve the dead letter if it completes`;
     return [finding("Compensation", "refusal", detail)];
   }
-  if (entry.child !== undefined) return childFindings(entry);
+  if (entry.child !== undefined) return childFindings(found);
   const advice =
     "unless the service shows that the step is still in effect, resolve the dead letter instead";
   const skip = skipAnswersOf(found.instance.snapshot)?.[key];
@@ -106,13 +106,14 @@ function isTakenOver({ instance, entry, step, hasResult }: LetterEntry, key: str
 }
 
 /** A child that has ended without completing runs no further compensation. */
-function childFindings({ child }: LedgerEntry): readonly Finding[] {
+function childFindings({ entry: { child }, letter }: LetterEntry): readonly Finding[] {
   if (child?.phase !== "compensated" && child?.phase !== "cancelled") return [];
-  const left = leavesOf(child.ledger).filter(
-    ({ entry }) => entry.state !== "declared" && standingOf(entry) !== "cleared",
-  );
-  if (left.length === 0) return [];
-  const steps = [...new Set(left.map(({ entry }) => entry.step))].join("', '");
-  const detail = `the child saga '${child.machineId}' has ended and will not compensate '${steps}', so this fails: check that in its service, then resolve the dead letter with an answer`;
-  return [finding("Child", "warning", detail)];
+  const remaining = leavesOf(child.ledger).filter(({ entry }) => standingOf(entry) !== "cleared");
+  const left = remaining.filter(({ entry }) => entry.state !== "declared");
+  const kept = remaining.filter(({ entry }) => entry.answer === "kept");
+  const steps = [...new Set([...left, ...kept].map(({ entry }) => entry.step))].join("', '");
+  if (steps === "") return [];
+  const outcome = left.length > 0 ? "this fails" : "this undoes nothing";
+  const detail = `the child saga '${child.machineId}' has ended and will not compensate '${steps}', so ${outcome}: check that in its service, then resolve the dead letter with an answer`;
+  return [finding("Child", reports(letter, "unused") ? "refusal" : "warning", detail)];
 }

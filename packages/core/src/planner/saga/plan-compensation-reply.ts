@@ -1,6 +1,7 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { awaitsCompensation, judgeLateUndo } from "../../ledger/late-answers.ts";
 import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
+import { isAboutLateSuccess } from "../../ledger/step-history/request-undos.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { wasUndoneThroughLetter } from "../../ledger/step-history/undone-by-hand.ts";
@@ -48,7 +49,7 @@ export function planAfterCompensation(reply: Reply): Plan {
 }
 
 function hasSucceededLate({ handling, id }: Reply): boolean {
-  return lettersOf(handling, id).some((one) => requestOfLetter(one)?.undo === "undo-late");
+  return lettersOf(handling, id).some(isAboutLateSuccess);
 }
 
 /** Whether an operator passed over the request's compensation. If not, a further confirmation is only a duplicate. */

@@ -278,6 +278,7 @@ function ChildSteps({
             run={run}
             open={open}
             onToggle={(step) => setOpen(step === open ? undefined : step)}
+            refusedSteps={parent.refusedSteps}
             statedErrors={statedErrors}
             axis={{ ...axis, offsetMs: run.startedAt.getTime() - axisStartMs }}
             depth={depth + 1}
