@@ -1,0 +1,3 @@
+import { companiesContract } from "./companies.contract.ts";
+
+companiesContract([1, 2, 3, 4, 5]);

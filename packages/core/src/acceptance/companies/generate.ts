@@ -1,0 +1,57 @@
+import { type Company, FAULT_KINDS, type Fault, type Machine, type Order } from "./company.ts";
+import { createDice, type Dice } from "./dice.ts";
+import { generateMachines } from "./generate-machines.ts";
+
+export const ORDERS_PER_COMPANY = 6;
+const ORDERS_PER_BATCH = 3;
+
+/** The company of a seed, with one fault per order or none. */
+export function generateCompany(seed: number): Company {
+  const dice = createDice(`company ${seed}`);
+  const machines = generateMachines(dice);
+  const faults = machines.flatMap(faultsOf);
+  const orders = Array.from(
+    { length: ORDERS_PER_COMPANY },
+    (_, index): Order => ({
+      index,
+      customer: dice.pick([0, 0, 1, 2]),
+      batch: Math.floor(index / ORDERS_PER_BATCH),
+      isDirect: dice.chance(0.2),
+      isDeclinedOnce: dice.chance(0.5),
+      fault: dice.chance(0.75) ? drawFault(dice, machines, faults) : undefined,
+    }),
+  );
+  return { seed, machines, orders };
+}
+
+/** Each kind is equally likely, but a failure in a shared machine is preferred, because it also stops other orders. */
+function drawFault(
+  dice: Dice,
+  machines: readonly Machine[],
+  all: readonly Fault[],
+): Fault | undefined {
+  const inShared = all.filter(({ machineId }) =>
+    machines.some(({ id, role }) => id === machineId && role === "shared"),
+  );
+  const faults = inShared.length > 0 && dice.chance(0.15) ? inShared : all;
+  const kinds = [...FAULT_KINDS, "withheld"].filter((kind) =>
+    faults.some((one) => one.kind === kind),
+  );
+  if (kinds.length === 0) return undefined;
+  const kind = dice.pick(kinds);
+  return dice.pick(faults.filter((one) => one.kind === kind));
+}
+
+/** A cart has no faults, because its order would not exist. */
+function faultsOf({ id, role, steps }: Machine): Fault[] {
+  if (role === "cart") return [];
+  return steps.flatMap((step, at) => {
+    const of = (...kinds: Fault["kind"][]): Fault[] =>
+      kinds.map((kind) => ({ kind, machineId: id, step: step.name }));
+    if (step.kind === "call")
+      return role === "child" ? of("paused-child") : of("failing", "retried");
+    if (step.kind !== "outside") return [];
+    const canBeEarly = steps.slice(0, at).some(({ kind }) => kind === "outside");
+    return [...of("withheld", "premature", "invalid"), ...(canBeEarly ? of("early") : [])];
+  });
+}

@@ -1,0 +1,177 @@
+// Compares an answer with the truth. It reads structured fields only, and imports no code of the diagnosis.
+
+import type { Answer, Cause, Diagnosis } from "./answer.ts";
+import { isSamePlace, nameOf, type Place } from "./company.ts";
+import type { Obstacle, Truth } from "./truth.ts";
+
+/** A rule that an answer breaks. */
+export interface Finding {
+  readonly rule: string;
+  readonly detail: string;
+}
+
+export interface Verdict {
+  readonly findings: readonly Finding[];
+  /** The obstacle that the answer names first. */
+  readonly named?: Obstacle | undefined;
+  /** The exemption that the answer needed. */
+  readonly exemption?: "behind" | "notice" | "alternative" | "unknown" | undefined;
+}
+
+/** An early event was recorded and ignored. No dead letter or failure marks it, so either status fits. */
+const STATUSES: Record<Obstacle["kind"], readonly Diagnosis["status"][]> = {
+  withheld: ["waiting"],
+  early: ["unknown", "blocked"],
+  premature: ["blocked"],
+  invalid: ["blocked"],
+  failing: ["blocked"],
+  retried: ["retrying"],
+  "paused-child": ["blocked"],
+};
+
+const among = (places: readonly Place[], place: Place): boolean =>
+  places.some((one) => isSamePlace(one, place));
+
+export function judge(truth: Truth, answer: Answer): Verdict {
+  const { diagnosis } = answer;
+  if (diagnosis === undefined) return { findings: [{ rule: "no diagnosis", detail: "" }] };
+  const verdict = judgeFirstCause(truth, diagnosis);
+  const findings = [
+    ...verdict.findings,
+    ...diagnosis.causes.flatMap((cause, at) => judgeCause(truth, cause, at === 0)),
+    ...judgeStory(truth, answer),
+    ...judgeChoices(truth, answer),
+  ];
+  return { ...verdict, findings };
+}
+
+/** Whether a cause describes an obstacle. */
+export function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle): boolean {
+  const { kind, events, letterIds } = obstacle;
+  if (!isSamePlace(at, obstacle.at)) return false;
+  // An XState machine dead-letters an early event that a chart ignores.
+  if (letterIds.length > 0 && kind !== "retried")
+    return status === "blocked" && letterIds.includes(letterId ?? "");
+  if (!STATUSES[kind].includes(status)) return false;
+  if (kind === "retried") return problem.kind === "call" || problem.kind === "retries";
+  // A saga's wait with a deadline is one problem, which lists its events.
+  if (problem.kind === "awaits-timer")
+    return kind === "withheld" && problem.events.some((event) => events.includes(event));
+  return (
+    problem.kind === "awaits-event" &&
+    events.includes(problem.event) &&
+    problem.producer === (kind === "early" ? "missed" : "external")
+  );
+}
+
+function judgeFirstCause({ obstacles }: Truth, { status, causes }: Diagnosis): Verdict {
+  const fail = (rule: string, detail = ""): Verdict => ({ findings: [{ rule, detail }] });
+  const required = obstacles.filter(({ isOptional }) => !isOptional);
+  if (status === "finished") {
+    if (required.length > 0) return fail("an unfinished order is called finished");
+    return { findings: [], exemption: obstacles.length > 0 ? "notice" : undefined };
+  }
+  if (obstacles.length === 0) return fail("a finished order is not called finished", status);
+  const [first] = causes;
+  if (first === undefined || first.status !== status)
+    return fail("the status is not that of the first cause");
+  const named = obstacles.find((obstacle) => describes(first, obstacle));
+  if (named !== undefined) {
+    if (
+      status === "waiting" &&
+      required.some(({ kind }) => kind !== "withheld" && kind !== "early")
+    )
+      return fail("a wait hides a failure");
+    return { findings: judgeChain(first, named), named, exemption: named.isAhead && "behind" };
+  }
+  // The records cannot tell which transition publishes a computed event.
+  const computed = obstacles.filter(({ isComputed }) => isComputed);
+  const isAlternative = (obstacle: Obstacle): boolean =>
+    obstacle.kind === "withheld" &&
+    isSamePlace(first.at, obstacle.at) &&
+    causes.some((cause) => describes(cause, obstacle));
+  if (computed.some(isAlternative)) return { findings: [], exemption: "alternative" };
+  if (computed.length > 0 && status === "unknown" && first.problem.kind === "unexplained")
+    return { findings: [], exemption: "unknown" };
+  const kinds = obstacles.map(({ kind, isAhead }) => (isAhead ? `behind ${kind}` : kind));
+  return fail(`the first cause is not the planted one (${kinds.join(", ")})`);
+}
+
+/** The links must be the instances that wait for the obstacle, and all of them if the order itself does. */
+function judgeChain({ links }: Cause, { above, isAwaited }: Obstacle): Finding[] {
+  const chain = links.map(({ at }) => nameOf(at)).join(" > ");
+  const real = above.map(nameOf).join(" > ");
+  if (isAwaited ? chain === real : real.endsWith(chain)) return [];
+  return [{ rule: "the chain is wrong", detail: `expected ${real}` }];
+}
+
+function judgeCause(truth: Truth, cause: Cause, isFirst: boolean): Finding[] {
+  const { obstacles, common, foreign, letters } = truth;
+  const { at, status, problem, links, path, deadEnd, actions } = cause;
+  const findings: Finding[] = [];
+  const add = (rule: string, place: Place): number =>
+    findings.push({ rule, detail: nameOf(place) });
+  // A shared instance's failure concerns an order only if it is the order's own, or the order waits behind it.
+  const isObstacle = (place: Place): boolean => obstacles.some((one) => isSamePlace(one.at, place));
+  const isOthers = (place: Place): boolean =>
+    among(foreign, place) || (among(common, place) && !isObstacle(place));
+  const isFailure = status === "blocked" || status === "retrying";
+  const passed = [...links, ...(deadEnd ? [deadEnd, ...deadEnd.links] : [])].map((one) => one.at);
+  const stranger = [at, ...passed, ...path].find((place) => among(foreign, place));
+  if (stranger !== undefined || (isFailure && isOthers(at)))
+    add("a cause belongs to another order", stranger ?? at);
+  else if (!isFirst && isFailure && !obstacles.some((one) => describes(cause, one)))
+    add("a further cause reports a failure that was not planted", at);
+  for (const { request } of actions) {
+    const { target } = request;
+    const place = "letterId" in target ? letters.find(({ id }) => id === target.letterId) : target;
+    if (place === undefined) add("an action names a dead letter that is not open", at);
+    else if (isOthers(place)) add("an action belongs to another order", place);
+  }
+  // Every event of a company has a route, and a machine or a partner that publishes it.
+  const isOrphan =
+    problem.kind === "awaits-event" && problem.producer === "none" && !problem.machines?.length;
+  if (isOrphan || (problem.kind === "awaits-event" && problem.producer === "unrouted"))
+    add("an event is said to have no publisher or route", at);
+  return findings;
+}
+
+function judgeStory({ own, foreign, letters }: Truth, { instances, letterIds }: Answer): Finding[] {
+  const listed = letters.filter(({ id }) => letterIds.includes(id));
+  const lists = {
+    "the story has another order's instance": instances.filter((one) => among(foreign, one)),
+    "the story has another order's dead letter": listed.filter((one) => among(foreign, one)),
+    "the story lacks an instance of the order": own.filter((one) => !among(instances, one)),
+  };
+  return Object.entries(lists).flatMap(([rule, places]) =>
+    places.length === 0 ? [] : { rule, detail: [...new Set(places.map(nameOf))].join(", ") },
+  );
+}
+
+/** A subject has choices exactly if instances of different orders have it, and one of them is the order's answer. */
+function judgeChoices(
+  { order, foreign, common, instances }: Truth,
+  { choices, diagnosis }: Answer,
+): Finding[] {
+  if (choices === undefined) return [];
+  const rivals = [...foreign, ...common].filter(({ subject }) => subject === order.subject);
+  const detail = choices.map(nameOf).join(", ");
+  if (!rivals.some((place) => among(instances, place)))
+    return choices.length > 0 && rivals.length === 0
+      ? [{ rule: "an unambiguous subject has choices", detail }]
+      : [];
+  const chosen = choices.find((choice) => isSamePlace(choice, order));
+  if (chosen === undefined || choices.length < 2)
+    return [{ rule: "an ambiguous subject lacks a choice", detail }];
+  const [one, other] = [chosen.diagnosis, diagnosis].map((each) => gistOf(each, nameOf));
+  return one === other
+    ? []
+    : [{ rule: "a choice differs from the order's answer", detail: `${one}` }];
+}
+
+/** A diagnosis's status and its first chain. */
+export function gistOf(diagnosis: Diagnosis | undefined, name: (place: Place) => string): string {
+  const [first] = diagnosis?.causes ?? [];
+  if (first === undefined || first.status === "finished") return String(diagnosis?.status);
+  return `${diagnosis?.status} at ${[...first.links, first].map(({ at }) => name(at)).join(" > ")}`;
+}

@@ -1,0 +1,86 @@
+// Takes a company's orders through the engine.
+
+import type { Cause } from "./answer.ts";
+import type { Company, Order } from "./company.ts";
+import { type Engine, type Message, openEngine, type Rows } from "./engine.ts";
+import { createIds } from "./ids.ts";
+import { createPartners } from "./partners.ts";
+import { createProviders } from "./providers.ts";
+import type { Variant } from "./styles.ts";
+import { type Obstacle, type Run, type Truth, truthOf } from "./truth.ts";
+import { writeProject } from "./write-project.ts";
+
+/** Orders arrive in pairs, so that some overlap and some follow each other. */
+const ORDERS_PER_WAVE = 2;
+
+/** A company whose orders have gone as far as their faults allow. */
+export interface RunningCompany extends Run, Pick<Engine, "sql" | "close"> {
+  truthOf(order: Order): Truth;
+  /** The order's instances that are still active, and its open dead letters. */
+  leftoversOf(order: Order): readonly string[];
+  /**
+   * Remove an order's fault, and repair what it has caused.
+   *
+   * @param offered - the repair that the diagnosis offers; without it, the dead letter is replayed or the call retried
+   */
+  undo(order: Order, obstacle: Obstacle, offered?: Cause["actions"][number]): Promise<void>;
+  /** Let the orders go on after `undo`. */
+  proceed(): Promise<void>;
+}
+
+/** @param url - an empty, migrated database */
+export async function runCompany(
+  url: string,
+  company: Company,
+  variant: Variant,
+): Promise<RunningCompany> {
+  const ids = createIds(company, variant.ids);
+  const providers = createProviders(company, ids);
+  const partners = createPartners(company, variant, ids);
+  const run = { company, variant, ids, providers };
+  const engine = await openEngine(url, writeProject(company, variant, providers));
+  let rows: Rows = { instances: [], letters: [] };
+  const play = async (messages: readonly Message[]): Promise<void> => {
+    if (messages.length > 0) await engine.send(messages);
+    rows = await engine.settle();
+  };
+  const answerAll = async (): Promise<void> => {
+    for (let due = partners.answer(rows); due.length > 0; due = partners.answer(rows))
+      await play(due);
+  };
+  await play(partners.prologue());
+  for (let at = 0; at < company.orders.length; at += ORDERS_PER_WAVE) {
+    const placed = partners.place(company.orders.slice(at, at + ORDERS_PER_WAVE));
+    await play([...partners.answer(rows), ...placed]);
+  }
+  await answerAll();
+  return {
+    ...run,
+    sql: engine.sql,
+    close: engine.close,
+    truthOf: (order) => truthOf(run, rows, order),
+    leftoversOf(order) {
+      const { own, order: root } = truthOf(run, rows, order);
+      const names = [root, ...own].map(({ machineId, subject }) => `${machineId}/${subject}`);
+      return [...rows.instances.filter(({ isActive }) => isActive), ...rows.letters]
+        .map(({ machineId, subject }) => `${machineId}/${subject}`)
+        .filter((name) => names.includes(name))
+        .concat(own.length === 0 ? ["the order has not started"] : []);
+    },
+    async undo(order, { kind, at, letterIds }, offered) {
+      providers.fixed.add(order);
+      const onLetters = async (action: "replay" | "resolve"): Promise<void> => {
+        for (const letterId of letterIds)
+          await engine.request({ kind: action, target: { letterId } });
+      };
+      if (kind === "withheld" || kind === "early" || kind === "invalid") {
+        await onLetters("resolve");
+        await engine.send(partners.makeUp(order));
+      } else if (offered !== undefined) await engine.request(offered.request);
+      else if (kind === "retried")
+        await engine.request({ kind: "instance", target: at, action: { kind: "retry" } });
+      else await onLetters("replay");
+    },
+    proceed: () => play([]).then(answerAll),
+  };
+}

@@ -1,0 +1,161 @@
+// What is true of an order. It follows from the company, the providers' books and the engine's rows.
+
+import {
+  type Company,
+  type Fault,
+  findAwaitingStep,
+  findStarter,
+  getMachine,
+  isSamePlace,
+  type Machine,
+  ORDER,
+  type Order,
+  type Place,
+} from "./company.ts";
+import type { Rows } from "./engine.ts";
+import type { Ids } from "./ids.ts";
+import { isAtStep } from "./partners.ts";
+import type { Providers } from "./providers.ts";
+import { styleOf, type Variant } from "./styles.ts";
+import { partnerEvent } from "./wiring.ts";
+
+/** A planted fault that has taken effect. */
+export interface Obstacle {
+  readonly kind: Fault["kind"];
+  readonly at: Place;
+  readonly step: string;
+  /** The partner's events that end the step. */
+  readonly events: readonly string[];
+  readonly letterIds: readonly string[];
+  /** The instances that lead to it, from the order down. */
+  readonly above: readonly Place[];
+  /** Whether each of them is waiting for the next. */
+  readonly isAwaited: boolean;
+  /** Whether one of them, or the instance itself, computes its events. */
+  readonly isComputed: boolean;
+  /** Set if it is another order's call, behind which this order waits in a shared instance. */
+  readonly isAhead?: true;
+  /** Set if the order has ended, and only its notice to a shared instance waits. The order may then count as finished. */
+  readonly isOptional?: true;
+  /** Set for a premature event whose instance has not reached the step, so that a replay would be early too. */
+  readonly isUnreached?: true;
+}
+
+export interface Truth {
+  readonly order: Place;
+  /** Empty if the order has finished. */
+  readonly obstacles: readonly Obstacle[];
+  /** The existing instances that serve only this order, without its cart and child sagas. */
+  readonly own: readonly Place[];
+  /** Those that it has in common with other orders: shared instances, and its batch. */
+  readonly common: readonly Place[];
+  /** Those of other orders, and the instances that their dead letters were addressed to. */
+  readonly foreign: readonly Place[];
+  readonly instances: readonly Place[];
+  readonly letters: Rows["letters"];
+}
+
+/** One company in one variant. */
+export interface Run {
+  readonly company: Company;
+  readonly variant: Variant;
+  readonly ids: Ids;
+  readonly providers: Providers;
+}
+
+export function truthOf(run: Run, rows: Rows, order: Order): Truth {
+  const { company, ids, providers } = run;
+  const exists = (place: Place): boolean => rows.instances.some((one) => isSamePlace(one, place));
+  const placesOf = (...roles: Machine["role"][]): Place[] =>
+    company.machines
+      .filter(({ role }) => roles.includes(role))
+      .map((one) => ids.placeOf(one, order));
+  const own = placesOf("order", "part", "follower");
+  const common = placesOf("shared", ...(order.isDirect ? [] : (["batch"] as const)));
+  const called = providers.books.filter((attempt) => attempt.order === order);
+  const allowed = [...own, ...common, ...placesOf("cart"), ...called];
+  return {
+    order: ids.placeOf(getMachine(company, ORDER), order),
+    obstacles: [...ownObstacles(run, rows, order), ...obstaclesAhead(run, rows, order)],
+    own: own.filter(exists),
+    common: common.filter(exists),
+    foreign: [...rows.instances, ...rows.letters].filter(
+      (place) => !allowed.some((one) => isSamePlace(one, place)),
+    ),
+    instances: rows.instances,
+    letters: rows.letters,
+  };
+}
+
+function ownObstacles(run: Run, rows: Rows, order: Order): Obstacle[] {
+  const { company, variant, ids, providers } = run;
+  const { fault } = order;
+  if (fault === undefined || providers.fixed.has(order)) return [];
+  const machine = getMachine(company, fault.machineId);
+  const step = machine.steps.find(({ name }) => name === fault.step);
+  if (step?.kind !== "outside") {
+    const failure = providers.books.find((one) => one.order === order && one.hasFailed);
+    return failure === undefined ? [] : [obstacleAt(run, rows, order, fault, failure)];
+  }
+  const isKept = machine.defers || styleOf(company, variant, machine) === "saga";
+  if (fault.kind === "early" && isKept) return [];
+  const at = ids.placeOf(machine, order);
+  const events = [
+    partnerEvent(machine, step),
+    ...(machine.loops ? [partnerEvent(machine, step, true)] : []),
+  ];
+  const obstacle = { ...obstacleAt(run, rows, order, fault, at), events };
+  if (isAtStep(rows, at, step.name)) return [obstacle];
+  return fault.kind === "premature" ? [{ ...obstacle, isAwaited: false, isUnreached: true }] : [];
+}
+
+/** The failed calls of other orders in the shared instances that this order has asked, and that have not served it. */
+function obstaclesAhead(run: Run, rows: Rows, order: Order): Obstacle[] {
+  const { company, ids, providers } = run;
+  return providers.books.flatMap((attempt): Obstacle[] => {
+    const { fault } = attempt.order;
+    if (
+      !attempt.hasFailed ||
+      !fault ||
+      attempt.order === order ||
+      providers.fixed.has(attempt.order)
+    )
+      return [];
+    const machine = getMachine(company, attempt.machineId);
+    const starter = findStarter(company, machine);
+    if (machine.role !== "shared" || !starter || !isSamePlace(ids.placeOf(machine, order), attempt))
+      return [];
+    const asker = ids.placeOf(starter, order);
+    const obstacle = { ...obstacleAt(run, rows, order, fault, attempt), isAhead: true } as const;
+    const waiting = findAwaitingStep(company, machine);
+    if (waiting !== undefined) return isAtStep(rows, asker, waiting.name) ? [obstacle] : [];
+    const hasAsked = rows.instances.some((one) => isSamePlace(one, asker) && !one.isActive);
+    const wasServed = providers.books.some(
+      (one) => one.order === order && isSamePlace(one, attempt),
+    );
+    return hasAsked && !wasServed ? [{ ...obstacle, isOptional: true }] : [];
+  });
+}
+
+function obstacleAt(run: Run, rows: Rows, order: Order, fault: Fault, at: Place): Obstacle {
+  const { company, variant, ids } = run;
+  const lineOf = (machine: Machine): Machine[] => {
+    const starter = machine.role === "order" ? undefined : findStarter(company, machine);
+    return [...(starter ? lineOf(starter) : []), machine];
+  };
+  const line = lineOf(getMachine(company, at.machineId));
+  const above = line.slice(0, -1).map((machine) => ids.placeOf(machine, order));
+  return {
+    kind: fault.kind,
+    at: { machineId: at.machineId, subject: at.subject },
+    step: fault.step,
+    events: [],
+    letterIds: rows.letters.filter((one) => isSamePlace(one, at)).map(({ id }) => id),
+    above,
+    isAwaited: above.every((place, index) => {
+      const step = findAwaitingStep(company, line[index + 1] as Machine);
+      return step !== undefined && isAtStep(rows, place, step.name);
+    }),
+    isComputed: line.some((machine) => styleOf(company, variant, machine) === "computed"),
+  };
+}
