@@ -513,6 +513,7 @@ export { readLongLivedCharts, readStory } from "./stores/postgres/story/read-sto
 export type { StoryReport } from "./stores/postgres/story/report-story.ts";
 export {
   diagnoseSubject,
+  type SubjectChoice,
   type SubjectReport,
 } from "./stores/postgres/subjects/diagnose-subject.ts";
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";

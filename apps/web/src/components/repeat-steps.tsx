@@ -1,5 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { subjectKeyOf } from "@/lib/subject-key.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 
 /**
@@ -19,7 +20,7 @@ export function RepeatSteps(props: {
   const needed = useQuery(trpc.instances.saga.queryOptions({ machineId, subject })).data
     ?.mustRepeat;
   const { data } = useQuery(
-    trpc.subjects.diagnosis.queryOptions({ subject }, { enabled: isSample }),
+    trpc.subjects.diagnosis.queryOptions(subjectKeyOf(props), { enabled: isSample }),
   );
   if (needed === undefined) return null;
   const all = data?.instances.find((one) => one.machineId === machineId)?.failure?.repeatable ?? [];

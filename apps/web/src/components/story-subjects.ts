@@ -1,9 +1,13 @@
 import type { StoryReport } from "@sagascope/core/internal";
 import { mostUrgentStatus, type StatusFacts } from "@sagascope/core/internal/status";
+import { groupBy } from "@/lib/group-by.ts";
+import { subjectKeyOf } from "@/lib/subject-key.ts";
 
 /** Another subject of a story. */
 interface StorySubject {
   readonly subject: string;
+  /** That of its oldest instance. */
+  readonly machineId: string;
   /** That of its most urgent instance. */
   readonly status: StatusFacts;
 }
@@ -14,17 +18,13 @@ export function startedSubjectsOf(story: StoryReport, current: string): StorySub
   const started = instances.filter(
     ({ relation, subject }) => relation === "started" && subject !== current,
   );
-  const hasFailed = (subject: string): number =>
+  const hasFailed = ({ subject }: StorySubject): number =>
     Number(letters.some((one) => one.subject === subject));
-  return [...new Set(started.map(({ subject }) => subject))]
-    .sort((one, other) => hasFailed(other) - hasFailed(one))
-    .flatMap((subject) => {
-      const own = started.filter((one) => one.subject === subject);
-      const urgent = mostUrgentStatus(own);
-      const status =
-        own.find(
-          (one) => one.displayStatus === urgent && (one.shownAs ?? one.retries ?? one.remains),
-        ) ?? own.find((one) => one.displayStatus === urgent);
-      return status ? { subject, status } : [];
-    });
+  return [...groupBy(started, (one) => JSON.stringify(subjectKeyOf(one))).values()]
+    .flatMap((own) => {
+      const [first] = own;
+      const status = mostUrgentStatus(own);
+      return first && status ? { subject: first.subject, machineId: first.machineId, status } : [];
+    })
+    .sort((one, other) => hasFailed(other) - hasFailed(one));
 }

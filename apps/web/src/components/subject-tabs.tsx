@@ -3,24 +3,26 @@ import {
   type StatusFacts,
   shownStatusOf,
 } from "@sagascope/core/internal/status";
+import { EXPIRED_STORY_TEXT, namesItsMachine } from "@sagascope/core/internal/words";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { machineParamOf, type SubjectKey } from "@/lib/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Menu, MenuItem } from "@/ui/menu.tsx";
+import { Note } from "@/ui/note.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { STATUS_STYLES } from "@/ui/status-badge.tsx";
 import { startedSubjectsOf } from "./story-subjects.ts";
 
 const SUBJECT_TABS_MAX = 3;
 
-interface SubjectTabsProps {
-  readonly subject: string;
+interface SubjectTabsProps extends SubjectKey {
   readonly current: { readonly machineId: string } | "conversation" | "timeline" | "dead-letters";
   /** The conversation to link to until the story is loaded. */
   readonly correlationId?: string;
@@ -30,96 +32,114 @@ interface SubjectTabsProps {
 
 /** The tabs under a subject's title: its machines, the other subjects of its story, and the story's conversation, timeline and dead letters. */
 export function SubjectTabs({ subject, current, children, ...props }: SubjectTabsProps) {
+  const key = { subject, machineId: props.machineId };
   const isLimited = useMe().data?.machines !== undefined; // such a role cannot read the map
-  const { instances = [], story } = useDiagnosis(subject).data ?? {};
+  const { instances = [], story } = useDiagnosis(key).data ?? {};
+  const chosen = machineParamOf(key);
   const letterCount = story?.letters.length ?? 0;
   const correlationId = story?.correlationId ?? props.correlationId;
   const started = story ? startedSubjectsOf(story, subject) : [];
   const folded = started.slice(SUBJECT_TABS_MAX);
   // The page of a child saga has a link to its parent already.
-  const origin = story?.subject === subject ? !story.isChild && story.startedBy : story?.subject;
+  const origin = !(story?.isChild && story.subject === subject) && story?.origin;
   return (
-    <div className="-mt-2 flex flex-none flex-wrap items-center justify-between gap-x-3 gap-y-2 border-line narrow:border-b">
-      <nav
-        aria-label="Subject"
-        className="-mb-px flex min-w-0 flex-wrap border-line max-narrow:w-full max-narrow:border-b"
-      >
-        {origin && (
-          <Tab href={paths.subject(origin)} isCurrent={false}>
-            <span className="flex-none font-normal">Started by</span>{" "}
-            <span className="mono max-w-48 truncate">{origin}</span>
-          </Tab>
-        )}
-        {instances.map(({ machineId, ...instance }) => (
-          <StatusTab
-            key={machineId}
-            href={paths.instance(machineId, subject)}
-            status={instance}
-            isCurrent={typeof current === "object" && current.machineId === machineId}
-          >
-            <span className="truncate">{machineId}</span>
-          </StatusTab>
-        ))}
-        {started.slice(0, SUBJECT_TABS_MAX).map((one) => (
-          <StatusTab
-            key={one.subject}
-            href={paths.subject(one.subject)}
-            status={one.status}
-            isCurrent={false}
-          >
-            <span className="mono max-w-48 truncate">{one.subject}</span>
-          </StatusTab>
-        ))}
-        {folded.length > 0 && (
-          <Menu
-            button={`${story?.isCut ? "At least " : ""}${formatPlural(folded.length, "more subject")}`}
-            buttonClassName={tabClass(false)}
-            isList
-          >
-            {folded.map((one) => (
-              <MenuItem key={one.subject} href={paths.subject(one.subject)}>
-                <span className="mono">{one.subject}</span>{" "}
-                <span className="text-ink-2">
-                  {SHOWN_STATUS_TEXTS[shownStatusOf(one.status)].label}
-                </span>
-              </MenuItem>
-            ))}
-          </Menu>
-        )}
-        {correlationId !== undefined && (
-          <Tab
-            href={paths.conversation(correlationId, { subject })}
-            isCurrent={current === "conversation"}
-          >
-            Conversation
-          </Tab>
-        )}
-        {!isLimited && (
-          <Tab
-            href={paths.choreography({
-              subject,
-              machine: typeof current === "object" ? current.machineId : undefined,
-            })}
-            isCurrent={false}
-          >
-            Map
-          </Tab>
-        )}
-        <Tab
-          href={paths.subject(subject, { section: "timeline" })}
-          isCurrent={current === "timeline"}
+    <>
+      <div className="-mt-2 flex flex-none flex-wrap items-center justify-between gap-x-3 gap-y-2 border-line narrow:border-b">
+        <nav
+          aria-label="Subject"
+          className="-mb-px flex min-w-0 flex-wrap border-line max-narrow:w-full max-narrow:border-b"
         >
-          Timeline
-        </Tab>
-        <Tab
-          href={paths.subject(subject, { section: "dead-letters" })}
-          isCurrent={current === "dead-letters"}
-        >
-          Dead letters {letterCount > 0 && <Chip tone="red">{letterCount}</Chip>}
-        </Tab>
-      </nav>
-      {children}
-    </div>
+          {origin && (
+            <Tab href={pathOf(origin)} isCurrent={false}>
+              <span className="flex-none font-normal">Started by</span> <SubjectName {...origin} />
+            </Tab>
+          )}
+          {instances.map(({ machineId, ...instance }) => (
+            <StatusTab
+              key={machineId}
+              href={paths.instance(machineId, subject)}
+              status={instance}
+              isCurrent={typeof current === "object" && current.machineId === machineId}
+            >
+              <span className="truncate">{machineId}</span>
+            </StatusTab>
+          ))}
+          {started.slice(0, SUBJECT_TABS_MAX).map((one) => (
+            <StatusTab key={pathOf(one)} href={pathOf(one)} status={one.status} isCurrent={false}>
+              <SubjectName {...one} />
+            </StatusTab>
+          ))}
+          {folded.length > 0 && (
+            <Menu
+              button={`${story?.isCut ? "At least " : ""}${formatPlural(folded.length, "more subject")}`}
+              buttonClassName={tabClass(false)}
+              isList
+            >
+              {folded.map((one) => (
+                <MenuItem key={pathOf(one)} href={pathOf(one)}>
+                  {!namesItsMachine(one) && `${one.machineId} `}
+                  <span className="mono">{one.subject}</span>{" "}
+                  <span className="text-ink-2">
+                    {SHOWN_STATUS_TEXTS[shownStatusOf(one.status)].label}
+                  </span>
+                </MenuItem>
+              ))}
+            </Menu>
+          )}
+          {correlationId !== undefined && (
+            <Tab
+              href={paths.conversation(correlationId, { subject, ...chosen })}
+              isCurrent={current === "conversation"}
+            >
+              Conversation
+            </Tab>
+          )}
+          {!isLimited && (
+            <Tab
+              href={paths.choreography({
+                subject,
+                ...chosen,
+              })}
+              isCurrent={false}
+            >
+              Map
+            </Tab>
+          )}
+          <Tab
+            href={paths.subject(subject, { ...chosen, section: "timeline" })}
+            isCurrent={current === "timeline"}
+          >
+            Timeline
+          </Tab>
+          <Tab
+            href={paths.subject(subject, { ...chosen, section: "dead-letters" })}
+            isCurrent={current === "dead-letters"}
+          >
+            Dead letters {letterCount > 0 && <Chip tone="red">{letterCount}</Chip>}
+          </Tab>
+        </nav>
+        {children}
+      </div>
+      {story?.hasExpired && <Note kind="info">{EXPIRED_STORY_TEXT}</Note>}
+    </>
+  );
+}
+
+function pathOf(key: SubjectKey): string {
+  return paths.subject(key.subject, machineParamOf(key));
+}
+
+/** A subject, after its machine unless it names that itself. The machine says more than an id, which is therefore cut sooner. */
+function SubjectName({ subject, machineId }: SubjectKey) {
+  if (machineId === undefined || namesItsMachine({ subject, machineId }))
+    return <span className="mono max-w-48 truncate">{subject}</span>;
+  return (
+    <>
+      <span className="max-w-48 truncate">{machineId}</span>{" "}
+      <span className="mono max-w-20 truncate font-normal" title={subject}>
+        {subject}
+      </span>
+    </>
   );
 }
 

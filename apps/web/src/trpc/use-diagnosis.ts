@@ -1,3 +1,4 @@
+import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import type { LiveFilter } from "@/server/live/live-filter.ts";
 import { useTRPC } from "./react.tsx";
 import { useLiveQuery } from "./use-live-query.ts";
@@ -11,27 +12,15 @@ export const SUBJECT_CHANGES: LiveFilter = { anyInstance: true, deadLetters: tru
 /** Limits how often a subject is refetched. */
 export const SUBJECT_PACE = { intervalMs: 1_000 } as const;
 
-/**
- * A subject's diagnosis, with live updates.
- *
- * @param machineId - on an instance page, the instance's machine
- */
-export function useDiagnosis(subject: string, machineId?: string) {
+/** A subject's diagnosis, with live updates. */
+export function useDiagnosis(key: SubjectKey, changes = SUBJECT_CHANGES) {
   const trpc = useTRPC();
-  return useLiveQuery(
-    trpc.subjects.diagnosis.queryOptions({ subject }),
-    machineId === undefined
-      ? SUBJECT_CHANGES
-      : { instances: [`${machineId}/${subject}`], deadLetters: true },
-    {
-      ...SUBJECT_PACE,
-      // No notification announces a repeated lookup, or a change in a child that the role cannot see.
-      pollWhile: ({ instances }) =>
-        instances.some(({ diagnosis }) =>
-          diagnosis.causes.some(({ problem }) =>
-            ["pending", "awaits-child"].includes(problem.kind),
-          ),
-        ),
-    },
-  );
+  return useLiveQuery(trpc.subjects.diagnosis.queryOptions(subjectKeyOf(key)), changes, {
+    ...SUBJECT_PACE,
+    // No notification announces a repeated lookup, or a change in a child that the role cannot see.
+    pollWhile: ({ instances }) =>
+      instances.some(({ diagnosis }) =>
+        diagnosis.causes.some(({ problem }) => ["pending", "awaits-child"].includes(problem.kind)),
+      ),
+  });
 }

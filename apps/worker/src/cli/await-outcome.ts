@@ -112,7 +112,7 @@ async function judgeInstance(
   isSkipped = false,
 ): Promise<RepairResult> {
   const { judgeRepair } = await import("@sagascope/core/internal");
-  const { instances } = await client.diagnoseSubject(subject);
+  const { instances } = await client.diagnoseSubject(subject, machineId ?? undefined);
   const instance = instances.find((one) => one.machineId === machineId);
   if (instance === undefined) return judgeRepair(repair, []);
   const isUncancelled =

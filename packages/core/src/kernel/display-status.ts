@@ -60,16 +60,6 @@ export const STATUS_TEXTS = {
   completed: { label: "Completed", meaning: "It reached a final state without compensation." },
 } as const satisfies Record<DisplayStatus, { readonly label: string; readonly meaning: string }>;
 
-/**
- * The status of a subject or a conversation: the most urgent among its instances, or undefined if it has none. Open
- * dead letters are counted separately and are not a status.
- */
-export function mostUrgentStatus(
-  instances: readonly { readonly displayStatus: DisplayStatus }[],
-): DisplayStatus | undefined {
-  return DISPLAY_STATUSES.find((status) => instances.some((one) => one.displayStatus === status));
-}
-
 /** A step or call that has failed, and that its instance has not given up on. */
 export interface Retry {
   /** The saga's step. For any other machine, the service. */
@@ -169,22 +159,28 @@ export function shownStatusOf({
   return remains === "in-doubt" ? "in_doubt" : "effect_remains";
 }
 
-/** The `remains` of a subject or a conversation: the most urgent among its instances. */
-export function mostUrgentRemains(
-  instances: readonly Pick<StatusFacts, "remains">[],
-): Remains | undefined {
-  return (["in-doubt", "in-effect"] as const).find((each) =>
-    instances.some(({ remains }) => remains === each),
-  );
-}
-
 /** The statuses that decide between a `shownAs` and another instance's status, most urgent first. */
 const PRECEDENCE = ["held", "stuck", "paused", "outcome_unknown", "needs_decision"] as const;
 
-/** The `shownAs` of a subject or a conversation: that of its most urgent instance. */
-export function mostUrgentShownAs(instances: readonly StatusFacts[]): ShownAs | undefined {
-  return PRECEDENCE.flatMap((each) => instances.filter((one) => shownStatusOf(one) === each))[0]
-    ?.shownAs;
+/** The most urgent status among instances, or undefined if there are none. Open dead letters are not a status. */
+export function mostUrgentStatus(instances: readonly StatusFacts[]): StatusFacts | undefined {
+  const displayStatus = DISPLAY_STATUSES.find((each) =>
+    instances.some((one) => one.displayStatus === each),
+  );
+  if (displayStatus === undefined) return undefined;
+  const retries = instances.find((one) => one.retries?.length)?.retries;
+  const remains = (["in-doubt", "in-effect"] as const).find((each) =>
+    instances.some((one) => one.remains === each),
+  );
+  const shownAs = PRECEDENCE.flatMap((each) =>
+    instances.filter((one) => shownStatusOf(one) === each),
+  )[0]?.shownAs;
+  return {
+    displayStatus,
+    ...(retries && { retries }),
+    ...(remains && { remains }),
+    ...(shownAs && { shownAs }),
+  };
 }
 
 /** What is retried: `charge`, or `the compensation of charge`. */

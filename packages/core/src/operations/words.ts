@@ -10,6 +10,8 @@ import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
 import type { ReplayOutcome } from "./letters/replay-report.ts";
 
+export { isSerial } from "./story/namesakes.ts";
+
 interface ActionWords {
   /** Its name in a selector and in the audit log. */
   readonly label: string;
@@ -347,4 +349,28 @@ export function effectText(entry: LedgerEntry): string {
   if (entry.pending) return "pending";
   if (isNotSent(entry)) return "not sent";
   return isKnownInEffect(entry) ? "took effect" : entry.state;
+}
+
+/** Says that a number is ambiguous. */
+export function choicesText(
+  subject: string,
+  choices: readonly { readonly machineId: string }[],
+): string {
+  const names = choices.map(({ machineId }) => `${machineId} ${subject}`);
+  return `${subject} names ${choices.length} unrelated things: ${names.join(", ")}.`;
+}
+
+/** Says that retention has cut a story. */
+export const EXPIRED_STORY_TEXT =
+  "Retention has deleted the earliest events or transitions of this story, so parts of it may be missing.";
+
+/** Whether a subject begins with its machine's name, as `shipment-3` does, and so needs no other name. */
+export function namesItsMachine({
+  machineId,
+  subject,
+}: {
+  readonly machineId: string;
+  readonly subject: string;
+}): boolean {
+  return subject.startsWith(machineId) && /^[-_:]/.test(subject.slice(machineId.length));
 }

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
+import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -8,16 +9,10 @@ import { Time } from "@/ui/time.tsx";
 const SHOWN_AT_FIRST = 3;
 
 /** What operators have already done to a subject and its child sagas, latest first. Renders nothing if they have not. */
-export function AttemptsList({
-  subject,
-  className,
-}: {
-  readonly subject: string;
-  readonly className?: string;
-}) {
+export function AttemptsList({ className, ...key }: SubjectKey & { readonly className?: string }) {
   const [showsAll, setShowsAll] = useState(false);
   const { data: attempts = [], isError } = useLiveQuery(
-    useTRPC().subjects.attempts.queryOptions({ subject }),
+    useTRPC().subjects.attempts.queryOptions(subjectKeyOf(key)),
     { audit: true, deadLetters: true },
     { ...SUBJECT_PACE, pollWhile: (found) => found?.some(({ isRunning }) => isRunning) },
   );

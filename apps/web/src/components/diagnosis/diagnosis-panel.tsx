@@ -89,7 +89,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
   const hasForm = isEditing || repair.run.order !== undefined;
   const hasHeadings = isEditing || (hasEffects && inEffect.length > 0);
   const shown = showsAll ? causes : causes.slice(0, CAUSES_SHOWN);
-  const subject = causes[0] && (causes[0].links[0]?.at ?? causes[0].at).subject;
+  const first = causes[0] && (causes[0].links[0]?.at ?? causes[0].at);
   const background = causes[0] && backgroundOf(causes[0], run);
   return (
     <div
@@ -159,9 +159,10 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
             <InEffectList {...diagnosis} />
           </div>
         )}
-        {!isBrief && subject !== undefined && status === "blocked" && (
+        {!isBrief && first !== undefined && status === "blocked" && (
           <AttemptsList
-            subject={subject}
+            subject={first.subject}
+            machineId={first.isStarted ? first.machineId : causes[0]?.machineId}
             className="border-t border-line bg-surface px-3.5 py-2 narrow:pl-10"
           />
         )}

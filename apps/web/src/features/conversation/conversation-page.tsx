@@ -59,15 +59,20 @@ const REFRESH_MS = 1_000; // limited, because each refresh lays out the graph ag
 
 function useConversation(correlationId: string) {
   const trpc = useTRPC();
-  const subject = useUrlParams().get("subject") || undefined;
+  const url = useUrlParams();
+  const subject = url.get("subject") || undefined;
+  const machineId = url.get("machine") || undefined;
   const query = useLiveQuery(
-    trpc.conversations.get.queryOptions({ correlationId, story: { subject } }),
+    trpc.conversations.get.queryOptions({ correlationId, story: { subject, machineId } }),
     // A story can continue under any correlation id.
     { correlations: [correlationId], anyInstance: true, deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
   // The envelope pages (the skeleton) load in parallel with the conversation query, not after it.
-  return { query, skeleton: useSkeleton(correlationId, subject, query.data?.recorded) };
+  return {
+    query,
+    skeleton: useSkeleton(correlationId, { subject, machineId }, query.data?.recorded),
+  };
 }
 
 /** The envelopes of a conversation and its story, and the details of the selected one. */

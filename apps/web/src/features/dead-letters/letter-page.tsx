@@ -6,6 +6,7 @@ import { stepName } from "@/components/diagnosis/cause-words.ts";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
+import { machineParamOf } from "@/lib/subject-key.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -153,7 +154,13 @@ function LetterTitle(props: {
       }
     >
       {subject !== "" && (
-        <Link href={paths.subject(subject)} className="max-w-full">
+        <Link
+          href={paths.subject(
+            subject,
+            machineParamOf({ subject, machineId: letter.machineId ?? undefined }),
+          )}
+          className="max-w-full"
+        >
           <Chip mono outlined className="max-w-full">
             <span className="truncate" title={subject}>
               {subject}

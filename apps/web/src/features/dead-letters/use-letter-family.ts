@@ -1,5 +1,6 @@
 import type { Diagnosis } from "@sagascope/core/internal";
 import { skipToken, useQuery } from "@tanstack/react-query";
+import { subjectKeyOf } from "@/lib/subject-key.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
@@ -20,7 +21,7 @@ export function useLetterFamily({ machineId, subject, instance }: Letter): Lette
   const run = useQuery(trpc.instances.saga.queryOptions(key ?? skipToken));
   const root = run.data?.root ?? (run.isPending ? undefined : key);
   const found = useLiveQuery(
-    trpc.subjects.diagnosis.queryOptions(root ? { subject: root.subject } : skipToken),
+    trpc.subjects.diagnosis.queryOptions(root ? subjectKeyOf(root) : skipToken),
     root ? SUBJECT_CHANGES : {},
     SUBJECT_PACE,
   );

@@ -199,6 +199,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
       />
       <SubjectTabs
         subject={instance.subject}
+        machineId={instance.machineId}
         current={instance}
         correlationId={instance.correlationId}
       >

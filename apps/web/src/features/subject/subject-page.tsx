@@ -1,21 +1,22 @@
 "use client";
 
-import { mostUrgentRemains, mostUrgentShownAs } from "@sagascope/core/internal/status";
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
-import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
+import { OverallStatus } from "@/components/overall-status.tsx";
 import { StoryCutNote } from "@/components/story-cut-note.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { paths } from "@/lib/paths.ts";
+import { subjectKeyOf } from "@/lib/subject-key.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ButtonLink } from "@/ui/button.tsx";
+import { Chip } from "@/ui/chip.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { StatusBadge } from "@/ui/status-badge.tsx";
 import { chartedInstance } from "./charted-instance.ts";
 import { OpenLettersCard } from "./components/open-letters-card.tsx";
+import { SubjectChoices } from "./components/subject-choices.tsx";
 import { TimelineCard } from "./components/timeline-card.tsx";
 
 const SECTIONS = ["timeline", "dead-letters"] as const;
@@ -28,27 +29,31 @@ interface SubjectPageProps {
 
 /** One subject. It opens on the tab of the machine at the root cause, unless the URL names a machine or a section. */
 export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
-  const query = useDiagnosis(subject);
   const url = useUrlParams();
-  const { instances = [], diagnosis, displayStatus } = query.data ?? {};
+  const chosen = url.get("machine") || undefined;
   // Stay on the first choice when the root cause moves, because an operator may be acting on that instance.
   const [opened, setOpened] = useState<string>();
-  const shown = chartedInstance(instances, diagnosis?.causes ?? [], url.get("machine") ?? opened);
-  if (opened === undefined && shown && query.isFetchedAfterMount) setOpened(shown.machineId);
+  const query = useDiagnosis({ subject, machineId: chosen });
+  const { instances = [], diagnosis, overall, choices } = query.data ?? {};
+  const key = subjectKeyOf({ subject, machineId: chosen ?? opened });
   const section = SECTIONS.find((one) => one === url.get("section"));
+  if (choices && (opened === undefined || section !== undefined))
+    return (
+      <>
+        <PageTitle title={subject} mono />
+        <SubjectChoices choices={choices} section={section} />
+      </>
+    );
+  const shown = chartedInstance(instances, diagnosis?.causes ?? [], chosen ?? opened);
+  // A choice in the URL is not remembered, so that going back shows the choices again.
+  if (opened === undefined && key.machineId === undefined && shown && query.isFetchedAfterMount)
+    setOpened(shown.machineId);
   if (shown && section === undefined) return renderInstance(shown.machineId);
   return (
     <>
       <PageTitle title={subject} mono>
-        {displayStatus && (
-          <StatusBadge
-            status={displayStatus}
-            retries={instances.flatMap(({ retries = [] }) => retries)}
-            remains={mostUrgentRemains(instances)}
-            shownAs={mostUrgentShownAs(instances)}
-          />
-        )}
-        <StatusCaveat instance={instances.find((one) => one.displayStatus === displayStatus)} />
+        {key.machineId && <Chip mono>{key.machineId}</Chip>}
+        <OverallStatus overall={overall} instances={instances} />
       </PageTitle>
       <QueryView
         query={query}
@@ -58,7 +63,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
       >
         {({ letters, story }) => (
           <>
-            <SubjectTabs subject={subject} current={section ?? "timeline"} />
+            <SubjectTabs {...key} current={section ?? "timeline"} />
             {diagnosis === undefined ? (
               <Note
                 kind="info"
@@ -80,7 +85,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
                 diagnosis={diagnosis}
               />
             ) : (
-              <TimelineCard subject={subject} />
+              <TimelineCard {...key} />
             )}
           </>
         )}

@@ -44,8 +44,11 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
       ),
     listCharts: (ids) =>
       commandLine.charts.query({ ids: [...ids] }).catch(onOlderConsole(() => [])),
-    async diagnoseSubject(subject) {
-      const { labelled: _labelled, ...report } = await api.subjects.diagnosis.query({ subject });
+    async diagnoseSubject(subject, machineId) {
+      const { labelled: _labelled, ...report } = await api.subjects.diagnosis.query({
+        subject,
+        machineId,
+      });
       return report;
     },
     // With an older console, it is the worker that refuses the version.

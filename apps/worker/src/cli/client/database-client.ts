@@ -65,7 +65,7 @@ export function databaseClient(
     findInstance: (machineId, subject) => findShownInstance(sql, machineId, subject),
     findShare: () => findShare(sql).catch(() => undefined),
     listCharts: (ids) => listStoredCharts(sql, ids),
-    diagnoseSubject: (subject) => diagnoseSubject(sql, subject),
+    diagnoseSubject: (subject, machineId) => diagnoseSubject(sql, subject, { machineId }),
     requireVersion: (machineId, version) => requireVersion(sql, machineId, version),
     actOnInstance: ({ machineId, subject, seen, timeoutMs, ...request }) =>
       askWorker(

@@ -147,7 +147,8 @@ export interface OperatorClient {
   findShare(): Promise<Share | undefined>;
   /** Empty if the console is older than 0.5. */
   listCharts(ids: readonly number[]): Promise<readonly StoredChart[]>;
-  diagnoseSubject(subject: string): Promise<SubjectReport>;
+  /** @param machineId - says which is meant, if several things have the same number; a console before 0.9 ignores it */
+  diagnoseSubject(subject: string, machineId?: string): Promise<SubjectReport>;
   /** Refuses a version that is not registered. */
   requireVersion(machineId: string, version: string): Promise<void>;
   /** @throws {CommandFailedError} if no worker answered in time */

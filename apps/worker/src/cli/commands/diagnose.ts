@@ -1,47 +1,62 @@
-import type { Diagnosis, SubjectReport } from "@sagascope/core/internal";
+import type { Diagnosis, SubjectChoice, SubjectReport } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import {
-  mostUrgentRemains,
-  mostUrgentShownAs,
-  type StatusFacts,
-  shownStatusOf,
-} from "@sagascope/core/internal/status";
+import { withoutListeners } from "@sagascope/core/internal/sagas";
+import { mostUrgentStatus, type StatusFacts, shownStatusOf } from "@sagascope/core/internal/status";
+import { choicesText, EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
 import { ownerHint } from "../find-key.ts";
+import { text } from "../options.ts";
 import { suggestionText } from "../request-text.ts";
 import { readStepNamesOfSubject, type StepNames } from "../step-names.ts";
 import { shortened, tableText, timeText } from "../table-text.ts";
 
 export const diagnose = defineCommand({
   summary: "Show where a subject is in every machine, and the root cause if it is not moving.",
-  usage: "SUBJECT",
+  usage: "SUBJECT [--machine ID]",
   arguments: ["SUBJECT"],
-  options: CLIENT_OPTIONS,
+  options: {
+    ...CLIENT_OPTIONS,
+    machine: text("which is meant, if unrelated things have the same number"),
+  },
   run: async (invocation) => {
     const { SUBJECT: subject } = invocation.args;
+    const { machine } = invocation.options;
     const { found, namesOf } = await withClient(invocation, async (client) => ({
-      found: await client.diagnoseSubject(subject),
+      found: await client.diagnoseSubject(subject, machine),
       namesOf: await readStepNamesOfSubject(client, subject),
     }));
     if (found.diagnosis === undefined) {
       const hint = await withClient(invocation, (client) => ownerHint(client, subject));
       throw new NotFoundError(
-        `subject '${subject}' has no instance and no open dead letter${hint}`,
+        `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`,
       );
     }
-    const { displayStatus } = found;
-    const retries = found.instances.flatMap((one) => one.retries ?? []);
-    const status = displayStatus
-      ? `${shownStatusOf({ displayStatus, retries, remains: mostUrgentRemains(found.instances), shownAs: mostUrgentShownAs(found.instances) })}: `
-      : "";
+    if (found.choices) return invocation.output.result(found, listChoices(subject, found.choices));
+    // A console before 0.9 sends no overall status.
+    const status = statusLead(found.overall ?? mostUrgentStatus(withoutListeners(found.instances)));
     invocation.output.result(
       found,
       `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}${storyText(subject, found)}`,
     );
   },
 });
+
+/** The things that have one number. None of their repairs is offered, because the user has not said which they mean. */
+function listChoices(subject: string, choices: readonly SubjectChoice[]): string {
+  return [
+    `${choicesText(subject, choices)} Choose one:`,
+    ...choices.map(
+      ({ machineId, overall, diagnosis }) =>
+        `sagascope diagnose ${subject} --machine ${machineId}\n  ${statusLead(overall)}${diagnosis.summary}`,
+    ),
+  ].join("\n\n");
+}
+
+function statusLead(status: StatusFacts | undefined): string {
+  return status ? `${shownStatusOf(status)}: ` : "";
+}
 
 /** An instance's display status, or its phase if an older console sent no status. */
 export function statusText({
@@ -122,6 +137,7 @@ function storyText(subject: string, { story, diagnosis }: SubjectReport): string
     firstRowsText(["DEAD LETTER", "SUBJECT", "CONSUMER", "ERROR"], letters),
     story.isCut &&
       "The story is too large to read in full, so instances or dead letters may be missing.",
+    story.hasExpired && EXPIRED_STORY_TEXT,
   ]
     .flatMap((part) => (part ? `\n\n${part}` : []))
     .join("");

@@ -113,7 +113,7 @@ async function findCause(
   { id, subject, machineId, resolvedAt }: ShownLetter,
 ): Promise<DiagnosedCause | undefined> {
   if (machineId === null || resolvedAt !== null) return undefined;
-  const { diagnosis } = await client.diagnoseSubject(subject);
+  const { diagnosis } = await client.diagnoseSubject(subject, machineId);
   return diagnosis?.causes.find(({ letterId }) => letterId === id);
 }
 

@@ -73,7 +73,7 @@ function print({ output }: Invocation, erasure: Erasure): void {
   const lines = [
     plan === null
       ? `erasure ${id} is done`
-      : `dry run: ${plural(plan.subjects.length, "subject")} would be erased${plan.subjects.map((subject) => `\n  ${subject}`).join("")}`,
+      : `dry run: ${plural(plan.subjects.length, "subject")} would be erased${plan.subjects.map((subject) => `\n  ${subject}${machinesText(plan, subject)}`).join("")}`,
     tableText(["DATA", "ROWS"], rows, "no data was found"),
     ...warnings.map((warning) => `warning: ${warning}`),
     ...remains.map((remain) => `remains: ${remain}`),
@@ -82,4 +82,12 @@ function print({ output }: Invocation, erasure: Erasure): void {
       : [`to erase: sagascope erase run ${id} --hash ${hash} --yes --reason TEXT`]),
   ];
   output.result(erasure, status === "expired" ? `dry run ${id} has expired` : lines.join("\n"));
+}
+
+/** The machines whose instances of a subject would be erased, because a number can name unrelated things. */
+function machinesText({ instances }: NonNullable<Erasure["plan"]>, subject: string): string {
+  const machines = instances
+    .filter((one) => one.subject === subject)
+    .map(({ machineId, isRunning }) => (isRunning ? `${machineId} (running)` : machineId));
+  return machines.length === 0 ? "" : `  ${machines.join(", ")}`;
 }

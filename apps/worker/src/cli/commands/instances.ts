@@ -48,7 +48,7 @@ export const instancesShow = defineCommand({
           `machine '${machineId}' has no instance '${subject}'${await ownerHint(client, subject)}`,
         );
       }
-      const { instances } = await client.diagnoseSubject(subject);
+      const { instances } = await client.diagnoseSubject(subject, machineId);
       const names = (await readStepNames(client, [instance]))(instance.chartId);
       return { instance, names, own: instances.find((one) => one.machineId === machineId) };
     });

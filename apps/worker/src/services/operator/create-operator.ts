@@ -52,7 +52,7 @@ export function createOperator(options: {
   const sql = fromPgPool(pool);
   let closing: Promise<void> | undefined;
   return {
-    diagnose: (subject) => diagnose(sql, subject),
+    diagnose: (subject, given) => diagnose(sql, subject, given?.machineId),
     async dryRun(action, given = {}) {
       const { status, ...outcome } = await run(sql, action, given, DRY_RUN);
       return { status: status === "succeeded" ? "allowed" : status, ...outcome };
@@ -68,8 +68,18 @@ export function createOperator(options: {
   };
 }
 
-async function diagnose(sql: SqlPool, subject: string): Promise<OperatorDiagnosis | undefined> {
-  const { diagnosis } = await diagnoseSubject(sql, readName("diagnose", "subject", subject));
+async function diagnose(
+  sql: SqlPool,
+  subject: string,
+  machineId: string | undefined,
+): Promise<OperatorDiagnosis | undefined> {
+  const { diagnosis, choices } = await diagnoseSubject(
+    sql,
+    readName("diagnose", "subject", subject),
+    {
+      machineId: machineId === undefined ? undefined : readName("diagnose", "machineId", machineId),
+    },
+  );
   if (diagnosis === undefined) {
     requireOwnSubject(await findShare(sql), subject);
     return undefined;
@@ -83,7 +93,20 @@ async function diagnose(sql: SqlPool, subject: string): Promise<OperatorDiagnosi
     path: cause.path,
     actions: cause.actions.map(toRepairAction),
   }));
-  return { status, summary, causes, inEffect, inEffectCount };
+  return {
+    status,
+    summary,
+    causes,
+    inEffect,
+    inEffectCount,
+    ...(choices && {
+      choices: choices.map((one) => ({
+        machineId: one.machineId,
+        status: one.diagnosis.status,
+        summary: one.diagnosis.summary,
+      })),
+    }),
+  };
 }
 
 async function run(

@@ -5,10 +5,14 @@ import type { DiagnosedCause, Diagnosis, SuggestedAction } from "@sagascope/core
 export interface Operator {
   /**
    * Why a subject is in its state, and what can be done. Undefined if it has no instance and no open dead letter.
+   * If unrelated things can have the same number, such as order 42 and payment 42, pass the `machineId` of the one that you mean.
    *
    * @throws {SagascopeError} with the code `FOREIGN_SUBJECT` if another share owns the subject
    */
-  diagnose(subject: string): Promise<OperatorDiagnosis | undefined>;
+  diagnose(
+    subject: string,
+    options?: { readonly machineId?: string | undefined },
+  ): Promise<OperatorDiagnosis | undefined>;
   /**
    * Predict an action without changing anything. The status `failed` means that it is permitted, but would not work.
    *
@@ -38,6 +42,13 @@ export interface OperatorDiagnosis
   > & {
     /** Best first. */
     readonly actions: readonly RepairAction[];
+  })[];
+  /**
+   * Set if the subject is the number of several unrelated things, and no `machineId` was given. The other fields then describe
+   * the first, which is the most urgent, so diagnose again with a `machineId` before you apply an action.
+   */
+  readonly choices?: readonly (Pick<Diagnosis, "status" | "summary"> & {
+    readonly machineId: string;
   })[];
 }
 

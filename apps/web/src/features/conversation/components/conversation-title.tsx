@@ -1,13 +1,12 @@
-import { withoutListeners } from "@sagascope/core/internal/sagas";
-import { mostUrgentShownAs, mostUrgentStatus } from "@sagascope/core/internal/status";
-import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
+import { OverallStatus } from "@/components/overall-status.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import type { SubjectKey } from "@/lib/subject-key.ts";
+import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { StateChip, ToneChip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
-import { StatusBadge } from "@/ui/status-badge.tsx";
 import type { Conversation, Summary } from "../conversation.ts";
 import { ParticipantLinks } from "./participant-links.tsx";
 
@@ -18,14 +17,7 @@ export function ConversationTitle(props: {
 }) {
   const { conversation, summary } = props;
   const { envelopes, services, tookMs, gaps } = summary;
-  const { waitingCount, letterCount, participants, participantCount } = conversation;
-  const deciding = participants.filter(({ relation }) => relation !== "shared");
-  // Show a status only if all participating instances are loaded, since an instance that is not loaded could have a
-  // more urgent status.
-  const status =
-    participantCount === participants.length
-      ? mostUrgentStatus(withoutListeners(deciding))
-      : undefined;
+  const { waitingCount, letterCount, participants, machineId } = conversation;
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
   const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
   const subject = conversation.subject ?? participants[0]?.subject;
@@ -36,8 +28,11 @@ export function ConversationTitle(props: {
         mono
         actions={<ParticipantLinks conversation={conversation} subject={subject} />}
       >
-        {status && <StatusBadge status={status} shownAs={mostUrgentShownAs(deciding)} />}
-        <StatusCaveat instance={deciding.find((one) => one.displayStatus === status)} />
+        {conversation.isStory && subject !== undefined ? (
+          <StoryStatus subject={subject} machineId={machineId} />
+        ) : (
+          <OverallStatus overall={conversation.overall} instances={participants} />
+        )}
         <IdText id={conversation.correlationId} className="text-12 text-ink-2" />
         <span className="text-13 text-ink-2">
           {formatPlural(envelopes, "envelope")},{" "}
@@ -61,10 +56,16 @@ export function ConversationTitle(props: {
       {subject && (
         <SubjectTabs
           subject={subject}
+          machineId={machineId}
           current="conversation"
           correlationId={conversation.correlationId}
         />
       )}
     </>
   );
+}
+
+function StoryStatus(key: SubjectKey) {
+  const { overall, instances = [] } = useDiagnosis(key).data ?? {};
+  return <OverallStatus overall={overall} instances={instances} />;
 }

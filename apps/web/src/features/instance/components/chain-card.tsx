@@ -1,6 +1,7 @@
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { machineParamOf } from "@/lib/subject-key.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EnvelopeLink } from "@/ui/envelope-link.tsx";
@@ -21,7 +22,7 @@ export function ChainCard({ moment: { instance, step } }: { readonly moment: Mom
         sub={<span className="mono">{elideMiddle(correlationId)}</span>}
       >
         <ButtonLink
-          href={paths.conversation(correlationId, { subject })}
+          href={paths.conversation(correlationId, { subject, ...machineParamOf(instance) })}
           kind="ghost"
           size="sm"
           after="arrow"

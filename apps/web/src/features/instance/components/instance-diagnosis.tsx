@@ -18,7 +18,10 @@ export interface FoundDiagnosis extends InstanceKey {
 
 export function useInstanceDiagnosis(scope: DiagnosisScope): FoundDiagnosis {
   const { machineId, subject, diagnosesSubject } = scope;
-  const { data, error } = useDiagnosis(subject, machineId);
+  const { data, error } = useDiagnosis(scope, {
+    instances: [`${machineId}/${subject}`],
+    deadLetters: true,
+  });
   const own = data?.instances.find((one) => one.machineId === machineId);
   return { machineId, subject, error, diagnosis: (diagnosesSubject ? data : own)?.diagnosis };
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { DifferingStatus } from "@/components/overall-status.tsx";
 import { StatusCaveat } from "@/components/saga/status-caveat.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useCopy } from "@/lib/use-copy.ts";
@@ -58,6 +59,7 @@ export function InstanceTitle(props: {
         shownAs={instance.shownAs}
       />
       <StatusCaveat instance={instance} />
+      {moment.isLive && <DifferingStatus subject={subject} machineId={machineId} />}
     </PageTitle>
   );
 }

@@ -1,9 +1,9 @@
-import { mostUrgentRemains, mostUrgentShownAs } from "@sagascope/core/internal/status";
+import { choicesText } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
+import { OverallStatus } from "@/components/overall-status.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { KeyValues } from "@/ui/card.tsx";
-import { StatusBadge } from "@/ui/status-badge.tsx";
 
 /** A subject's diagnosis and each machine's state, beside the search results. */
 export function SubjectPreview({ subject }: { readonly subject: string }) {
@@ -11,20 +11,15 @@ export function SubjectPreview({ subject }: { readonly subject: string }) {
   const query = useQuery(trpc.subjects.diagnosis.queryOptions({ subject }));
   return (
     <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
-      {({ displayStatus, instances, labelled }) => (
+      {({ overall, choices, labelled }) => (
         <>
           <div className="flex items-start gap-2">
             <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
-            {displayStatus && (
-              <StatusBadge
-                status={displayStatus}
-                retries={instances.flatMap(({ retries = [] }) => retries)}
-                remains={mostUrgentRemains(instances)}
-                shownAs={mostUrgentShownAs(instances)}
-              />
-            )}
+            <OverallStatus overall={overall} />
           </div>
-          <p className="mt-2 text-12 wrap-anywhere">{labelled.summary}</p>
+          <p className="mt-2 text-12 wrap-anywhere">
+            {choices ? choicesText(subject, choices) : labelled.summary}
+          </p>
           <KeyValues
             className="mt-3 border-t border-line-strong pt-2.5"
             entries={labelled.instances.map(({ machineId, states }) => [

@@ -1,4 +1,5 @@
 import { cx } from "@/lib/cx.ts";
+import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
@@ -23,10 +24,10 @@ const APPEARANCES = {
 } as const satisfies Record<Entry["kind"], { glyph: GlyphName; tone: Tone }>;
 
 /** The history of the subject's story, oldest first. */
-export function TimelineCard({ subject }: { readonly subject: string }) {
+export function TimelineCard(key: SubjectKey) {
   const trpc = useTRPC();
   const query = useLiveQuery(
-    trpc.subjects.timeline.queryOptions({ subject }),
+    trpc.subjects.timeline.queryOptions(subjectKeyOf(key)),
     SUBJECT_CHANGES,
     SUBJECT_PACE,
   );

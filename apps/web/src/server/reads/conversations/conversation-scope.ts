@@ -6,7 +6,9 @@ import type { PrismaClient } from "@sagascope/database";
 export interface ConversationKey {
   readonly correlationId: string;
   /** Read the story of this subject instead. Without a subject, add the story that the conversation is part of, if any. */
-  readonly story?: { readonly subject?: string | undefined } | undefined;
+  readonly story?:
+    | { readonly subject?: string | undefined; readonly machineId?: string | undefined }
+    | undefined;
 }
 
 /** The envelopes with a correlation id, those of a story, or both. */
@@ -29,9 +31,10 @@ export function scopeValues({
 
 const SUBJECTS_SAMPLED = 1_000;
 
-/** The subjects of a conversation's first envelopes that have an instance, in order. */
+/** The subjects of a conversation's first envelopes that have an instance, in order, each with the machine that began in it. */
 const LIST_SUBJECTS = `
-  SELECT subject FROM (
+  SELECT subject, (SELECT machine_id FROM sagascope.instance i WHERE i.subject = s.subject
+                   ORDER BY i.correlation_id <> $1, i.started_at LIMIT 1) AS "machineId" FROM (
     SELECT subject, min(seq) AS seq FROM (
       SELECT subject, seq FROM sagascope.event WHERE correlation_id = $1 ORDER BY seq LIMIT ${SUBJECTS_SAMPLED}) e GROUP BY 1) s
   WHERE EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = s.subject OFFSET 0) ORDER BY seq`;
@@ -44,17 +47,19 @@ export async function readScope(
   if (key.story === undefined) return { correlationId };
   const sql = fromPrisma(prisma);
   if (key.story.subject !== undefined) {
-    const story = await readStory(sql, key.story.subject);
+    const story = await readStory(sql, key.story.subject, key.story.machineId);
     // A child saga is drawn with its family.
     if (story.isChild || story.envelopes.length === 0) return { correlationId };
     // A conversation is read in pages, so it can supply what the story's limits have left out.
     const whole = story.isCut && story.ownsConversation ? story.correlationId : undefined;
     return { correlationId: whole ?? null, story };
   }
-  const rows = await sql.query<{ subject: string }>("list subjects", LIST_SUBJECTS, [
-    correlationId,
-  ]);
-  const story = rows[0] && (await readStory(sql, rows[0].subject));
+  const rows = await sql.query<{ subject: string; machineId: string }>(
+    "list subjects",
+    LIST_SUBJECTS,
+    [correlationId],
+  );
+  const story = rows[0] && (await readStory(sql, rows[0].subject, rows[0].machineId));
   if (story === undefined || story.isCut || story.isLongLived) return { correlationId };
   const isPart =
     story.envelopes.some((one) => one.correlationId === correlationId) &&

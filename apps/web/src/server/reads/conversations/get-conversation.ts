@@ -4,7 +4,12 @@ import {
   type Story,
   withDisplayStatus,
 } from "@sagascope/core/internal";
-import type { DisplayStatus } from "@sagascope/core/internal/status";
+import { withoutListeners } from "@sagascope/core/internal/sagas";
+import {
+  type DisplayStatus,
+  mostUrgentStatus,
+  type StatusFacts,
+} from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
@@ -59,6 +64,12 @@ export interface Conversation {
   readonly correlationId: string;
   /** The story's subject, or else the first envelope's. */
   readonly subject: string | null;
+  /** The machine that distinguishes `subject` from other things with the same number. */
+  readonly machineId?: string | undefined;
+  /** Set if it is a story, whose status is the `overall` of its subject's diagnosis. */
+  readonly isStory?: true;
+  /** The status of any other conversation, if all its participants are listed. */
+  readonly overall?: StatusFacts | undefined;
   /** The number of recorded envelopes, including duplicates. */
   readonly recorded: number;
   readonly startedAt: Date | null;
@@ -105,10 +116,15 @@ export async function getConversation(
   if (totals.recorded === 0 && participants.participantCount === 0) {
     throw new EnvelopeNotFoundError("correlation id", correlationId);
   }
+  const listed = participants.participants;
+  const isWhole = listed.length === participants.participantCount;
   return {
     correlationId,
     ...totals,
     subject: story?.subject ?? totals.subject,
+    ...(story
+      ? { isStory: true, machineId: story.machineId }
+      : { overall: isWhole ? mostUrgentStatus(withoutListeners(listed)) : undefined }),
     ...waiting,
     ...letters,
     ...participants,
@@ -154,13 +170,14 @@ async function listWaiting(
 
 /**
  * A conversation's open dead letters. `envelope_id` is returned as null if the conversation has an event with that id
- * that is not known to be the dead letter's event. $3 and $4 are a story's subjects and dead letters.
+ * that is not known to be the dead letter's event. $3 and $4 are a story's subjects and dead letters, and $5 and $6 its namesakes.
  */
 const LIST_LETTERS = `
   SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.attempts, d.total, e.seq,
          CASE WHEN e.seq IS NULL OR e.is_own THEN d.envelope_id END AS "envelopeId"
   FROM (SELECT *, count(*) OVER ()::int AS total FROM sagascope.dead_letter
         WHERE (correlation_id = $1::text OR subject = ANY($3::text[]) OR id = ANY($4::text[])) AND resolved_at IS NULL
+          AND (id = ANY($4::text[]) OR (consumer, subject) NOT IN (SELECT * FROM unnest($5::text[], $6::text[])))
         ORDER BY captured_at LIMIT ${LETTERS_MAX}) d
   LEFT JOIN LATERAL (
     SELECT e.seq, ${isEventOfLetter("e", "d")} IS TRUE AS is_own FROM sagascope.event e
@@ -179,6 +196,8 @@ async function listLetters(
     ...scopeValues(scope),
     [...(story?.subjects.keys() ?? [])],
     story ? letterIdsOf(story) : [],
+    story?.namesakes.map(({ machineId }) => machineId) ?? [],
+    story?.namesakes.map(({ subject }) => subject) ?? [],
   );
   const eventOf = ({ seq, envelopeId: id }: (typeof rows)[number]) =>
     seq === null || id === null ? undefined : { seq, id };
@@ -222,7 +241,8 @@ async function listParticipants(
     rows.map(({ machineVersion, ...row }) => ({
       ...row,
       version: machineVersion.version,
-      relation: known.find(({ subject }) => subject === row.subject)?.relation,
+      relation: known.find((one) => one.machineId === row.machineId && one.subject === row.subject)
+        ?.relation,
     })),
   );
   const participantCount =

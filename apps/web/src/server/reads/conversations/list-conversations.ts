@@ -1,13 +1,7 @@
 import { readLongLivedCharts, withDisplayStatus } from "@sagascope/core/internal";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import type { Remains, ShownAs } from "@sagascope/core/internal/status";
-import {
-  type DisplayStatus,
-  mostUrgentRemains,
-  mostUrgentShownAs,
-  mostUrgentStatus,
-  type Retry,
-} from "@sagascope/core/internal/status";
+import { type DisplayStatus, mostUrgentStatus, type Retry } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { rowSelect } from "../instances/describe-instances.ts";
@@ -85,10 +79,8 @@ export async function listConversations(prisma: PrismaClient): Promise<Conversat
     return {
       correlationId,
       subject: first.subject,
-      displayStatus: mostUrgentStatus(withoutListeners(deciding)) ?? first.displayStatus,
-      retries: deciding.find(({ retries }) => retries)?.retries,
-      remains: mostUrgentRemains(own),
-      shownAs: mostUrgentShownAs(own),
+      displayStatus: first.displayStatus,
+      ...mostUrgentStatus(withoutListeners(deciding)),
       machines: [...new Set(own.map(({ machineId }) => machineId))],
       envelopes: countOf(envelopes, correlationId),
       openLetters: countOf(letters, correlationId),

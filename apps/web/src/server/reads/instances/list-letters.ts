@@ -32,9 +32,9 @@ interface Owner {
 /** What the instance's Conversation tab shows: its subject's story. */
 export function readInstanceScope(
   prisma: PrismaClient,
-  { subject, correlationId }: Owner,
+  { machineId, subject, correlationId }: Owner,
 ): Promise<ConversationScope> {
-  return readScope(prisma, { correlationId, story: { subject } });
+  return readScope(prisma, { correlationId, story: { subject, machineId } });
 }
 
 /** A page of the dead letters of an instance and its story: open ones first, then newest first. */
@@ -48,6 +48,10 @@ export async function listLetters(
   const { story, ...conversation } = scope ?? (await readInstanceScope(prisma, of));
   const correlationId = story?.ownsConversation ? story.correlationId : conversation.correlationId;
   const subjects = [...(story?.subjects.keys() ?? [])];
+  const namesakes = (story?.namesakes ?? []).map((one) => ({
+    consumer: one.machineId,
+    subject: one.subject,
+  }));
   const [redaction, earlier] = await Promise.all([
     readRedaction(prisma),
     prisma.$queryRaw<{ id: string }[]>`
@@ -59,7 +63,9 @@ export async function listLetters(
       OR: [
         { machineId, subject },
         ...(correlationId ? [{ correlationId }] : []),
-        ...(story ? [{ subject: { in: subjects } }, { id: { in: letterIdsOf(story) } }] : []),
+        ...(story
+          ? [{ subject: { in: subjects }, NOT: namesakes }, { id: { in: letterIdsOf(story) } }]
+          : []),
       ],
       id: { notIn: earlier.map(({ id }) => id) },
     },

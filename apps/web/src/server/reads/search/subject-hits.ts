@@ -1,11 +1,5 @@
 import { withoutListeners } from "@sagascope/core/internal/sagas";
-import {
-  attemptText,
-  mostUrgentRemains,
-  mostUrgentShownAs,
-  mostUrgentStatus,
-  retriedName,
-} from "@sagascope/core/internal/status";
+import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -37,10 +31,7 @@ export function subjectHit({
     href: paths.subject(subject),
     exact,
     at: first?.startedAt,
-    displayStatus: mostUrgentStatus(withoutListeners(instances)),
-    retries: instances.find(({ retries }) => retries)?.retries,
-    remains: mostUrgentRemains(instances),
-    shownAs: mostUrgentShownAs(instances),
+    ...mostUrgentStatus(withoutListeners(instances)),
     phase: first?.phaseDetail ?? first?.phase,
     attention: openLetters > 0 ? "letters" : first?.attention?.kind,
   };

@@ -6,6 +6,7 @@ import {
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { readRedaction } from "../redacted.ts";
 import { type Attempt, type StoredAttempt, subjectOf, wordAttempt } from "./attempt-words.ts";
 
@@ -13,26 +14,34 @@ const ATTEMPTS_MAX = 50;
 /** No index leads from an instance to a command that took no transition, so this many of the latest are searched. */
 const SEARCHED_MAX = 20_000;
 
+interface AttemptsScope {
+  /** Further subjects to include. */
+  readonly others?: readonly string[];
+  /** The machines that have one of the subjects only by chance. */
+  readonly namesakes?: readonly Key[] | undefined;
+}
+
 /**
  * The real commands that operators gave for a subject's instances, their descendants and their dead letters, latest first.
- *
- * @param others - further subjects to include
  */
 export async function listAttempts(
   prisma: PrismaClient,
   subject: string,
-  others: readonly string[] = [],
+  { others = [], namesakes = [] }: AttemptsScope = {},
 ): Promise<readonly Attempt[]> {
   const subjects = [subject, ...others];
   const rows = await prisma.$queryRaw<StoredAttempt[]>`
-    WITH family AS MATERIALIZED (
-      SELECT machine_id, subject FROM sagascope.instance WHERE subject = ANY(${subjects}::text[])
+    WITH namesakes AS (${keysQuery(namesakes)}), family AS MATERIALIZED (
+      SELECT machine_id, subject FROM sagascope.instance
+      WHERE subject = ANY(${subjects}::text[]) AND (machine_id, subject) NOT IN (TABLE namesakes)
       UNION SELECT d.machine_id, d.subject FROM sagascope.instance i
-            CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d WHERE i.subject = ANY(${subjects}::text[])
+            CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d
+            WHERE i.subject = ANY(${subjects}::text[]) AND (i.machine_id, i.subject) NOT IN (TABLE namesakes)
     ), letters AS MATERIALIZED (
       SELECT l.* FROM (SELECT subject FROM family UNION SELECT unnest(${subjects}::text[])) AS f
       CROSS JOIN LATERAL (
-        SELECT id, subject, event_type FROM sagascope.dead_letter d WHERE subject = f.subject AND NOT ${Prisma.raw(isOfEarlierLife("d"))} OFFSET 0) AS l
+        SELECT id, subject, event_type FROM sagascope.dead_letter d
+        WHERE subject = f.subject AND (consumer, subject) NOT IN (TABLE namesakes) AND NOT ${Prisma.raw(isOfEarlierLife("d"))} OFFSET 0) AS l
     ), found AS MATERIALIZED (
       SELECT c.id FROM letters l CROSS JOIN LATERAL (
         SELECT id FROM sagascope.operator_command WHERE target ->> 'letterId' = l.id AND NOT dry_run OFFSET 0) AS c

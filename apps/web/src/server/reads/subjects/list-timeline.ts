@@ -1,6 +1,7 @@
 import {
   type DisplayRedaction,
   descendantsOf,
+  isNamesake,
   isOfEarlierLife,
   letterIdsOf,
   mainSubjectsOf,
@@ -48,35 +49,32 @@ export interface TimelineEntry {
 export async function listTimeline(
   prisma: PrismaClient,
   subject: string,
+  machineId?: string,
 ): Promise<{ readonly entries: readonly TimelineEntry[]; readonly more: boolean }> {
   const [redaction, story] = await Promise.all([
     readRedaction(prisma),
-    readStory(fromPrisma(prisma), subject),
+    readStory(fromPrisma(prisma), subject, machineId),
   ]);
   const subjects = [...new Set([subject, ...mainSubjectsOf(story)])];
-  const children = await listTroubledChildren(prisma, subjects);
-  const family = [...story.instances.filter((one) => subjects.includes(one.subject)), ...children];
+  const isMain = (one: Key): boolean => subjects.includes(one.subject) && !isNamesake(story, one);
+  const children = await listTroubledChildren(prisma, subjects, story.namesakes);
+  const family = [...story.instances.filter(isMain), ...children];
   const shared = story.instances.filter(({ relation }) => relation === "shared").slice(-take);
   const steps = await listOwnSteps(prisma, [...family, ...shared]);
   const isChild = (of: string | undefined): boolean => children.some((one) => one.subject === of);
   const parts = await Promise.all([
     listSteps(prisma, {
       OR: steps.map((of) => {
-        if (subjects.includes(of.subject)) return of;
+        if (isMain(of)) return of;
         return isChild(of.subject)
           ? { ...of, causeKind: "command" }
           : { ...of, revision: { in: revisionsOf(story, of) } };
       }),
     }),
     listEvents(prisma, story),
-    listActions(prisma, subject, subjects),
+    listActions(prisma, subject, subjects, story.namesakes),
     listFailures(prisma, family, redaction),
-    listLetters(
-      prisma,
-      [...subjects, ...children.map((child) => child.subject)],
-      letterIdsOf(story),
-      redaction,
-    ),
+    listLetters(prisma, [...subjects, ...children.map((child) => child.subject)], story, redaction),
   ]);
   const entries = parts
     .flatMap((part) => part.toReversed())
@@ -96,11 +94,15 @@ function revisionsOf({ envelopes }: Story, { machineId, subject }: Key): number[
 }
 
 /** The subjects' descendants that have a dead letter or a failed call. */
-function listTroubledChildren(prisma: PrismaClient, subjects: string[]): Promise<Key[]> {
+function listTroubledChildren(
+  prisma: PrismaClient,
+  subjects: string[],
+  namesakes: readonly Key[],
+): Promise<Key[]> {
   return prisma.$queryRaw<Key[]>`
     SELECT d.machine_id AS "machineId", d.subject
     FROM sagascope.instance i CROSS JOIN LATERAL (${Prisma.raw(descendantsOf("i"))}) AS d
-    WHERE i.subject = ANY(${subjects}::text[]) AND (
+    WHERE i.subject = ANY(${subjects}::text[]) AND (i.machine_id, i.subject) NOT IN (${keysQuery(namesakes)}) AND (
       EXISTS (SELECT FROM sagascope.dead_letter l WHERE l.subject = d.subject OFFSET 0)
       OR EXISTS (
         SELECT FROM sagascope.effect e
@@ -187,8 +189,9 @@ async function listActions(
   prisma: PrismaClient,
   ofSubject: string,
   others: string[],
+  namesakes: readonly Key[],
 ): Promise<TimelineEntry[]> {
-  const attempts = await listAttempts(prisma, ofSubject, others);
+  const attempts = await listAttempts(prisma, ofSubject, { others, namesakes });
   return attempts.map(
     ({ id, at, actor, action, reason, result, machineId, subject, letterId }) => ({
       id: `action ${id}`,
@@ -273,14 +276,15 @@ async function listFailures(
 async function listLetters(
   prisma: PrismaClient,
   subjects: string[],
-  letterIds: string[],
+  story: Story,
   redaction: DisplayRedaction,
 ): Promise<TimelineEntry[]> {
   const latest = await prisma.$queryRaw<{ id: string }[]>`
     SELECT id FROM sagascope.dead_letter d WHERE subject = ANY(${subjects}::text[]) AND NOT ${Prisma.raw(isOfEarlierLife("d"))}
+      AND (consumer, subject) NOT IN (${keysQuery(story.namesakes)})
     ORDER BY last_seen_at DESC LIMIT ${take}`;
   const rows = await prisma.deadLetter.findMany({
-    where: { id: { in: [...latest.map(({ id }) => id), ...letterIds] } },
+    where: { id: { in: [...latest.map(({ id }) => id), ...letterIdsOf(story)] } },
     select: {
       id: true,
       machineId: true,

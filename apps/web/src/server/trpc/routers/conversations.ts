@@ -9,7 +9,8 @@ import {
 import { readProcedure, router } from "../init.ts";
 
 const correlationId = z.string().min(1).max(1_024);
-const story = z.object({ subject: z.string().min(1).max(2_048).optional() }).optional();
+const name = z.string().min(1).max(2_048).optional();
+const story = z.object({ subject: name, machineId: name }).optional();
 /** An envelope's position. At most 18 digits, so that it fits a bigint. */
 const seq = z.string().regex(/^\d{1,18}$/, "must be a position: digits, at most 18");
 

@@ -1,4 +1,4 @@
-import { diagnoseSubject } from "@sagascope/core/internal";
+import { diagnoseSubject, readStory } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { labelDiagnosis } from "../../reads/subjects/label-diagnosis.ts";
@@ -6,7 +6,11 @@ import { listAttempts } from "../../reads/subjects/list-attempts.ts";
 import { listTimeline } from "../../reads/subjects/list-timeline.ts";
 import { readProcedure, router } from "../init.ts";
 
-const subjectInput = z.object({ subject: z.string().min(1).max(2_048) });
+const subjectInput = z.object({
+  subject: z.string().min(1).max(2_048),
+  /** Says which is meant, if several things have the same number. */
+  machineId: z.string().min(1).max(2_048).optional(),
+});
 
 /** Queries about one subject (business key) across all machines. */
 export const subjectsRouter = router({
@@ -18,6 +22,7 @@ export const subjectsRouter = router({
       // machines.
       const found = await diagnoseSubject(fromPg(ctx.pool), input.subject, {
         isPartial: ctx.actor.machines !== undefined,
+        machineId: input.machineId,
       });
       return labelDiagnosis(ctx.prisma, found);
     }),
@@ -25,10 +30,14 @@ export const subjectsRouter = router({
   /** What operators have done to the subject and its child sagas, why, and with which result. */
   attempts: readProcedure()
     .input(subjectInput)
-    .query(({ ctx, input }) => listAttempts(ctx.prisma, input.subject)),
+    .query(async ({ ctx, input: { subject, machineId } }) => {
+      const story =
+        machineId === undefined ? undefined : await readStory(fromPg(ctx.pool), subject, machineId);
+      return listAttempts(ctx.prisma, subject, { namesakes: story?.namesakes });
+    }),
 
   /** The subject's events, steps, failed attempts and dead letters in one sequence. */
   timeline: readProcedure()
     .input(subjectInput)
-    .query(({ ctx, input }) => listTimeline(ctx.prisma, input.subject)),
+    .query(({ ctx, input }) => listTimeline(ctx.prisma, input.subject, input.machineId)),
 });

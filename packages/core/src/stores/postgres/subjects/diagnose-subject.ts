@@ -3,17 +3,22 @@ import {
   mostUrgentStatus,
   type Remains,
   type ShownAs,
+  type StatusFacts,
 } from "../../../kernel/display-status.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { DIAGNOSIS_STATUSES, type Diagnosis } from "../../../operations/diagnosis/diagnosis.ts";
+import { overallStatusOf } from "../../../operations/diagnosis/overall-status.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
+import type { SubjectFacts } from "../../../operations/diagnosis/subject-facts.ts";
 import type { Story } from "../../../operations/story/story.ts";
+import { isNamesake } from "../../../operations/story/story-members.ts";
 import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
+import { hasExpired } from "./has-expired.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
 
@@ -21,13 +26,25 @@ import { readSubjectFacts } from "./read-subject-facts.ts";
 export interface SubjectReport extends SubjectDiagnosis {
   /** The most urgent status among the subject's instances; undefined if it has none. */
   readonly displayStatus: DisplayStatus | undefined;
+  /**
+   * The status to show, which also counts the instances that `diagnosis` leads to. Absent if the subject has no instance or has
+   * `choices`, and from a console before 0.9.
+   */
+  readonly overall?: StatusFacts | undefined;
   readonly instances: readonly (SubjectDiagnosis["instances"][number] & {
     readonly displayStatus: DisplayStatus;
     readonly remains?: Remains;
     readonly shownAs?: ShownAs;
   })[];
   /** The story that the subject belongs to. Absent if nothing is recorded for it, and from a console before 0.8. */
-  readonly story?: StoryReport;
+  readonly story?: StoryReport & {
+    /** The instance that began the story, or that started the subject if that began it. A hidden one has no `machineId`. */
+    readonly origin?:
+      | { readonly subject: string; readonly machineId?: string | undefined }
+      | undefined;
+    /** Whether retention has deleted some of its earliest events or transitions. */
+    readonly hasExpired?: boolean;
+  };
   /**
    * Set if the subject is the number of several unrelated things, and no machine was given. The most urgent comes first, and
    * `diagnosis` and `story` are then its own.
@@ -36,7 +53,7 @@ export interface SubjectReport extends SubjectDiagnosis {
 }
 
 /** One of the things that have the same number. */
-export interface SubjectChoice extends Position, Pick<SubjectReport, "displayStatus"> {
+export interface SubjectChoice extends Position, Pick<SubjectReport, "displayStatus" | "overall"> {
   readonly diagnosis: Diagnosis;
 }
 
@@ -77,10 +94,10 @@ function withChoices(
 ): SubjectReport | undefined {
   const found = reports
     .flatMap((report) => {
-      const { diagnosis, displayStatus, instances } = report;
+      const { diagnosis, displayStatus, overall, instances } = report;
       const machineId = instances[0]?.machineId ?? diagnosis?.causes[0]?.at.machineId;
       if (diagnosis === undefined || machineId === undefined) return [];
-      return { report, choice: { machineId, subject, displayStatus, diagnosis } };
+      return { report, choice: { machineId, subject, displayStatus, overall, diagnosis } };
     })
     .sort((one, other) => urgencyOf(one.choice) - urgencyOf(other.choice));
   if (found[0] === undefined || found.length === 1) return undefined;
@@ -96,7 +113,8 @@ function withChoices(
         reports.flatMap((one) => one.letters.map((letter) => [letter.id, letter] as const)),
       ).values(),
     ],
-    displayStatus: mostUrgentStatus(withoutListeners(instances)),
+    displayStatus: mostUrgentStatus(withoutListeners(instances))?.displayStatus,
+    overall: undefined,
     choices: found.map(({ choice }) => choice),
   };
 }
@@ -117,12 +135,30 @@ async function diagnoseInStory(
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
   const found = diagnose({ ...facts, ...commands, isPartial });
   const instances = await withDisplayStatus(sql, found.instances);
-  return {
+  const own = {
     ...found,
     instances,
-    displayStatus: mostUrgentStatus(withoutListeners(instances)),
-    ...((found.diagnosis !== undefined || story.envelopes.length > 0) && {
-      story: await reportStory(sql, story, facts, instances),
-    }),
+    displayStatus: mostUrgentStatus(withoutListeners(instances))?.displayStatus,
   };
+  if (found.diagnosis === undefined && story.envelopes.length === 0) return own;
+  const report = await reportStory(sql, story, facts, instances);
+  const members = facts.instances.filter((one) =>
+    report.instances.some((each) => each.relation !== "shared" && isAt(one)(each)),
+  );
+  return {
+    ...own,
+    overall: overallStatusOf(instances, found.diagnosis, report.instances),
+    story: {
+      ...report,
+      origin: originOf(story, facts),
+      hasExpired: await hasExpired(sql, members, isPartial),
+    },
+  };
+}
+
+function originOf(story: Story, facts: Pick<SubjectFacts, "subject" | "instances">) {
+  const subject = story.subject === facts.subject ? story.startedBy : story.subject;
+  if (subject === undefined) return undefined;
+  const first = facts.instances.find((one) => one.subject === subject && !isNamesake(story, one));
+  return { subject, machineId: first?.machineId };
 }

@@ -130,7 +130,10 @@ async function readLetter(
 
 async function explain(sql: Sql, at: Position | undefined): Promise<Omit<RepairResult, "status">> {
   if (at === undefined) return {};
-  const { instances } = await diagnoseSubject(sql, at.subject, { isPartial: true });
+  const { instances } = await diagnoseSubject(sql, at.subject, {
+    isPartial: true,
+    machineId: at.machineId,
+  });
   const { diagnosis } = instances.find(({ machineId }) => machineId === at.machineId) ?? {};
   const problem = diagnosis?.causes[0]?.problem;
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;

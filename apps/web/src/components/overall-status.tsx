@@ -1,0 +1,40 @@
+import {
+  SHOWN_STATUS_TEXTS,
+  type StatusFacts,
+  shownStatusOf,
+} from "@sagascope/core/internal/status";
+import type { SubjectKey } from "@/lib/subject-key.ts";
+import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
+import { ToneChip } from "@/ui/chip.tsx";
+import { STATUS_STYLES, StatusBadge } from "@/ui/status-badge.tsx";
+import { StatusCaveat } from "./saga/status-caveat.tsx";
+
+/** The status of a subject or a conversation, with the caveat of the instance that has it. */
+export function OverallStatus(props: {
+  readonly overall: StatusFacts | undefined;
+  readonly instances?: readonly (StatusFacts & { machineId: string; subject: string })[];
+}) {
+  const { overall, instances = [] } = props;
+  if (overall === undefined) return null;
+  return (
+    <>
+      <StatusBadge {...overall} status={overall.displayStatus} />
+      <StatusCaveat
+        instance={instances.find((one) => one.displayStatus === overall.displayStatus)}
+      />
+    </>
+  );
+}
+
+/** The status of an instance's subject, if it differs from the instance's own. */
+export function DifferingStatus(key: SubjectKey) {
+  const { overall, instances } = useDiagnosis(key).data ?? {};
+  const own = instances?.find(({ machineId }) => machineId === key.machineId);
+  if (!overall || !own || shownStatusOf(overall) === shownStatusOf(own)) return null;
+  const status = shownStatusOf(overall);
+  return (
+    <ToneChip {...STATUS_STYLES[status]} title={`The status of ${key.subject} in all machines`}>
+      Overall: {SHOWN_STATUS_TEXTS[status].label}
+    </ToneChip>
+  );
+}
