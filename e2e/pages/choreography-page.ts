@@ -10,6 +10,13 @@ export function choreographyPage(page: Page) {
     place: (kind: "machine" | "service" | "outside", name: string) =>
       map.locator(`[data-place="${kind}:${name}"]`),
     arrow: (from: string, to: string) => map.locator(`[data-arrow="${from} → ${to}"]`),
+    /** Each node's position in the layout, which zooming does not change. */
+    layout: () =>
+      map
+        .locator(".react-flow__node")
+        .evaluateAll((nodes) =>
+          nodes.map(({ dataset, style }) => `${dataset.id} ${style.transform}`),
+        ),
     selected: (name: string) => page.getByRole("region", { name: `Selected: ${name}` }),
     instancesOf: (name: string) =>
       page

@@ -21,8 +21,22 @@ test.describe("the choreography map", () => {
     await expect(page).toHaveURL(/\/choreography\?subject=order-4763&machine=order$/);
     await expect(choreography.place("machine", "order")).toHaveAttribute("data-mark", "taken");
 
+    const layout = await choreography.layout();
+    const placed = choreography.arrow("machine:order", "machine:payment");
+    const steps = choreography.path("order-4763").getByRole("listitem");
+    await steps.getByRole("link", { name: "order.placed" }).focus();
+    await expect(placed).toHaveAttribute("data-pointed", "true");
+
+    await choreography.place("machine", "payment").click();
+    await expect(choreography.selected("payment")).toBeVisible();
+    await expect(placed).toHaveAttribute("data-pointed", "false");
+    await expect(placed).toHaveClass(/a-taken/);
+    await expect(choreography.place("machine", "order")).toBeInViewport({ ratio: 1 });
+    expect(await choreography.layout()).toEqual(layout);
+
     await shell.place("Choreography").click();
     await expect(choreography.path("order-4763")).toBeHidden();
+    await expect.poll(choreography.layout).toEqual(layout);
     await expect(choreography.title).toHaveText("Choreography");
     for (const name of ["order", "payment", "warehouse", "fulfil"]) {
       await expect(choreography.place("machine", name)).toBeVisible();

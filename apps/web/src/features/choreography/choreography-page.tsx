@@ -37,7 +37,8 @@ export function ChoreographyPage() {
     { ...SUBJECT_PACE, pollWhile: isInFlight },
   );
   return (
-    <>
+    // As high as the window, so that a path's steps and their lines are in sight together.
+    <div className="flex flex-col gap-3.5 drawer:h-[calc(100dvh-84px)] drawer:min-h-140">
       <MapTitle data={map.data} />
       <QueryView
         query={map}
@@ -75,7 +76,7 @@ export function ChoreographyPage() {
           )
         }
       </QueryView>
-    </>
+    </div>
   );
 }
 

@@ -4,10 +4,10 @@ import { Page } from "@/features/shell/page.tsx";
 
 export const metadata: Metadata = { title: "Choreography" };
 
-/** `/choreography?view=&at=&type=&project=&subject=&findings=` */
+/** `/choreography?view=&at=&type=&project=&subject=&machine=&findings=` */
 export default function Choreography() {
   return (
-    <Page crumbs={[{ label: "Choreography" }]} layout="fit">
+    <Page crumbs={[{ label: "Choreography" }]}>
       <ChoreographyPage />
     </Page>
   );

@@ -1,9 +1,8 @@
 import type { Box } from "@/lib/geometry.ts";
 import { mapNodeName, orphansOf } from "../choreography.ts";
 import { frameId, type MapLayout } from "../layout/map-layout.ts";
-import { placeNumbers } from "../layout/place-numbers.ts";
-import type { PathMarks } from "../path/path-marks.ts";
-import type { MapLine } from "../scene/map-lines.ts";
+import type { PlacedPath } from "../layout/place-path.ts";
+import type { PathMarks, Pointed } from "../path/path-marks.ts";
 import type { MapFocus, MapGraph, MapScene } from "../scene/map-scene.ts";
 import type { LineEdge } from "./map-edge.tsx";
 import type { FrameNode, PlaceNode } from "./map-node.tsx";
@@ -14,8 +13,10 @@ export interface MapProps {
   readonly focus: MapFocus;
   readonly onFocus: (focus: MapFocus) => void;
   readonly marks: PathMarks | undefined;
-  /** The step that the user points at in the list. */
-  readonly pointedStep: number | undefined;
+  /** Identifies the subject whose path is marked. */
+  readonly pathKey: string | undefined;
+  readonly pointed: Pointed | undefined;
+  readonly onPoint: (pointed: Pointed | undefined) => void;
 }
 
 const LAYERS = { frame: 0, line: 1, path: 2, node: 4, callout: 5 } as const;
@@ -24,6 +25,7 @@ const LAYERS = { frame: 0, line: 1, path: 2, node: 4, callout: 5 } as const;
 export function flowNodes(
   { graph, scene, focus, onFocus, marks }: MapProps,
   { boxes }: MapLayout,
+  callouts: PlacedPath["callouts"] | undefined,
   show: (box: Box) => void,
 ): (PlaceNode | FrameNode)[] {
   const orphans = orphansOf(graph);
@@ -52,6 +54,7 @@ export function flowNodes(
       box,
       isSelected,
       mark,
+      callout: callouts?.get(id),
       hasPath: marks !== undefined,
       orphans: kind === "machine" ? orphans.get(name) : undefined,
       onSelect: () => onFocus(target),
@@ -70,32 +73,24 @@ export function flowNodes(
   return [...frames, ...places];
 }
 
-/** A line on the path shows the number of the step that the user points at, or of its failed step, or of its first. */
-export function flowEdges({ scene, marks, pointedStep }: MapProps, layout: MapLayout): LineEdge[] {
-  const marksOf = ({ arrows }: MapLine) => arrows.flatMap(({ id }) => marks?.arrows.get(id) ?? []);
-  const stepsOf = (line: MapLine): number[] => marksOf(line).flatMap(({ steps }) => steps);
-  const numbers = placeNumbers(
-    layout,
-    scene.lines.filter((line) => stepsOf(line).length > 0).map(({ id }) => id),
-  );
+export function flowEdges(
+  { scene, marks, pointed, onPoint }: MapProps,
+  layout: MapLayout,
+): LineEdge[] {
   return scene.lines.flatMap((line): LineEdge[] => {
     const { id, from, to, arrows } = line;
     const route = layout.routes.get(id);
     if (route === undefined) return [];
-    const at = numbers.get(id);
-    const [failed] = marksOf(line).flatMap(({ failedStep }) => failedStep ?? []);
-    const number = pointedStep ?? failed ?? Math.min(...stepsOf(line));
-    const step = at && { at, number, hasFailed: number === failed };
-    const isFaint = pointedStep !== undefined && !stepsOf(line).includes(pointedStep);
+    const isLit = arrows.some((arrow) => marks?.arrows.has(arrow.id));
     return [
       {
         id,
         type: "line",
         source: from,
         target: to,
-        zIndex: marksOf(line).length > 0 ? LAYERS.path : LAYERS.line,
+        zIndex: isLit ? LAYERS.path : LAYERS.line,
         ariaLabel: `${mapNodeName(from)} ${arrows.length > 1 ? "to and from" : "to"} ${mapNodeName(to)}`,
-        data: { line, route, marks, step, isFaint },
+        data: { line, route, marks, pointed, onPoint: isLit ? onPoint : undefined },
       },
     ];
   });

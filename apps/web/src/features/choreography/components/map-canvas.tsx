@@ -2,8 +2,8 @@
 import { MINIMAP_STYLE, READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import "@xyflow/react/dist/base.css";
 import { MiniMap, ReactFlow, useReactFlow, useStore } from "@xyflow/react";
-import { useEffect, useMemo, useState } from "react";
-import type { Box } from "@/lib/geometry.ts";
+import { useEffect, useEffectEvent, useMemo, useState } from "react";
+import { type Box, boundsOf } from "@/lib/geometry.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import {
   fittingViewport,
@@ -16,6 +16,8 @@ import {
 import { ZoomBar } from "@/ui/zoom-bar.tsx";
 import { TEXT_PX } from "../layout/layout-map.ts";
 import type { MapLayout } from "../layout/map-layout.ts";
+import { fillingViewport, type PlacedPath, placePath } from "../layout/place-path.ts";
+import type { Pointed } from "../path/path-marks.ts";
 import { flowEdges, flowNodes, type MapProps } from "./flow-elements.ts";
 import { MapEdge } from "./map-edge.tsx";
 import { MapLegend } from "./map-legend.tsx";
@@ -29,18 +31,26 @@ const OPENING_ZOOM_MIN = Math.ceil(1100 / TEXT_PX) / 100;
 
 type Framing = "readable" | "whole" | "manual";
 
-/** The map as React Flow nodes and edges. It opens whole if its names are then readable, and otherwise with a minimap. */
+/**
+ * The map as React Flow nodes and edges. It opens whole, or filled with a subject's path, if its names are then readable,
+ * and otherwise with a minimap.
+ */
 export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLayout, MapLayout] }) {
+  const { scene, marks, pointed } = props;
   const flow = useReactFlow();
   const clientWidth = useStore(({ width }) => width);
   const clientHeight = useStore(({ height }) => height);
   const place = useMemo(() => ({ clientWidth, clientHeight }), [clientWidth, clientHeight]);
-  const layout = chooseLayout(props.layouts, place);
+  const layout = useChosenLayout(props.layouts, place);
+  const path = useMemo(() => marks && placePath(scene, layout, marks), [scene, layout, marks]);
+  const centre = centreOf(props, layout);
+  const area =
+    path?.bounds && boundsOf([path.bounds, ...(centre ? [boundsOf([centre], 16)] : [])], 0);
   const isCut = useStore(
-    ({ transform }) => clientWidth > 0 && overflows(layout, place, transform[2]),
+    ({ transform }) => clientWidth > 0 && overflows(area ?? layout, place, transform[2]),
   );
   // The user's own framing lasts until they look at another part of the map.
-  const part = JSON.stringify([props.focus, props.marks !== undefined]);
+  const part = props.pathKey ?? JSON.stringify(props.focus);
   const [chosen, setChosen] = useState<{ readonly part: string; readonly framing: Framing }>();
   if (chosen !== undefined && chosen.part !== part) setChosen(undefined);
   const framing = chosen?.framing ?? "readable";
@@ -48,13 +58,14 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
     if (next !== framing) setChosen({ part, framing: next });
     move?.();
   };
-  const centre = centreOf(props, layout);
+  const zoomMin = framing === "whole" ? ZOOM_MIN : OPENING_ZOOM_MIN;
+  const view = area
+    ? fillingViewport(area, place, zoomMin, centre)
+    : fittingViewport(layout, place, zoomMin, centre);
+  const { x, y, zoom } = view;
   useEffect(() => {
-    if (framing === "manual") return;
-    void flow.setViewport(
-      fittingViewport(layout, place, framing === "whole" ? ZOOM_MIN : OPENING_ZOOM_MIN, centre),
-    );
-  }, [flow, layout, place, framing, centre]);
+    if (framing !== "manual") void flow.setViewport({ x, y, zoom });
+  }, [flow, framing, x, y, zoom]);
   const onMoved = frame("manual");
   const zoomIn = frame("manual", flow.zoomIn);
   const zoomOut = frame("manual", flow.zoomOut);
@@ -67,6 +78,15 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
   ]);
   const show = (box: Box): void =>
     void flow.setViewport(showingViewport(box, place, flow.getViewport()));
+  const showPointed = useEffectEvent(({ arrowIds }: Pointed): void => {
+    const points = scene.lines
+      .filter(({ arrows }) => arrows.some(({ id }) => arrowIds.includes(id)))
+      .flatMap(({ id }) => layout.routes.get(id)?.points ?? []);
+    if (points.length > 0) show(boundsOf(points, 0));
+  });
+  useEffect(() => {
+    if (pointed?.from === "list") showPointed(pointed);
+  }, [pointed]);
   return (
     <>
       <div className="relative min-h-0 flex-1">
@@ -74,7 +94,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
           {...READ_ONLY_FLOW}
           className="absolute! inset-0 [--xy-background-color:transparent]"
           aria-label="Choreography map"
-          nodes={flowNodes(props, layout, show)}
+          nodes={flowNodes(props, layout, path?.callouts, show)}
           edges={flowEdges(props, layout)}
           nodeTypes={NODE_TYPES}
           edgeTypes={EDGE_TYPES}
@@ -86,13 +106,13 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
             <div className="contents" onPointerDownCapture={onMoved}>
               <MiniMap
                 pannable
-                position={minimapCorner(
+                position={cornerFor(
+                  props,
                   layout,
                   place,
-                  [...layout.boxes.values()],
+                  area ?? { ...layout, x: 0, y: 0 },
                   centre,
-                  calloutsOf(props, layout),
-                  OPENING_ZOOM_MIN,
+                  path,
                 )}
                 ariaLabel="Minimap"
                 {...MINIMAP_STYLE}
@@ -110,9 +130,16 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
   );
 }
 
-/** Left to right wherever that is readable, so that the map keeps its shape when a panel opens. */
-function chooseLayout(layouts: readonly [MapLayout, MapLayout], place: Place): MapLayout {
-  return layouts.find((one) => !overflows(one, place, OPENING_ZOOM_MIN)) ?? layouts[0];
+/**
+ * Left to right wherever that is readable. The choice is made once, because a path's diagnosis, its steps and the panels
+ * all shrink the canvas, and must not turn the map.
+ */
+function useChosenLayout(layouts: readonly [MapLayout, MapLayout], place: Place): MapLayout {
+  const [chosen, setChosen] = useState<MapLayout>();
+  if (chosen && layouts.includes(chosen)) return chosen;
+  const best = layouts.find((one) => !overflows(one, place, OPENING_ZOOM_MIN)) ?? layouts[0];
+  if (place.clientWidth > 0) setChosen(best);
+  return best;
 }
 
 /** What stays in sight if the map does not fit: the selected node, the subject's position or the node with most lines. */
@@ -121,20 +148,31 @@ function centreOf({ scene, focus, marks }: MapProps, { boxes }: MapLayout): Box 
   for (const id of scene.lines.flatMap(({ from, to }) => [from, to]))
     degree.set(id, (degree.get(id) ?? 0) + 1);
   const [busiest] = [...degree].sort(([, one], [, other]) => other - one);
-  const stop = scene.nodes.find(({ id }) => marks?.nodes.get(id)?.isCallout);
-  return boxes.get(focus.at ?? stop?.id ?? busiest?.[0] ?? "");
+  const marked = [...(marks?.nodes ?? [])];
+  const onPath = marks?.stopId ?? marked.find(([, { isCallout }]) => isCallout)?.[0];
+  const ids = [focus.at, onPath, marks ? marked[0]?.[0] : busiest?.[0]];
+  return ids.flatMap((id) => boxes.get(id ?? "") ?? [])[0];
 }
 
-/** The areas of the nodes that have a callout, which extends below its node and to both sides. */
-function calloutsOf({ marks }: MapProps, { boxes }: MapLayout): Box[] {
-  return [...boxes]
-    .filter(([id]) => marks?.nodes.get(id)?.isCallout)
-    .map(([, { x, y, width, height }]) => ({
-      x: x - 28,
-      y,
-      width: width + 56,
-      height: height + 16,
-    }));
+/** The corner in which the minimap hides the least of the framed `area`, and if possible no callout. */
+function cornerFor(
+  { scene, marks }: MapProps,
+  { boxes }: MapLayout,
+  place: Place,
+  area: Box,
+  centre: Box | undefined,
+  path: PlacedPath | undefined,
+): ReturnType<typeof minimapCorner> {
+  const inArea = (box: Box): Box => ({ ...box, x: box.x - area.x, y: box.y - area.y });
+  const nodes = scene.nodes.filter(({ id }) => marks?.nodes.has(id) ?? true);
+  return minimapCorner(
+    area,
+    place,
+    nodes.flatMap(({ id }) => boxes.get(id) ?? []).map(inArea),
+    centre && inArea(centre),
+    [...(path?.callouts.values() ?? [])].map(({ box }) => inArea(box)),
+    OPENING_ZOOM_MIN,
+  );
 }
 
 function minimapColour(node: PlaceNode | FrameNode): string {

@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { Card } from "@/ui/card.tsx";
 import type { ChoreographyView, SubjectPath } from "../choreography.ts";
-import { pathMarks } from "../path/path-marks.ts";
+import { type Pointed, pathMarks } from "../path/path-marks.ts";
 import { tracePath, withPath } from "../path/trace-path.ts";
 import { linksInFocus, sceneOf } from "../scene/map-scene.ts";
 import { knownFocus, useMapUrl } from "../use-map-url.ts";
@@ -21,19 +21,20 @@ export function MapContent({
   readonly path: SubjectPath | undefined;
 }) {
   const url = useMapUrl();
-  const [pointedStep, setPointedStep] = useState<number>();
+  const [pointed, setPointed] = useState<Pointed>();
   const { graph, focus, scene, traced, marks } = useMemo(() => {
     const traced = path && tracePath(data, path);
     const graph = traced ? withPath(data, traced) : data;
     const focus = knownFocus(graph, url.focus);
-    const isWhole = Object.values(focus).every((one) => one === undefined);
+    const isWhole = focus.type === undefined && focus.project === undefined;
     const marks = isWhole ? path && traced && pathMarks(path, traced) : undefined;
     return {
       graph,
       focus,
       traced,
       marks,
-      scene: sceneOf(graph, focus, new Set(marks?.nodes.keys())),
+      // On a path, selecting a node only opens its panel.
+      scene: marks ? sceneOf(graph, {}, new Set(marks.nodes.keys())) : sceneOf(graph, focus),
     };
   }, [data, path, url.focus]);
   const selected = graph.nodes.find(({ id }) => id === focus.at);
@@ -61,7 +62,9 @@ export function MapContent({
                 focus={focus}
                 onFocus={url.look}
                 marks={marks}
-                pointedStep={marks && pointedStep}
+                pathKey={marks && JSON.stringify([url.subject, url.machineId])}
+                pointed={marks && pointed}
+                onPoint={setPointed}
               />
             ) : (
               <LinksTable data={{ ...data, links: linksInFocus(data, focus) }} />
@@ -74,7 +77,9 @@ export function MapContent({
             path={path}
             traced={traced}
             isStrip={isMap}
-            onPoint={setPointedStep}
+            pointed={pointed}
+            onPoint={setPointed}
+            onSelect={select}
           />
         )}
       </div>

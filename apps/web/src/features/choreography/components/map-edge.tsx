@@ -1,13 +1,11 @@
-import { type Edge, EdgeLabelRenderer, type EdgeProps } from "@xyflow/react";
+import type { Edge, EdgeProps } from "@xyflow/react";
 import { cx } from "@/lib/cx.ts";
 import { type Point, towards } from "@/lib/geometry.ts";
 import { ARROW_GAP, arrowHead, arrowLine } from "@/ui/arrow-line.tsx";
 import { LINE_HEIGHT, TEXT_PX } from "../layout/layout-map.ts";
 import type { LineRoute } from "../layout/map-layout.ts";
-import { NUMBER_RADIUS } from "../layout/place-numbers.ts";
-import type { PathMarks } from "../path/path-marks.ts";
+import type { PathMarks, Pointed } from "../path/path-marks.ts";
 import { arrowStyle, type MapArrow, type MapLine } from "../scene/map-lines.ts";
-import { StepNumber } from "./step-number.tsx";
 
 /** The React Flow edge for all event types between two nodes. */
 export type LineEdge = Edge<
@@ -15,10 +13,9 @@ export type LineEdge = Edge<
     readonly line: MapLine;
     readonly route: LineRoute;
     readonly marks: PathMarks | undefined;
-    readonly step:
-      | { readonly number: number; readonly at: Point; readonly hasFailed: boolean }
-      | undefined;
-    readonly isFaint: boolean;
+    readonly pointed: Pointed | undefined;
+    /** Set for a line on the path. */
+    readonly onPoint: ((pointed: Pointed | undefined) => void) | undefined;
   },
   "line"
 >;
@@ -29,27 +26,45 @@ const PRECEDENCE = ["failed", "warning", "taken", "expected", "rest", "untaken"]
 /** A line along ELK's route, with a head for each direction in which events flow. */
 export function MapEdge({ data }: EdgeProps<LineEdge>) {
   if (data === undefined) return null;
-  const { line, route, marks, step, isFaint } = data;
+  const { line, route, marks, pointed, onPoint } = data;
   const { label } = route;
   const styleOf = (arrow: MapArrow) =>
-    marks ? (marks.arrows.get(arrow.id)?.style ?? "untaken") : arrowStyle(arrow);
-  const style = PRECEDENCE.find((one) => line.arrows.map(styleOf).includes(one));
+    marks ? (marks.arrows.get(arrow.id) ?? "untaken") : arrowStyle(arrow);
+  const lit = line.arrows.filter(({ id }) => pointed?.arrowIds.includes(id));
+  const styles = (lit.length > 0 ? lit : line.arrows).map(styleOf);
+  const style = PRECEDENCE.find((one) => styles.includes(one));
   const pointsFrom = (id: string) =>
     id === route.start ? route.points : route.points.toReversed();
   const points = pointsFrom(line.from);
+  const d = arrowLine(line.arrows.length > 1 ? withStartGap(points) : points);
   return (
-    <g className={cx(isFaint && "opacity-25")}>
-      <g className={`arrow a-${style}`}>
-        <path
-          className="line"
-          d={arrowLine(line.arrows.length > 1 ? withStartGap(points) : points)}
-        />
+    <g>
+      <g className={cx(`arrow a-${style}`, pointed && lit.length === 0 && "opacity-25")}>
+        <path className="line" d={d} style={lit.length > 0 ? { strokeWidth: 3 } : undefined} />
       </g>
       {line.arrows.map((arrow) => (
-        <g key={arrow.id} data-arrow={arrow.id} className={`arrow a-${styleOf(arrow)}`}>
+        <g
+          key={arrow.id}
+          data-arrow={arrow.id}
+          data-pointed={lit.includes(arrow)}
+          className={cx(
+            `arrow a-${styleOf(arrow)}`,
+            pointed && !lit.includes(arrow) && "opacity-25",
+          )}
+        >
           <path className="head" d={arrowHead(pointsFrom(arrow.from))} />
         </g>
       ))}
+      {onPoint && (
+        <path
+          d={d}
+          fill="none"
+          strokeWidth={10}
+          pointerEvents="stroke"
+          onPointerEnter={() => onPoint({ arrowIds: line.arrows.map(({ id }) => id), from: "map" })}
+          onPointerLeave={() => onPoint(undefined)}
+        />
+      )}
       {label &&
         line.label.map((text, at) => (
           <text
@@ -63,17 +78,6 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
             {text}
           </text>
         ))}
-      {step && !isFaint && (
-        <EdgeLabelRenderer>
-          <span
-            aria-hidden="true"
-            className="absolute z-3 flex"
-            style={{ left: step.at.x - NUMBER_RADIUS, top: step.at.y - NUMBER_RADIUS }}
-          >
-            <StepNumber number={step.number} hasFailed={step.hasFailed} />
-          </span>
-        </EdgeLabelRenderer>
-      )}
     </g>
   );
 }

@@ -39,7 +39,6 @@ export function MapLegend({ graph, scene, marks, onFocus }: MapProps) {
           {words}
         </li>
       ))}
-      {marks && <li>numbers refer to the steps below</li>}
       {failing.map(({ id, kind, name, openLetters }) => (
         <li key={id}>
           <button type="button" className="text-red underline" onClick={() => onFocus({ at: id })}>

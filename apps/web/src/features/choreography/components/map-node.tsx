@@ -6,6 +6,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import { StateOutline } from "@/ui/state-outline.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { NODE_KINDS } from "../choreography.ts";
+import type { PlacedCallout } from "../layout/place-callouts.ts";
 import type { NodeMark } from "../path/path-marks.ts";
 import type { SceneNode } from "../scene/map-scene.ts";
 
@@ -16,6 +17,7 @@ interface PlaceData {
   /** Whether a subject's path is drawn. The counts of all subjects are then hidden, because they would seem to be its own. */
   readonly hasPath: boolean;
   readonly mark: NodeMark | undefined;
+  readonly callout: PlacedCallout | undefined;
   readonly orphans: { readonly unheard: number; readonly unsaid: number } | undefined;
   readonly onSelect: () => void;
   readonly onFocus: () => void;
@@ -32,10 +34,11 @@ const BADGE =
 
 /** A machine, an external node or a whole project. Its badges sit on its border, so that they never change its size. */
 export function MapNodeView({ data }: NodeProps<PlaceNode>) {
-  const { node, box, isSelected, hasPath, mark, orphans, onSelect, onFocus } = data;
+  const { node, box, isSelected, hasPath, mark, callout, orphans, onSelect, onFocus } = data;
   const isExternal = node.kind !== "machine" && node.kind !== "project";
   const isFaint = hasPath && mark === undefined;
   const description = describe(data);
+  const over = ({ x, y, ...size }: Box) => ({ left: x - box.x, top: y - box.y, ...size });
   return (
     <div className="pointer-events-auto relative size-full">
       <Handle type="target" position={Position.Top} isConnectable={false} className="invisible" />
@@ -46,7 +49,7 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         className="invisible"
       />
       <StateOutline
-        outline={mark?.outline ?? (isSelected ? "active" : isFaint ? "unreachable" : "rest")}
+        outline={mark?.outline ?? (isFaint ? "unreachable" : isSelected ? "active" : "rest")}
         width={box.width}
         height={box.height}
         double={false}
@@ -64,6 +67,7 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         className={cx(
           "relative flex size-full flex-col justify-center pr-1.5 pl-2.5 text-left hover:bg-ink/5",
           isExternal ? "rounded-[16px]!" : "rounded-2!",
+          hasPath && isSelected && "ring-2 ring-ink",
         )}
       >
         <span className="flex w-full items-center gap-1.5">
@@ -78,14 +82,16 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         </span>{" "}
         {node.kind === "project" && <span className="text-ink-2">{summaryOf(node)}</span>}
       </button>
-      {mark?.isCallout && (
-        <span
-          className={cx(
-            "pointer-events-none absolute top-full left-1/2 -mt-1 -translate-x-1/2 rounded-1 bg-current px-1.5 w-max max-w-[calc(100%+56px)] py-0.5 text-center leading-[15px] font-strong wrap-anywhere",
-            TONE_TEXT[mark.tone],
-          )}
-        >
-          <span className="text-surface">{mark.text}</span>
+      {mark && callout && (
+        <span className={cx("pointer-events-none", TONE_TEXT[mark.tone])}>
+          <span className="absolute bg-current" style={over(callout.stem)} />
+          <span
+            data-callout={node.id}
+            className="absolute flex items-center justify-center rounded-1 bg-current px-1 font-strong"
+            style={over(callout.box)}
+          >
+            <span className="truncate text-surface">{mark.text}</span>
+          </span>
         </span>
       )}
       {!hasPath && (

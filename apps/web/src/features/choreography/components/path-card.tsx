@@ -1,28 +1,29 @@
-import { Fragment, useEffect, useRef } from "react";
+import { Fragment, type ReactNode, useEffect, useRef } from "react";
 import { cx } from "@/lib/cx.ts";
+import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { Card } from "@/ui/card.tsx";
-import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
 import { mapNodeName, type SubjectPath } from "../choreography.ts";
+import type { Pointed } from "../path/path-marks.ts";
 import type { PathStep, Receiver, TracedPath } from "../path/trace-path.ts";
-import { StepNumber } from "./step-number.tsx";
+import { arrowId } from "../scene/map-lines.ts";
 
 interface PathCardProps {
   readonly path: SubjectPath;
   readonly traced: TracedPath;
   /** One row below the map, instead of a list that fills the page. */
   readonly isStrip: boolean;
-  readonly onPoint: (step: number | undefined) => void;
+  readonly pointed: Pointed | undefined;
+  readonly onPoint: (pointed: Pointed | undefined) => void;
+  readonly onSelect: (nodeId: string) => void;
 }
-
-const ITEM = "flex flex-none items-start gap-2 rounded-2 px-2 py-1 text-12 leading-5 wrap-anywhere";
 
 /** A subject's path as text: its steps in order, and then the events that it expects. */
 export function PathCard(props: PathCardProps) {
-  const { path, traced, isStrip, onPoint } = props;
+  const { path, traced, isStrip, pointed, onSelect } = props;
   const { steps, expected } = traced;
   const list = useRef<HTMLOListElement>(null);
   const length = steps.length + expected.length;
@@ -31,9 +32,15 @@ export function PathCard(props: PathCardProps) {
     const element = list.current;
     if (!element || !isStrip || length === 0 || element.matches(":hover, :focus-within")) return;
     const failed = element.querySelector<HTMLElement>("[data-failed=true]");
-    element.scrollLeft = failed ? failed.offsetLeft - element.clientWidth / 2 : element.scrollWidth;
+    if (failed) centre(element, failed);
+    else element.scrollLeft = element.scrollWidth;
   }, [length, isStrip]);
-  useEffect(() => () => onPoint(undefined), [onPoint]);
+  useEffect(() => {
+    if (pointed?.from !== "map") return;
+    const element = list.current;
+    const first = element?.querySelector<HTMLElement>("[data-pointed=true]");
+    if (element && first) centre(element, first);
+  }, [pointed]);
   return (
     <Card
       label={`Path of ${path.subject}`}
@@ -59,70 +66,140 @@ export function PathCard(props: PathCardProps) {
       <ol
         ref={list}
         className={cx(
-          "flex overflow-auto p-1.5",
+          "relative flex overflow-auto p-1.5",
           isStrip
-            ? "min-w-0 gap-2 mask-l-from-[calc(100%-24px)] pl-4 [scrollbar-width:thin]"
+            ? "min-w-0 gap-1 mask-l-from-[calc(100%-24px)] pl-4 [scrollbar-width:thin]"
             : "flex-col",
         )}
       >
-        {steps.map((step) => (
-          <Step key={step.envelope.seq} {...props} step={step} />
+        {steps.map((step, at) => (
+          <Step key={step.envelope.seq} {...props} step={step} before={steps[at - 1]} />
         ))}
         {expected.map(({ type, from, to, isNext }) => (
-          <li
+          <Item
             key={`${from} ${to} ${type} ${isNext}`}
-            className={cx(ITEM, isNext && "bg-teal-tint")}
+            {...props}
+            arrowIds={from === undefined ? [] : [arrowId({ from, to })]}
+            mark={isNext ? "next" : "later"}
+            when={<span className="font-strong text-teal">{isNext ? "Next:" : "Later:"}</span>}
           >
-            <Glyph name="st-possible" className="m-0.5 text-teal" />
-            <div>
-              <span className="font-strong text-teal">{isNext ? "Next:" : "Later:"}</span>{" "}
-              <span className="mono font-strong">{type}</span>{" "}
-              <div className="text-ink-2">
-                {from === undefined ? "an unknown producer" : mapNodeName(from)} to{" "}
-                {mapNodeName(to)}
-              </div>
+            <button
+              type="button"
+              className="mono text-left font-strong hover:underline"
+              onClick={() => onSelect(to)}
+            >
+              {type}
+            </button>{" "}
+            <div className="text-ink-2">
+              {from === undefined ? "an unknown producer" : mapNodeName(from)} to {mapNodeName(to)}
             </div>
-          </li>
+          </Item>
         ))}
       </ol>
     </Card>
   );
 }
 
-function Step({ path, step, isStrip, onPoint }: PathCardProps & { readonly step: PathStep }) {
-  const { number, envelope, count, from, receivers } = step;
-  const hasFailed = receivers.some(({ outcome }) => outcome === "failed");
+function centre(list: HTMLElement, item: HTMLElement): void {
+  list.scrollLeft = item.offsetLeft + (item.offsetWidth - list.clientWidth) / 2;
+}
+
+const MARKS = {
+  taken: { dot: "border-blue bg-blue", box: "hover:bg-surface-2" },
+  failed: { dot: "border-red bg-red", box: "bg-red-tint" },
+  next: { dot: "border-teal", box: "bg-teal-tint" },
+  later: { dot: "border-teal", box: "hover:bg-surface-2" },
+} as const;
+
+/** An entry of the timeline. Pointing at it highlights its arrows on the map, and pointing at one of those highlights it. */
+function Item(
+  props: PathCardProps & {
+    readonly arrowIds: readonly string[];
+    readonly mark: keyof typeof MARKS;
+    readonly when: ReactNode;
+    readonly children: ReactNode;
+  },
+) {
+  const { arrowIds, mark, isStrip, pointed, onPoint } = props;
+  const isPointing = useRef(false);
+  const point = (isOn: boolean) => (): void => {
+    isPointing.current = isOn;
+    onPoint(isOn && arrowIds.length > 0 ? { arrowIds, from: "list" } : undefined);
+  };
+  // An expected event that arrives removes its entry, which then fires no blur or leave event.
+  useEffect(() => () => void (isPointing.current && onPoint(undefined)), [onPoint]);
+  const isPointed = pointed?.from === "map" && arrowIds.some((id) => pointed.arrowIds.includes(id));
+  return (
+    <li
+      data-failed={mark === "failed"}
+      data-pointed={isPointed}
+      onPointerEnter={point(true)}
+      onPointerLeave={point(false)}
+      onFocus={point(true)}
+      onBlur={point(false)}
+      className={cx(
+        "flex-none rounded-2 px-2 py-1 text-12 leading-4.5 wrap-anywhere",
+        !isStrip && "flex items-start gap-3",
+        MARKS[mark].box,
+        isPointed && "inset-ring-2 inset-ring-blue",
+      )}
+    >
+      <div
+        className={cx(
+          "flex items-center gap-1.5 text-ink-2",
+          !isStrip && "w-2/5 max-w-64 flex-none flex-wrap",
+        )}
+      >
+        <span className={cx("size-2 flex-none rounded-full border-[1.5px]", MARKS[mark].dot)} />
+        {props.when}
+        {isStrip && (
+          <span className="-mr-4 h-px min-w-3 flex-1 bg-line-strong in-[li:last-child]:hidden" />
+        )}
+      </div>{" "}
+      <div>{props.children}</div>
+    </li>
+  );
+}
+
+function Step(
+  props: PathCardProps & { readonly step: PathStep; readonly before: PathStep | undefined },
+) {
+  const { path, step, before, isStrip } = props;
+  const { envelope, count, from, receivers } = step;
   const href = paths.conversation(path.correlationId ?? envelope.correlationId, {
     subject: path.subject,
     event: envelope.id,
   });
   return (
-    <li
-      data-failed={hasFailed}
-      onPointerEnter={() => onPoint(number)}
-      onPointerLeave={() => onPoint(undefined)}
-      onFocus={() => onPoint(number)}
-      onBlur={() => onPoint(undefined)}
-      className={cx(ITEM, hasFailed ? "bg-red-tint" : "hover:bg-surface-2")}
+    <Item
+      {...props}
+      arrowIds={receivers.map(({ to }) => arrowId({ from, to }))}
+      mark={receivers.some(({ outcome }) => outcome === "failed") ? "failed" : "taken"}
+      when={
+        <>
+          <Time at={new Date(envelope.atMs)} show={isStrip ? "clock" : "ms"} />{" "}
+          {before && (
+            <span title="Since the previous step">
+              +{formatDuration(envelope.atMs - before.envelope.atMs)}
+            </span>
+          )}
+        </>
+      }
     >
-      <StepNumber number={number} hasFailed={hasFailed} />{" "}
-      <div className="flex-1">
-        <Link href={href} className="mono font-strong hover:underline">
-          {envelope.type}
-        </Link>
-        {count > 1 && ` × ${count}`}{" "}
-        <div className="text-ink-2">
-          {receivers.length === 0 ? `from ${mapNodeName(from)}` : `${mapNodeName(from)} to `}
-          {receivers.map((receiver, at) => (
-            <Fragment key={receiver.to}>
-              {at > 0 && ", "}
-              <ReceiverName {...receiver} />
-            </Fragment>
-          ))}
-        </div>
+      <Link href={href} className="mono font-strong hover:underline">
+        {envelope.type}
+      </Link>
+      {count > 1 && ` × ${count}`}{" "}
+      <div className="text-ink-2">
+        {receivers.length === 0 ? `from ${mapNodeName(from)}` : `${mapNodeName(from)} to `}
+        {receivers.map((receiver, at) => (
+          <Fragment key={receiver.to}>
+            {at > 0 && ", "}
+            <ReceiverName {...receiver} />
+          </Fragment>
+        ))}
       </div>
-      {!isStrip && <Time at={new Date(envelope.atMs)} show="ms" className="flex-none text-ink-2" />}
-    </li>
+    </Item>
   );
 }
 

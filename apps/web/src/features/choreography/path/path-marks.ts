@@ -17,18 +17,20 @@ export interface NodeMark {
   readonly isCallout?: true;
 }
 
-export interface ArrowMark {
-  readonly style: "taken" | "failed" | "expected";
-  /** The numbers of the steps that took this arrow. */
-  readonly steps: readonly number[];
-  /** The first of them that failed. */
-  readonly failedStep?: number | undefined;
+export type ArrowMark = "taken" | "failed" | "expected";
+
+/** The arrows that the user points at, on the map or through a step in the list. */
+export interface Pointed {
+  readonly arrowIds: readonly string[];
+  readonly from: "map" | "list";
 }
 
 /** How a subject's path is drawn. Nodes and arrows without a mark are not on it. */
 export interface PathMarks {
   readonly nodes: ReadonlyMap<string, NodeMark>;
   readonly arrows: ReadonlyMap<string, ArrowMark>;
+  /** The node of the diagnosis's first cause. */
+  readonly stopId: string | undefined;
 }
 
 const STOPS = {
@@ -49,7 +51,12 @@ const FAILED: NodeMark = {
 };
 
 export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
-  return { nodes: nodeMarks(path, traced), arrows: arrowMarks(traced) };
+  const machineId = path.diagnosis?.causes[0]?.machineId;
+  return {
+    nodes: nodeMarks(path, traced),
+    arrows: arrowMarks(traced),
+    stopId: machineId && `machine:${machineId}`,
+  };
 }
 
 /** From the least to the most important mark, each of which replaces the one before. */
@@ -87,7 +94,7 @@ function nodeMarks(
   }
   for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
   for (const { machineId } of letters) if (machineId) marks.set(`machine:${machineId}`, FAILED);
-  for (const { status, machineId, subject } of diagnosis?.causes ?? []) {
+  for (const { status, machineId, subject } of diagnosis?.causes.toReversed() ?? []) {
     if (status === "finished" || machineId === undefined) continue;
     const stop = STOPS[status];
     marks.set(`machine:${machineId}`, {
@@ -101,13 +108,8 @@ function nodeMarks(
 
 function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
   const marks = new Map<string, ArrowMark>();
-  const mark = (id: string, style: ArrowMark["style"], ...numbers: number[]): void => {
-    const before = marks.get(id);
-    marks.set(id, {
-      style: before?.style === "failed" ? "failed" : style,
-      steps: [...(before?.steps ?? []), ...numbers],
-      failedStep: before?.failedStep ?? (style === "failed" ? numbers[0] : undefined),
-    });
+  const mark = (id: string, style: ArrowMark): void => {
+    if (marks.get(id) !== "failed") marks.set(id, style);
   };
   const styles = {
     handled: "taken",
@@ -115,8 +117,8 @@ function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
     pending: "expected",
     failed: "failed",
   } as const;
-  for (const { from, number, receivers } of steps)
-    for (const { to, outcome } of receivers) mark(arrowId({ from, to }), styles[outcome], number);
+  for (const { from, receivers } of steps)
+    for (const { to, outcome } of receivers) mark(arrowId({ from, to }), styles[outcome]);
   for (const { from, to } of expected) if (from) mark(arrowId({ from, to }), "expected");
   return marks;
 }

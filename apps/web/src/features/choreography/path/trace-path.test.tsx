@@ -1,10 +1,10 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
-import { cleanup, render, screen } from "@testing-library/react";
-import { afterEach, describe, expect, it } from "vitest";
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import type { SubjectPath } from "../choreography.ts";
 import { PathCard } from "../components/path-card.tsx";
 import { SHOP } from "../testing/map-graph.ts";
-import { pathMarks } from "./path-marks.ts";
+import { type Pointed, pathMarks } from "./path-marks.ts";
 import { tracePath, withPath } from "./trace-path.ts";
 
 afterEach(cleanup);
@@ -61,7 +61,10 @@ const AWAITS_CARRIER: DiagnosedCause = {
   },
 };
 
-function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause) {
+/** A step's time, and the time since the previous step. */
+const WHEN = /^.*\d\d:\d\d:\d\d\s+(\+0 ms )?/;
+
+function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause, pointed?: Pointed) {
   const path: SubjectPath = {
     subject: "order-42",
     correlationId: "c",
@@ -79,9 +82,21 @@ function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause) {
     },
   };
   const traced = tracePath(SHOP, path);
-  render(<PathCard path={path} traced={traced} isStrip onPoint={() => {}} />);
-  const text = screen.getAllByRole("listitem").map(({ textContent }) => textContent);
-  return { text, graph: withPath(SHOP, traced), ...pathMarks(path, traced) };
+  const onPoint = vi.fn();
+  render(
+    <PathCard
+      path={path}
+      traced={traced}
+      isStrip
+      pointed={pointed}
+      onPoint={onPoint}
+      onSelect={() => {}}
+    />,
+  );
+  const text = screen
+    .getAllByRole("listitem")
+    .map(({ textContent }) => textContent.replace(WHEN, ""));
+  return { text, onPoint, graph: withPath(SHOP, traced), ...pathMarks(path, traced) };
 }
 
 describe("a subject's path", () => {
@@ -107,42 +122,68 @@ describe("a subject's path", () => {
       AWAITS_CARRIER,
     );
     expect(text).toEqual([
-      "1 checkout.accepted storefront to order",
-      "2 order.paid order to shipment",
-      "3 warehouse.pick packing to warehouse",
-      "4 warehouse.picked warehouse to packing",
-      "5 carrier.book from shipment",
+      "checkout.accepted storefront to order",
+      "order.paid order to shipment",
+      "warehouse.pick packing to warehouse",
+      "warehouse.picked warehouse to packing",
+      "carrier.book from shipment",
       "Next: carrier.pickedUp carrier to shipment",
       "Later: shipment.dispatched shipment to order",
     ]);
     expect(nodes.get("machine:shipment")?.text).toBe("shipment-3 is waiting");
     expect(nodes.get("service:carrier")?.text).toBe("next: carrier.pickedUp");
     expect(nodes.has("machine:basket")).toBe(false);
-    expect(arrows.get("machine:order → machine:shipment")).toEqual({ style: "taken", steps: [2] });
-    expect(arrows.get("service:carrier → machine:shipment")?.style).toBe("expected");
+    expect(arrows.get("machine:order → machine:shipment")).toBe("taken");
+    expect(arrows.get("service:carrier → machine:shipment")).toBe("expected");
     expect(graph).toEqual(SHOP);
+  });
+
+  it("has each step's time, and the time since the previous step", () => {
+    follow([PAID, { ...sent("packing", "warehouse.pick"), atMs: 90_000 }]);
+    const [first, second] = screen.getAllByRole("listitem");
+    expect(first?.textContent).not.toContain("+");
+    expect(second?.textContent).toContain("+1 min 30 s");
+    expect(second?.querySelector("time")?.dateTime).toBe("1970-01-01T00:01:30.000Z");
+  });
+
+  it("points at the arrows of the step or expected event that has the pointer or the focus", () => {
+    const { onPoint } = follow([PAID], AWAITS_CARRIER);
+    fireEvent.pointerEnter(screen.getByText("order.paid"));
+    fireEvent.pointerLeave(screen.getByText("order.paid"));
+    fireEvent.focus(screen.getByRole("button", { name: "carrier.pickedUp" }));
+    cleanup();
+    expect(onPoint.mock.calls.map(([pointed]) => pointed?.arrowIds)).toEqual([
+      ["machine:order → machine:shipment"],
+      undefined,
+      ["service:carrier → machine:shipment"],
+      undefined,
+    ]);
+  });
+
+  it("highlights every step that took the line that the user points at", () => {
+    const pointed = { arrowIds: ["machine:order → machine:shipment"], from: "map" } as const;
+    follow([PAID, sent("packing", "warehouse.pick"), PAID], undefined, pointed);
+    const marks = screen.getAllByRole("listitem").map(({ dataset }) => dataset.pointed);
+    expect(marks).toEqual(["true", "false", "true"]);
   });
 
   it("folds equal envelopes into one step, but never a failed one", () => {
     const failed = sent("order", "order.paid", by("shipment", FAILURE), by("shipment"));
     const { text, nodes, arrows } = follow([PAID, PAID, failed, PAID]);
     expect(text).toEqual([
-      "1 order.paid × 2 order to shipment",
-      "2 order.paid order to shipment (dead letter)",
-      "3 order.paid order to shipment",
+      "order.paid × 2 order to shipment",
+      "order.paid order to shipment (dead letter)",
+      "order.paid order to shipment",
     ]);
     expect(nodes.get("machine:shipment")?.outline).toBe("failed");
-    expect(arrows.get("machine:order → machine:shipment")).toMatchObject({
-      style: "failed",
-      failedStep: 2,
-    });
+    expect(arrows.get("machine:order → machine:shipment")).toBe("failed");
   });
 
   it("ends at a relay that has failed, and not at the service behind it", () => {
     const { text, nodes, graph } = follow([
       sent("packing", "warehouse.pick", by("bus", { ...FAILURE, isMachine: false })),
     ]);
-    expect(text).toEqual(["1 warehouse.pick packing to bus (dead letter), warehouse (pending)"]);
+    expect(text).toEqual(["warehouse.pick packing to bus (dead letter), warehouse (pending)"]);
     expect(nodes.has("service:warehouse")).toBe(false);
     expect(graph.links.at(-1)).toMatchObject({ from: "machine:packing", to: "relay:bus" });
   });
@@ -151,13 +192,13 @@ describe("a subject's path", () => {
     const { text, graph } = follow([
       sent("packing", "warehouse.pick", by("ordering", { ...FAILURE, isMachine: false })),
     ]);
-    expect(text).toEqual(["1 warehouse.pick packing to ordering (dead letter), warehouse"]);
+    expect(text).toEqual(["warehouse.pick packing to ordering (dead letter), warehouse"]);
     expect(graph).toEqual(SHOP);
   });
 
   it("adds a sender that the map does not have, instead of crediting the usual producer", () => {
     const { text, graph } = follow([sent(null, "carrier.pickedUp", by("shipment"))]);
-    expect(text).toEqual(["1 carrier.pickedUp /desk to shipment"]);
+    expect(text).toEqual(["carrier.pickedUp /desk to shipment"]);
     expect(graph.nodes.at(-1)).toMatchObject({ kind: "outside", name: "/desk" });
   });
 

@@ -19,8 +19,6 @@ export interface Receiver {
 
 /** An envelope on a subject's path, or consecutive envelopes with the same type, ends and outcomes. */
 export interface PathStep {
-  /** From 1. */
-  readonly number: number;
   readonly envelope: Envelope;
   readonly count: number;
   readonly from: string;
@@ -117,7 +115,7 @@ function stepsOf(graph: MapGraph, envelopes: readonly Envelope[]): readonly Path
       links.every(({ isWholeTopic }) => isWholeTopic) &&
       !graph.unheard.some(isOfType);
     if (isSagaProgress) continue;
-    const step = { number: steps.length + 1, envelope, count: 1, from, receivers };
+    const step = { envelope, count: 1, from, receivers };
     const last = steps.at(-1);
     if (last && keyOf(last) === keyOf(step))
       steps[steps.length - 1] = { ...last, count: last.count + 1 };

@@ -1,0 +1,41 @@
+import { type Box, boundsOf } from "../../../lib/geometry.ts";
+import { fittingViewport, type Place, type Viewport } from "../../../lib/viewport.ts";
+import type { PathMarks } from "../path/path-marks.ts";
+import type { MapScene } from "../scene/map-scene.ts";
+import type { MapLayout } from "./map-layout.ts";
+import { type PlacedCallout, placeCallouts } from "./place-callouts.ts";
+
+const MARGIN = 16;
+/** Keeps a path of one or two nodes from becoming a poster. */
+export const PATH_ZOOM_MAX = 1.75;
+
+/** Where a subject's path lies in a layout. */
+export interface PlacedPath {
+  /** By node id. */
+  readonly callouts: ReadonlyMap<string, PlacedCallout>;
+  /** Around its nodes, lines and callouts; undefined if none of them is drawn. */
+  readonly bounds: Box | undefined;
+}
+
+export function placePath(scene: MapScene, layout: MapLayout, marks: PathMarks): PlacedPath {
+  const litIds = scene.lines
+    .filter(({ arrows }) => arrows.some(({ id }) => marks.arrows.has(id)))
+    .map(({ id }) => id);
+  const texts = [...marks.nodes]
+    .filter(([, { isCallout }]) => isCallout)
+    .map(([id, { text }]) => [id, text] as const);
+  const callouts = placeCallouts(scene, layout, new Map(texts), new Set(litIds));
+  const parts = [
+    ...[...marks.nodes.keys()].flatMap((id) => layout.boxes.get(id) ?? []),
+    ...litIds.flatMap((id) => layout.routes.get(id)?.points ?? []),
+    ...[...callouts.values()].map(({ box }) => box),
+  ];
+  return { callouts, bounds: parts.length > 0 ? boundsOf(parts, MARGIN) : undefined };
+}
+
+/** Fills the canvas with an area. If that needs a zoom below `zoomMin`, it shows the part around `centre`. */
+export function fillingViewport(area: Box, place: Place, zoomMin: number, centre?: Box): Viewport {
+  const inArea = centre && { ...centre, x: centre.x - area.x, y: centre.y - area.y };
+  const { x, y, zoom } = fittingViewport(area, place, zoomMin, inArea, PATH_ZOOM_MAX);
+  return { x: x - area.x * zoom, y: y - area.y * zoom, zoom };
+}
