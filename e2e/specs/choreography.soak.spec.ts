@@ -18,7 +18,7 @@ test.describe("the choreography map", () => {
     await instance.open("order", "order-4763");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
     await page.getByRole("link", { name: "Map", exact: true }).click();
-    await expect(page).toHaveURL(/\/choreography\?subject=order-4763&machine=order$/);
+    await expect(page).toHaveURL(/\/choreography\?subject=order-4763$/);
     await expect(choreography.place("machine", "order")).toHaveAttribute("data-mark", "taken");
 
     const layout = await choreography.layout();

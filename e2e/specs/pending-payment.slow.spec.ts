@@ -30,7 +30,9 @@ test("a pending payment says what it waits for, can be asked about, and ends aft
   await database.withRole("viewer", async () => {
     await instance.openStatechart("purchase", ORDER);
     await expect(instance.timeline).toContainText("pending at its provider");
-    await expect(instance.diagnosis).toContainText("waiting for the provider to finish charge");
+    await expect(instance.diagnosis).toContainText(
+      "the provider accepted charge and has not finished it",
+    );
     await expect(askNow).toHaveCount(0);
     await capture("viewer");
   });

@@ -78,7 +78,7 @@ test.afterAll(async () => {
 test("a grandchild's failed refund is repaired from the order, and shown when it fails again", async () => {
   await place("refund-1", { carrier: "refused", "undo duties": "refused" });
   await expect(diagnosis()).toContainText(
-    "Undoing prepayImportDutiesAndTaxes failed (the bank refused to refund it).",
+    "The compensation of prepayImportDutiesAndTaxes failed (the bank refused to refund it).",
   );
   await expect(diagnosis()).toContainText("order › shipment › customs");
   await expect(diagnosis()).toContainText(/prepayImportDutiesAndTaxes.*customs\/.*"bk_6"/);
@@ -179,7 +179,9 @@ for (const [fault, choice, verb, ending, expected] of [
   test(`a paused pivot is settled with '${choice}'`, async () => {
     const order = `pivot-${verb.split(" ")[0]}`;
     await place(order, { carrier: fault });
-    await expect(diagnosis()).toContainText("order is paused at handOverParcelToCarrier");
+    await expect(diagnosis()).toContainText(
+      /order has stopped at step handOverParcelToCarrier: .*which paused the saga/,
+    );
     setFaults({});
     await form().getByLabel(choice).check();
     await confirm(verb);

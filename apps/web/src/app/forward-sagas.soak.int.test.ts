@@ -35,7 +35,7 @@ const CASES = [
     "tolerated",
     "pay",
     { status: "done", tolerated: 1, error: "closed" },
-    "tolerated errors in 1 item of pay",
+    "Step pay had no result for 1 of",
   ],
   [
     "lostItem",
@@ -48,21 +48,21 @@ const CASES = [
     "doubt",
     "ship",
     { status: "paused" },
-    "(hang up), its point of no return. The step may have taken effect",
+    "(hang up), which paused the saga. This step is the point of no return, and this or an earlier attempt may have taken effect",
   ],
   [
     "bounced",
     "mail",
     { status: "paused" },
-    "paused at mail (bounced), after its point of no return",
+    "at step mail: mail failed (bounced), which paused the saga. The saga has passed its point of no return",
   ],
   [
     "retrying",
     "mail",
     { status: "retrying", attempts: 1, dueAt: expect.any(Date) },
-    "is retrying mail (down)",
+    "is retrying: mail failed (down)",
   ],
-  ["silent", "invoice", { status: "paused", attempts: 3 }, "is paused at invoice"],
+  ["silent", "invoice", { status: "paused", attempts: 3 }, "has stopped at step invoice"],
 ] as const;
 
 let database: WebTestDatabase;

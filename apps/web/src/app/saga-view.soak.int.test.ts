@@ -78,11 +78,11 @@ const EXPECTED = {
 
   retrying: [
     "done applied, retrying read-only, pending, pending, pending",
-    "claim is retrying score (down).",
+    "claim is retrying: score failed (down), and attempt 2 is due soon.",
   ],
   exhausted: [
     "done applied, done read-only, skipped, done applied, failed pending",
-    "claim has no attempts left for mail (down), and fails when the last backoff ends.",
+    "claim is running: mail failed (down), and attempt 1 was the last, so the step fails soon.",
   ],
   branch: [
     "done undone, failed read-only, notRun, notRun, notRun",
@@ -90,7 +90,7 @@ const EXPECTED = {
   ],
   sleeping: [
     "done applied, done read-only, waiting, pending, pending",
-    "claim is sleeping at step rest.",
+    "claim is at step rest: it sleeps.",
   ],
   cancelled: [
     "done undone, done read-only, stopped, notRun, notRun",
@@ -98,7 +98,7 @@ const EXPECTED = {
   ],
   terminated: [
     "done applied, done read-only, stopped, notRun, notRun",
-    "claim was terminated without compensation.",
+    "claim was terminated at step rest, without compensation.",
   ],
   closed: [
     "done undone, done read-only, skipped, failed undone refused, notRun",
@@ -106,15 +106,15 @@ const EXPECTED = {
   ],
   lost: [
     "done undone, done read-only, skipped, failed unknown undone, notRun",
-    "pay[1] may have taken effect (hang up).",
+    "Step pay[1] may have taken effect (hang up).",
   ],
   undoRetrying: [
     "done retrying pending, done read-only, skipped, failed undone refused, notRun",
-    "claim is retrying the compensation of hold (down).",
+    "claim is retrying: the compensation of hold failed (down), and attempt 2 is due soon.",
   ],
   undoFailed: [
     "done failed applied, done read-only, skipped, failed undone refused, notRun",
-    "Undoing hold failed (settled). claim failed at step pay[1] (closed).",
+    "The compensation of hold failed (settled). claim failed at step pay[1] (closed).",
   ],
 } as const;
 
@@ -148,7 +148,10 @@ async function shownOf(subject: string): Promise<readonly string[]> {
   );
   return [
     rows.join(", "),
-    [headlineOf(cause, run), backgroundOf(cause, run) ?? []].flat().join(" "),
+    [headlineOf(cause, run), backgroundOf(cause, run) ?? []]
+      .flat()
+      .join(" ")
+      .replace(/in 23 h \d+ min/, "soon"),
   ];
 }
 
@@ -263,7 +266,7 @@ it.each([
 it("shows the reason for a cancellation, masked", PATIENT, async () => {
   const shown = () => expect.poll(async () => (await shownOf("withdrawn")).join(), PATIENT);
   await start("withdrawn");
-  await shown().toContain("is sleeping");
+  await shown().toContain("it sleeps");
   await client.cancel("claim", "withdrawn", { reason: `${SECRET} was leaked` });
   await shown().toContain("claim was cancelled (*** was leaked).");
 });

@@ -3,7 +3,7 @@ import {
   type StatusFacts,
   shownStatusOf,
 } from "@sagascope/core/internal/status";
-import type { SubjectKey } from "@/lib/subject-key.ts";
+import type { SubjectKey } from "@/trpc/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { ToneChip } from "@/ui/chip.tsx";
 import { STATUS_STYLES, StatusBadge } from "@/ui/status-badge.tsx";

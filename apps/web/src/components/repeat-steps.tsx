@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { subjectKeyOf } from "@/lib/subject-key.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { subjectKeyOf } from "@/trpc/subject-key.ts";
 
 /**
  * Checkboxes for restarting a failed saga: the user chooses which steps that took effect and have no compensation may run a

@@ -1,7 +1,7 @@
 import type { StoryReport } from "@sagascope/core/internal";
 import { mostUrgentStatus, type StatusFacts } from "@sagascope/core/internal/status";
 import { groupBy } from "@/lib/group-by.ts";
-import { subjectKeyOf } from "@/lib/subject-key.ts";
+import { subjectKeyOf } from "@/trpc/subject-key.ts";
 
 /** Another subject of a story. */
 interface StorySubject {

@@ -8,7 +8,7 @@ import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { machineParamOf, type SubjectKey } from "@/lib/subject-key.ts";
+import { machineParamOf, type SubjectKey } from "@/trpc/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Chip } from "@/ui/chip.tsx";

@@ -1,6 +1,6 @@
-import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import type { LiveFilter } from "@/server/live/live-filter.ts";
 import { useTRPC } from "./react.tsx";
+import { type SubjectKey, subjectKeyOf } from "./subject-key.ts";
 import { useLiveQuery } from "./use-live-query.ts";
 
 /**

@@ -1,15 +1,22 @@
-// `@sagascope/core/internal/words`: what the console and the CLI call each operator action and outcome. Browser-safe, not published.
+// `@sagascope/core/internal/words`: what the console and the CLI call each operator action, outcome and cause. Browser-safe, not published.
 
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { isKnownInEffect, isNotSent } from "../ledger/ledger-standing.ts";
 import type { Answer } from "../ports/answer.ts";
-import type { LastLookup } from "../ports/last-lookup.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
 import type { ReplayOutcome } from "./letters/replay-report.ts";
 
+export {
+  cancellationNote,
+  headlineOf,
+  hiddenText,
+  namesItsMachine,
+} from "./diagnosis/diagnosis-text.ts";
+export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
+export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
 export { isSerial } from "./story/namesakes.ts";
 
 interface ActionWords {
@@ -223,14 +230,6 @@ export function stepPhrases(
   return [fill(onStep[0]), fill(onStep[1])];
 }
 
-/** What a pending call's lookup found or threw, as a predicate: `failed (access was revoked)`. */
-export function lastLookupText({ found, error, misses }: LastLookup): string {
-  if (found === "pending") return "found the call still pending";
-  const result = found === "nothing" ? "found no such call" : `failed (${error})`;
-  const count = misses?.count ?? 0;
-  return count > 1 ? `${result}; ${count} lookups in a row were unsuccessful` : result;
-}
-
 /** What the replay of a dead letter does. */
 export function replayActionOf(letter: {
   readonly source?: string | null;
@@ -363,14 +362,3 @@ export function choicesText(
 /** Says that retention has cut a story. */
 export const EXPIRED_STORY_TEXT =
   "Retention has deleted the earliest events or transitions of this story, so parts of it may be missing.";
-
-/** Whether a subject begins with its machine's name, as `shipment-3` does, and so needs no other name. */
-export function namesItsMachine({
-  machineId,
-  subject,
-}: {
-  readonly machineId: string;
-  readonly subject: string;
-}): boolean {
-  return subject.startsWith(machineId) && /^[-_:]/.test(subject.slice(machineId.length));
-}

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
-import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { type SubjectKey, subjectKeyOf } from "@/trpc/subject-key.ts";
 import { SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Time } from "@/ui/time.tsx";

@@ -1,10 +1,11 @@
+import { stepText } from "@sagascope/core/internal/words";
 import { sentence } from "@/lib/sentence.ts";
 import { useOnceFor } from "@/lib/use-once-for.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { changeOf } from "../command/report-format.ts";
 import { useRun } from "../command/use-run.ts";
-import { pathText, stepName } from "./cause-words.ts";
+import { pathText } from "./cause-words.ts";
 import { type Offer, probeOf } from "./repair-draft.ts";
 
 interface ChangeNoteProps {
@@ -48,6 +49,6 @@ function consequenceText(read: Offer, offer: Offer | undefined, hasChoice: boole
 }
 
 function nameOf({ place, cause: { path } }: Offer): string {
-  const step = stepName(place) || place.machineId;
+  const step = stepText(place) || place.machineId;
   return path.length > 1 ? `${step} in ${pathText(path)}` : step;
 }

@@ -8,6 +8,7 @@ afterEach(cleanup);
 vi.setConfig({ testTimeout: 60_000 }); // allow for slow machines
 
 const AT = { machineId: "payout", subject: "p-1", isStarted: true, states: [], steps: [] };
+const FAILED = { ...AT, ending: { kind: "failed", failedAt: [] } };
 const MARKUP = "<b>hang up</b> in steps.pay";
 
 const unknownItem = (item: number) => ({
@@ -15,7 +16,7 @@ const unknownItem = (item: number) => ({
   root: `letter l-${item}`,
   letterId: `l-${item}`,
   links: [],
-  at: AT,
+  at: FAILED,
   path: [AT],
   problem: { kind: "unknown-outcome", step: "pay", item, key: `key-${item}`, error: MARKUP },
   actions: [
@@ -76,7 +77,7 @@ async function confirm(choice: string, verb: string): Promise<void> {
 
 it("shows every unknown item with its error unchanged, and records the answer for the chosen one", async () => {
   const { callsOf } = renderPanel(["resolve"], { "deadLetters.resolve": () => answer(false) });
-  screen.getByText(`pay[1] may have taken effect (${MARKUP}).`);
+  screen.getByText(`Step pay[1] may have taken effect (${MARKUP}).`);
   fireEvent.click(await screen.findByLabelText("No, it had no effect"));
   fireEvent.click(screen.getByRole("button", { name: "Repair pay[3] in payout" }));
   expect(screen.queryByRole("radio", { checked: true })).toBeNull();
@@ -362,7 +363,9 @@ it.each([
         "session.me": () => ({ role: "tester", permissions: ["operate"] }),
       },
     );
-    screen.getByText(/Part of this saga is hidden.*An operator whose role includes shipment/);
+    screen.getByText(
+      /Your role cannot see the steps of the child saga shipment, which may be in effect. An operator whose role includes shipment/,
+    );
     expect(document.body.textContent).not.toMatch(
       /No step is still|Nothing\.|Open dry run|What to do/,
     );
@@ -377,7 +380,7 @@ it.each([
   async (_, ms, text) => {
     const at = new Date(ms).toISOString();
     const lastLookup = { at, found: "failure", error: MARKUP };
-    const problem = { kind: "pending", step: "pay", since: at, until: at, lastLookup };
+    const problem = { kind: "pending", step: "pay", src: "pay", since: at, until: at, lastLookup };
     const cause = {
       root: "call 1",
       links: [],

@@ -1,8 +1,10 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
+import { hiddenText, stepText } from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { useNow } from "@/lib/use-now.ts";
 import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
@@ -13,15 +15,7 @@ import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
 import { AskNow } from "../command/ask-now.tsx";
 import { PendingTimes } from "../saga/pending-times.tsx";
 import { AttemptsList } from "./attempts-list.tsx";
-import {
-  backgroundOf,
-  headlineOf,
-  hiddenText,
-  isHidden,
-  isInSaga,
-  pathText,
-  stepName,
-} from "./cause-words.ts";
+import { backgroundOf, headlineOf, isHidden, isInSaga, pathText } from "./cause-words.ts";
 import { InEffectList } from "./in-effect-list.tsx";
 import { ItemData } from "./item-data.tsx";
 import { choicesOf } from "./repair-choices.ts";
@@ -127,7 +121,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
                   <Button
                     size="sm"
                     aria-pressed={cause === chosen}
-                    aria-label={`Repair ${stepName(cause.problem)} in ${pathText(cause.path)}`}
+                    aria-label={`Repair ${stepText(cause.problem)} in ${pathText(cause.path)}`}
                     kind={cause === chosen ? "solid" : "plain"}
                     onClick={() => choose(cause)}
                   >
@@ -214,6 +208,7 @@ function CauseRow(
 ) {
   const { cause, run, hasForm } = props;
   const { letterId, machineId, subject, isFailedSaga, canRetryNow, status, path, actions } = cause;
+  const now = useNow();
   const offersDryRun = !hasForm && !isHidden(cause, props.diagnosis.hiddenMachines);
   // Asking also ends the backoff of the instance's other calls, which needs a dry run.
   const alsoRetries = props.diagnosis.causes.some(
@@ -224,7 +219,7 @@ function CauseRow(
     <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
       <div className={cx("min-w-0", hasForm ? "flex-1" : "flex-[1_1_20rem]")}>
         <p className={cx("text-14 wrap-anywhere", props.isChosen && "font-medium")}>
-          {headlineOf(cause, run)}
+          {headlineOf(cause, run, now)}
         </p>
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
           {path.length > 1 && <span>{pathText(path)}</span>}

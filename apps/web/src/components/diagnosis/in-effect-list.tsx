@@ -1,11 +1,12 @@
 import type { DiagnosedCause, Diagnosis, RemainingEffect } from "@sagascope/core/internal";
+import { hiddenText, stepText } from "@sagascope/core/internal/words";
 import { useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
 import { effectStyle } from "../saga/step-styles.ts";
-import { hiddenText, pathText, stepName } from "./cause-words.ts";
+import { pathText } from "./cause-words.ts";
 import { ItemData } from "./item-data.tsx";
 
 /** Only a `forEach` of many items has more, and they would push the steps off the screen. */
@@ -41,7 +42,7 @@ function Effects({ inEffect, inEffectCount, causes }: EffectsProps) {
       <ul aria-label="Still in effect" className="grid grid-cols-1 gap-1">
         {shown.map((one) => (
           <Row
-            key={`${one.subject} ${one.key ?? stepName(one)}`}
+            key={`${one.subject} ${one.key ?? stepText(one)}`}
             effect={one}
             isPending={causes.some((cause) => isPendingAt(cause, one))}
             isBrief={shown.length > WHOLE_KEYS_MAX && one.disposition === "applied"}
@@ -72,7 +73,7 @@ function isPendingAt({ at, problem }: DiagnosedCause, effect: RemainingEffect): 
     !effect.isSuperseded &&
     at.machineId === effect.machineId &&
     at.subject === effect.subject &&
-    stepName(problem) === stepName(effect)
+    stepText(problem) === stepText(effect)
   );
 }
 
@@ -89,7 +90,7 @@ function Row(props: {
   );
   return (
     <li className="flex flex-wrap items-baseline gap-x-2 text-12 wrap-anywhere">
-      <b className="text-13 font-strong">{stepName(effect)}</b>{" "}
+      <b className="text-13 font-strong">{stepText(effect)}</b>{" "}
       {path.length > 1 && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
       {disposition !== "applied" && (
         <Chip tone={tone} title={meaning}>

@@ -1,8 +1,8 @@
 import type { PathLevel } from "@sagascope/core/internal";
+import { stepText } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
 import { useTRPC } from "@/trpc/react.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
-import { stepName } from "./cause-words.ts";
 
 /** An item's data stays the same for as long as its step runs. */
 const STALE_MS = 30_000;
@@ -43,7 +43,7 @@ function Item(props: { readonly level: PathLevel } & Omit<Parameters<typeof Item
   if (entry?.input === undefined) return null;
   return (
     <span className="line-clamp-3 min-w-0 wrap-anywhere *:whitespace-normal!">
-      {props.isLabelled && <span className="text-ink-2">{stepName(props.level)} is </span>}
+      {props.isLabelled && <span className="text-ink-2">{stepText(props.level)} is </span>}
       <JsonInline value={entry.input} />
     </span>
   );

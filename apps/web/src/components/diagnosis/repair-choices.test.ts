@@ -10,7 +10,7 @@ it("offers no repair for a saga that only waits for an event", () => {
   expect(choicesOf(cause as unknown as DiagnosedCause)).toEqual([]);
 });
 
-const AT = { machineId: "order", subject: "o-1", steps: [] };
+const AT = { machineId: "order", subject: "o-1", isStarted: true, states: [], steps: ["pay"] };
 const act = (kind: string, more = {}) => ({
   kind,
   request: { kind: "instance", target: AT, action: { kind } },
@@ -21,11 +21,12 @@ const onLetter = (kind: string, more = {}) => ({
   request: { kind, target: { letterId: "l-1" } },
   ...more,
 });
-const causeOf = (problem: object, ...actions: object[]) =>
+const causeOf = (problem: { kind: string; [field: string]: unknown }, ...actions: object[]) =>
   ({
-    at: AT,
+    status: "blocked",
+    at: problem.kind === "stopped" ? AT : { ...AT, ending: { kind: "failed", failedAt: [] } },
     links: [],
-    problem: { step: "pay", ...problem },
+    problem: { step: "pay", src: "pay", call: { src: "pay" }, letterId: "l-1", ...problem },
     actions,
   }) as unknown as DiagnosedCause;
 
@@ -40,7 +41,7 @@ it.each([
   [
     "a step that is refused after the pivot",
     causeOf({ ...STOPPED, isRetryRefused: true }, PASS_OVER, SUPPLY, act("resume")),
-    "order is paused at pay",
+    "order has stopped at step pay: pay failed, which paused the saga",
     [
       "Pass over it: the step had no effect",
       "It was done by hand: continue with its result",
@@ -71,7 +72,7 @@ it.each([
       act("skip", { answers: ["no-effect"] }),
       act("resume"),
     ),
-    "Undoing pay failed",
+    "The compensation of pay failed",
     ["Skip it: the step had no effect", "Retry the compensation"],
     false,
   ],
@@ -85,7 +86,7 @@ it.each([
   [
     "a compensation that was sent",
     causeOf({ ...UNKNOWN, compensation: "sent" }, ANSWER, UNDO),
-    "has not replied yet",
+    "Its compensation was sent, so wait for the reply",
     ["Yes, keep it", "Yes, and it was undone by hand", "Yes, send the compensation again"],
     true,
   ],
@@ -102,8 +103,16 @@ it.each([
   ],
   [
     "a compensation that was confirmed late",
-    causeOf({ ...UNKNOWN, compensation: "confirmed" }, act("compensate"), onLetter("resolve")),
-    "confirmed late that it undid pay",
+    causeOf(
+      {
+        ...UNKNOWN,
+        compensation: "confirmed",
+        report: "step 'pay' is compensated: its service confirmed that late",
+      },
+      act("compensate"),
+      onLetter("resolve"),
+    ),
+    "Step 'pay' is compensated: its service confirmed that late. First correct that in its service",
     ["Cancel and compensate", "Resolve the dead letter"],
     false,
   ],
@@ -160,7 +169,7 @@ it("does not ask whether a step took effect if only the transition after it fail
   };
   const cause = causeOf(problem, act("resume"), SUPPLY);
   expect(headlineOf(cause)).toBe(
-    "order has stopped: pay succeeded, but the transition after it failed (no date).",
+    "order has stopped at step pay: pay succeeded, but the transition after it failed (no date).",
   );
   expect(asksForFinding(cause)).toBe(false);
   expect(choicesOf(cause).map(({ label }) => label)).toEqual([

@@ -11,10 +11,10 @@ import {
   actionWords,
   type OperatorAction,
   stepPhrases,
+  stepText,
 } from "@sagascope/core/internal/words";
 import { withoutYes } from "../command/answer-field.tsx";
 import type { Order } from "../command/order.ts";
-import { stepName } from "./cause-words.ts";
 
 /** One way to deal with a cause: an action that the diagnosis suggests, with one of its answers. */
 export interface Choice {
@@ -70,7 +70,7 @@ export function choicesOf(
       if (words === undefined) return [];
       const label = words[1] || actionWords(words[0]).verb;
       const target = action.isRepeatedByHand ? undefined : targetOf(cause, inEffect);
-      const step = (target && stepName(target)) || "the step";
+      const step = (target && stepText(target)) || "the step";
       const [effect, doing] = stepPhrases(
         words[0],
         step,

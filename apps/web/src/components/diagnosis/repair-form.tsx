@@ -1,4 +1,5 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
+import { stepText } from "@sagascope/core/internal/words";
 import { useEffect } from "react";
 import { useFocusFallback } from "@/lib/use-focus-fallback.ts";
 import { useMe } from "@/trpc/use-me.ts";
@@ -12,7 +13,7 @@ import { changeOf } from "../command/report-format.ts";
 import { useOperatorCommand } from "../command/use-operator-command.ts";
 import { MissingPermission } from "../missing-permission.tsx";
 import { useSagaChart } from "../saga/use-saga-chart.ts";
-import { pathText, stepName } from "./cause-words.ts";
+import { pathText } from "./cause-words.ts";
 import { ChangeNote } from "./change-note.tsx";
 import { ItemData } from "./item-data.tsx";
 import {
@@ -75,7 +76,7 @@ export function RepairForm({ cause, inEffect, repair, isOnLetterPage }: RepairFo
       )}
       {offer && run.order && (
         <h3 className="border-t border-line pt-2 text-12 font-strong text-ink-2 wrap-anywhere">
-          Still to repair: {stepName(offer.place) || offer.place.machineId}
+          Still to repair: {stepText(offer.place) || offer.place.machineId}
         </h3>
       )}
       {(offer || (isReady && draft.reason !== "")) && (
@@ -164,7 +165,7 @@ function Target({ offer: { place, path, key } }: { readonly offer: Offer }) {
   return (
     <div className="grid grid-cols-1 text-12">
       <p className="text-13">
-        <b className="font-strong">{stepName(place)}</b>
+        <b className="font-strong">{stepText(place)}</b>
         {path.length > 1 && ` in ${pathText(path)}`}
       </p>
       <ItemData path={path} stepKey={key} isLabelled={path.length > 1} />
@@ -180,7 +181,7 @@ function Question({ offer: { cause, place, key } }: { readonly offer: Offer }) {
     <>
       Did it take effect?{" "}
       <span className="block text-12 font-normal text-ink-2">
-        Look up {stepName(place)} in its service
+        Look up {stepText(place)} in its service
         {key && (
           <>
             , by the key <IdText id={key} lengthMax={key.length} className="break-all" />

@@ -1,11 +1,11 @@
 import type { PathLevel } from "@sagascope/core/internal";
 import { isLookupOutcome } from "@sagascope/core/internal/reasons";
+import { stepText } from "@sagascope/core/internal/words";
 import { Note } from "@/ui/note.tsx";
 import type { Verdict } from "@/ui/verdict-banner.tsx";
 import { CommandResult } from "../command/command-result.tsx";
 import type { Report } from "../command/report-format.ts";
 import { verdictOf } from "../command/verdict.ts";
-import { stepName } from "./cause-words.ts";
 import type { Repair } from "./use-repair.ts";
 
 /** How the last repair ended. A later step's failure is never reported as that of the repaired step. */
@@ -13,7 +13,7 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
   const { status, error, isLeftOpen, paths = [] } = run.answer?.repair ?? {};
   const next = paths[0]?.at(-1);
   if (intent && next?.step && !paths.flat().some(isSameStep(intent.place))) {
-    const step = stepName(next);
+    const step = stepText(next);
     return (
       <Note kind="bad" title={`Stopped at another step after ${intent.action}.`}>
         {next.isCompensation ? `Undoing ${step} failed` : `Step ${step} needs attention`}

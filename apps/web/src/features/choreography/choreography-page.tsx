@@ -1,5 +1,6 @@
 "use client";
 
+import { EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
 import { skipToken } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
@@ -63,7 +64,7 @@ export function ChoreographyPage() {
                   consequence="Its instances may still be running."
                   rows={1}
                 >
-                  {(found) => <PathSummary subject={subject} path={found} />}
+                  {(found) => <PathSummary path={found} />}
                 </QueryView>
               )}
               <MapContent
@@ -89,10 +90,16 @@ function isInFlight({ envelopes }: SubjectPath): boolean {
   return envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"));
 }
 
-function PathSummary({ subject, path }: { readonly subject: string; readonly path: SubjectPath }) {
-  if (path.choices) return <PathChoices subject={subject} choices={path.choices} />;
-  if (!isEmpty(path))
-    return path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />;
+function PathSummary({ path }: { readonly path: SubjectPath }) {
+  if (path.choices) return <PathChoices choices={path.choices} />;
+  if (!isEmpty(path)) {
+    return (
+      <>
+        {path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />}
+        {path.hasExpired && <Note kind="info">{EXPIRED_STORY_TEXT}</Note>}
+      </>
+    );
+  }
   return (
     <Note
       kind="info"

@@ -1,14 +1,14 @@
 "use client";
 
 import { workLabel } from "@sagascope/core/internal/sagas";
+import { stepText } from "@sagascope/core/internal/words";
 import type { ReactNode } from "react";
-import { stepName } from "@/components/diagnosis/cause-words.ts";
 import { cx } from "@/lib/cx.ts";
 import { paths } from "@/lib/paths.ts";
 import { isWatched } from "@/lib/send-status-styles.ts";
-import { machineParamOf } from "@/lib/subject-key.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { machineParamOf } from "@/trpc/subject-key.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { useMe } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
@@ -126,7 +126,7 @@ function LetterTitle(props: {
   const label = workLabel(eventType);
   const type =
     sagaStep && label !== eventType
-      ? `${sagaStep.isCompensation ? "undo " : ""}${stepName({ step: sagaStep.name, item: sagaStep.item })}`
+      ? `${sagaStep.isCompensation ? "undo " : ""}${stepText({ step: sagaStep.name, item: sagaStep.item })}`
       : label;
   const send = currentSend(letter);
   return (

@@ -1,7 +1,7 @@
 import type { Diagnosis } from "@sagascope/core/internal";
 import { skipToken, useQuery } from "@tanstack/react-query";
-import { subjectKeyOf } from "@/lib/subject-key.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { subjectKeyOf } from "@/trpc/subject-key.ts";
 import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 

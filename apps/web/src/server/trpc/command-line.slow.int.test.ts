@@ -119,7 +119,9 @@ describe("the command line with a token", () => {
       async () =>
         (await database.prisma.instance.findFirst({ where: { subject: "many-1" } })) ?? undefined,
     );
-    expect((await cli(token, "diagnose", "many-1")).stdout).toContain("till is waiting for pay.");
+    expect((await cli(token, "diagnose", "many-1")).stdout).toMatch(
+      /till (is waiting|has waited \d+ minutes?) for pay\./,
+    );
     const seen = await cli(
       token,
       "instances",

@@ -1,7 +1,9 @@
 import { env, stderr } from "node:process";
 import { expect, it } from "vitest";
+import { describeHearing } from "./describe.ts";
 import { generateCompany } from "./generate.ts";
-import { describeHearing, type Hearing, tryCompany } from "./trial.ts";
+import type { Hearing } from "./hearing.ts";
+import { tryCompany } from "./trial.ts";
 
 const UNKNOWN_SHARE_MAX = 0.02;
 const TIMEOUT_PER_COMPANY_MS = 120_000;

@@ -1,3 +1,4 @@
 import { companiesContract } from "./companies.contract.ts";
+import { SAMPLE_SEEDS } from "./sample.ts";
 
-companiesContract([1, 2, 3, 4, 5]);
+companiesContract(SAMPLE_SEEDS);

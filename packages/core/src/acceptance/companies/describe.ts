@@ -2,12 +2,33 @@
 
 import type { Cause, Diagnosis } from "./answer.ts";
 import { type Company, type Machine, nameOf, type Order, type Step } from "./company.ts";
+import type { Hearing } from "./hearing.ts";
 import { styleOf, type Variant } from "./styles.ts";
 import type { Obstacle, Truth } from "./truth.ts";
 import { findCancellation, startEvent } from "./wiring.ts";
 
 const flagged = (flags: Readonly<Record<string, unknown>>): string[] =>
   Object.keys(flags).filter((name) => flags[name]);
+
+/** A failed hearing, with all that is needed to understand it. */
+export function describeHearing({
+  company,
+  variant,
+  order,
+  round,
+  truth,
+  answer,
+  findings,
+}: Hearing): string {
+  const when = round === 0 ? "" : `, after ${round} round(s) of repairs`;
+  return [
+    `seed ${company.seed}, ${variant.ids} ids, ${variant.machines} machines${when}`,
+    ...findings.map(({ rule, detail }) => `WRONG: ${rule}${detail && `: ${detail}`}`),
+    ...describeOrder(order, truth),
+    ...describeDiagnosis(answer.diagnosis),
+    ...describeCompany(company, variant).map((line) => `| ${line}`),
+  ].join("\n  ");
+}
 
 export function describeCompany(company: Company, variant: Variant): string[] {
   const describeMachine = (machine: Machine): string => {
@@ -49,7 +70,7 @@ function describeObstacle({ kind, above, at, step, isAhead }: Obstacle): string 
   return `${isAhead ? "behind another order's call, " : ""}${kind} at ${chain}, step ${step}`;
 }
 
-export function describeDiagnosis(diagnosis: Diagnosis | undefined): string[] {
+function describeDiagnosis(diagnosis: Diagnosis | undefined): string[] {
   if (diagnosis === undefined) return ["said: nothing"];
   return [
     `said: ${diagnosis.status}: ${diagnosis.summary}`,

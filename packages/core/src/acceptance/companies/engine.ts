@@ -26,6 +26,9 @@ const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
 const INSTANCES = `SELECT machine_id AS "machineId", subject, status = 'active' AS "isActive", states FROM sagascope.instance`;
 const LETTERS = `SELECT id, consumer AS "machineId", subject FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
+/** The worker counts as alive however long the orders take to judge. */
+const STAY_ALIVE = "UPDATE sagascope.worker SET heartbeat_at = now() + interval '1 day'";
+const PROJECTS = "SELECT FROM sagascope.project_revision LIMIT 1";
 const DUE = "SELECT FROM sagascope.delivery LIMIT 1";
 
 /** A partner's event. It has no correlation id, like most webhooks. */
@@ -61,6 +64,12 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
     () => undefined,
   );
   const sql = fromPgPool(pool);
+  const close = async (): Promise<void> => void (await Promise.all([pools.close(), pool.end()]));
+  // The worker's heartbeat and the partners' events must not reach the records of a real project.
+  if ((await pool.query(PROJECTS)).rows.length > 0) {
+    await close();
+    throw new Error("a generated company needs an empty database, but this one has a project");
+  }
   const charts = await registerProject(sql, project);
   const worker = { project: PROJECT, workerId: "w-1", ...LEASES };
   const stores = postgresEngineStores({ ...worker, pools, connectionString: url, logger });
@@ -84,12 +93,13 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
         await runRound(context, tally);
         isBusy = !isQuiet(tally.result()) || (await pool.query(DUE)).rows.length > 0;
       }
+      await pool.query(STAY_ALIVE);
       const [instances, letters] = [await pool.query(INSTANCES), await pool.query(LETTERS)];
       return { instances: instances.rows, letters: letters.rows };
     },
     async close() {
       await context.parts.sources.close();
-      await Promise.all([pools.close(), pool.end()]);
+      await close();
     },
   };
 }

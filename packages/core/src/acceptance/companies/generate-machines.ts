@@ -15,19 +15,23 @@ interface Draft {
   readonly dice: Dice;
   /** The probability that a machine has a subject of its own. */
   readonly keyedShare: number;
+  /** Whether the order must be expressible as a saga, so that no machine may need data from it before its end. */
+  readonly isPlain: boolean;
   readonly unused: Record<keyof typeof NAMES, string[]>;
 }
 
 type Starter = NonNullable<Machine["starter"]>;
 
 /** Draw an order with its origin, the machines that it waits for, and those that follow it. */
-export function generateMachines(dice: Dice): readonly Machine[] {
-  const draft = { dice, keyedShare: dice.pick([0, 0.5, 0.5, 1]), unused: structuredClone(NAMES) };
+export function generateMachines(dice: Dice, isPlain: boolean): readonly Machine[] {
+  const keyedShare = isPlain ? 0 : dice.pick([0, 0.5, 0.5, 1]);
+  const draft = { dice, keyedShare, isPlain, unused: structuredClone(NAMES) };
   const origin = dice.pick([[], [], [cart(draft)], [cart(draft)], [BATCH]]);
   const starter = origin[0] && { machineId: origin[0].id, stepsDone: origin[0].steps.length };
   const isKeyed = origin[0]?.role !== "cart" || dice.chance(0.8);
   const tree = linear(draft, { id: ORDER, role: "order", starter, isKeyed }, 0);
-  return withLoop(dice, [...origin, ...tree, ...followers(draft, tree)]);
+  const machines = [...origin, ...tree, ...followers(draft, tree)];
+  return isPlain ? machines : withLoop(dice, machines);
 }
 
 const BATCH: Machine = { id: "import", role: "batch", isKeyed: true, steps: [] };
@@ -55,7 +59,7 @@ function linear(
     const starter = { machineId: base.id, stepsDone: at };
     const mustAsk = depth === 0 && at === count - 1 && below.length === 0;
     const asks = mustAsk || dice.chance([0.6, 0.25][depth] ?? 0);
-    const pool = dice.chance(0.3) && unused.shared.length > 1 ? "shared" : "part";
+    const pool = !draft.isPlain && dice.chance(0.3) && unused.shared.length > 1 ? "shared" : "part";
     const machineId = asks ? unused[pool].shift() : undefined;
     if (machineId !== undefined) {
       // A machine that defers can ask ahead, so that two parts work at once.
@@ -68,7 +72,8 @@ function linear(
       );
       return { kind: "await", name: `await${number}`, machineId, hasDeadline: dice.chance(0.35) };
     }
-    const childId = dice.chance(0.15) ? unused.child.shift() : undefined;
+    const canHaveChild = depth === 0 || !draft.isPlain;
+    const childId = canHaveChild && dice.chance(0.15) ? unused.child.shift() : undefined;
     if (childId !== undefined) {
       const print = { kind: "call", name: "print" } as const;
       below.push({ id: childId, role: "child", starter, isKeyed: true, steps: [print] });

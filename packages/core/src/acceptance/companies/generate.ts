@@ -8,7 +8,7 @@ const ORDERS_PER_BATCH = 3;
 /** The company of a seed, with one fault per order or none. */
 export function generateCompany(seed: number): Company {
   const dice = createDice(`company ${seed}`);
-  const machines = generateMachines(dice);
+  const machines = generateMachines(dice, seed % 4 === 3);
   const faults = machines.flatMap(faultsOf);
   const orders = Array.from(
     { length: ORDERS_PER_COMPANY },
@@ -24,12 +24,15 @@ export function generateCompany(seed: number): Company {
   return { seed, machines, orders };
 }
 
-/** Each kind is equally likely, but a failure in a shared machine is preferred, because it also stops other orders. */
+/** A looping machine resembles a shared one, and a shared one stops other orders too, so both get extra faults. */
 function drawFault(
   dice: Dice,
   machines: readonly Machine[],
   all: readonly Fault[],
 ): Fault | undefined {
+  const looping = machines.find(({ loops }) => loops);
+  if (looping !== undefined && dice.chance(0.15))
+    return all.find(({ kind, machineId }) => kind === "withheld" && machineId === looping.id);
   const inShared = all.filter(({ machineId }) =>
     machines.some(({ id, role }) => id === machineId && role === "shared"),
   );

@@ -46,7 +46,7 @@ export function judge(truth: Truth, answer: Answer): Verdict {
 }
 
 /** Whether a cause describes an obstacle. */
-export function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle): boolean {
+function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle): boolean {
   const { kind, events, letterIds } = obstacle;
   if (!isSamePlace(at, obstacle.at)) return false;
   // An XState machine dead-letters an early event that a chart ignores.
@@ -84,17 +84,30 @@ function judgeFirstCause({ obstacles }: Truth, { status, causes }: Diagnosis): V
       return fail("a wait hides a failure");
     return { findings: judgeChain(first, named), named, exemption: named.isAhead && "behind" };
   }
-  // The records cannot tell which transition publishes a computed event.
-  const computed = obstacles.filter(({ isComputed }) => isComputed);
-  const isAlternative = (obstacle: Obstacle): boolean =>
-    obstacle.kind === "withheld" &&
-    isSamePlace(first.at, obstacle.at) &&
-    causes.some((cause) => describes(cause, obstacle));
-  if (computed.some(isAlternative)) return { findings: [], exemption: "alternative" };
-  if (computed.length > 0 && status === "unknown" && first.problem.kind === "unexplained")
+  if (obstacles.some((obstacle) => isAlternative(obstacle, first, causes)))
+    return { findings: [], exemption: "alternative" };
+  const isUnknown = status === "unknown" && first.problem.kind === "unexplained";
+  if (isUnknown && obstacles.some(({ isComputed }) => isComputed))
     return { findings: [], exemption: "unknown" };
   const kinds = obstacles.map(({ kind, isAhead }) => (isAhead ? `behind ${kind}` : kind));
   return fail(`the first cause is not the planted one (${kinds.join(", ")})`);
+}
+
+/**
+ * The records cannot tell which transition publishes a computed event, or which of two endings is the expected one.
+ * Another wait of the right instance may then come first, if the planted one is named with it.
+ */
+function isAlternative(obstacle: Obstacle, first: Cause, causes: readonly Cause[]): boolean {
+  const { kind, at, events, isComputed, isTied } = obstacle;
+  const exits = first.links.length === 0 ? (first.exits?.events ?? []) : [];
+  return (
+    kind === "withheld" &&
+    (isComputed || isTied === true) &&
+    first.status === "waiting" &&
+    isSamePlace(first.at, at) &&
+    (exits.some((event) => events.includes(event)) ||
+      causes.some((one) => describes(one, obstacle)))
+  );
 }
 
 /** The links must be the instances that wait for the obstacle, and all of them if the order itself does. */
@@ -148,30 +161,31 @@ function judgeStory({ own, foreign, letters }: Truth, { instances, letterIds }: 
   );
 }
 
-/** A subject has choices exactly if instances of different orders have it, and one of them is the order's answer. */
-function judgeChoices(
-  { order, foreign, common, instances }: Truth,
-  { choices, diagnosis }: Answer,
-): Finding[] {
+/**
+ * A subject has choices if another order's instance has it too, and none if only this order's do. One of the choices is
+ * the order, under any of its machines that has the subject.
+ */
+function judgeChoices(truth: Truth, { choices, diagnosis }: Answer): Finding[] {
   if (choices === undefined) return [];
+  const { order, own, carts, common, foreign, instances } = truth;
   const rivals = [...foreign, ...common].filter(({ subject }) => subject === order.subject);
   const detail = choices.map(nameOf).join(", ");
-  if (!rivals.some((place) => among(instances, place)))
-    return choices.length > 0 && rivals.length === 0
-      ? [{ rule: "an unambiguous subject has choices", detail }]
-      : [];
-  const chosen = choices.find((choice) => isSamePlace(choice, order));
-  if (chosen === undefined || choices.length < 2)
-    return [{ rule: "an ambiguous subject lacks a choice", detail }];
-  const [one, other] = [chosen.diagnosis, diagnosis].map((each) => gistOf(each, nameOf));
+  if (choices.length === 0) {
+    const isAmbiguous = rivals.some((one) => among(foreign, one) && among(instances, one));
+    return isAmbiguous ? [{ rule: "an ambiguous subject has no choices", detail }] : [];
+  }
+  if (rivals.length === 0) return [{ rule: "an unambiguous subject has choices", detail }];
+  const chosen = choices.filter((choice) => among([...own, ...carts], choice));
+  if (chosen.length !== 1) return [{ rule: "the order is not one of the choices", detail }];
+  const [one, other] = [chosen[0]?.diagnosis, diagnosis].map(gistOf);
   return one === other
     ? []
     : [{ rule: "a choice differs from the order's answer", detail: `${one}` }];
 }
 
-/** A diagnosis's status and its first chain. */
-export function gistOf(diagnosis: Diagnosis | undefined, name: (place: Place) => string): string {
+function gistOf(diagnosis: Diagnosis | undefined): string {
   const [first] = diagnosis?.causes ?? [];
-  if (first === undefined || first.status === "finished") return String(diagnosis?.status);
-  return `${diagnosis?.status} at ${[...first.links, first].map(({ at }) => name(at)).join(" > ")}`;
+  return first && first.status !== "finished"
+    ? `${first.status} at ${nameOf(first.at)}`
+    : "finished";
 }

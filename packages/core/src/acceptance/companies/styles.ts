@@ -1,6 +1,6 @@
 import { type Company, getMachine, type Machine } from "./company.ts";
 import { createDice } from "./dice.ts";
-import type { IdStyle } from "./ids.ts";
+import { ID_STYLES, type IdStyle } from "./ids.ts";
 import { doneEvent, failedEvent, needsData, wiresOf } from "./wiring.ts";
 
 /** `xstate` emits literal events where they need no data. `computed` emits every event from a function, and lists it in `emits`. */
@@ -11,6 +11,15 @@ export type MachineStyle = (typeof MACHINE_STYLES)[number];
 export interface Variant {
   readonly ids: IdStyle;
   readonly machines: MachineStyle | "mixed";
+}
+
+/** Each id style once. The machine styles rotate with the seed, so that five seeds have every pair. */
+export function variantsOf(seed: number): readonly Variant[] {
+  const styles = [...MACHINE_STYLES, "mixed"] as const;
+  return ID_STYLES.map((ids, at) => ({
+    ids,
+    machines: styles[(seed + 2 * at) % styles.length] ?? "mixed",
+  }));
 }
 
 /** How a machine is written: as the variant asks, unless that style cannot express it. */

@@ -1,37 +1,16 @@
 // Runs a company in several variants, and judges every order before and after its fault is undone.
 
 import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
-import { type Answer, ask } from "./answer.ts";
+import { type Answer, ask, type Cause } from "./answer.ts";
 import type { Company, Order } from "./company.ts";
-import { describeCompany, describeDiagnosis, describeOrder } from "./describe.ts";
-import { ID_STYLES } from "./ids.ts";
-import { type Finding, gistOf, judge, type Verdict } from "./judge.ts";
+import { compareVariants } from "./compare-variants.ts";
+import type { Hearing } from "./hearing.ts";
+import { judge } from "./judge.ts";
 import { type RunningCompany, runCompany } from "./run-company.ts";
-import { MACHINE_STYLES, type Variant } from "./styles.ts";
-import type { Truth } from "./truth.ts";
+import { type Variant, variantsOf } from "./styles.ts";
 
 const REPAIRS = ["resume", "replay", "retry"];
 const NEEDS_REPAIR = ["premature", "failing", "retried", "paused-child"];
-
-/** One judged answer. */
-export interface Hearing extends Verdict {
-  readonly company: Company;
-  readonly variant: Variant;
-  readonly order: Order;
-  /** 0 with all faults in place, and one more after each round of repairs. */
-  readonly round: number;
-  readonly truth: Truth;
-  readonly answer: Answer;
-}
-
-/** Each id style once. The machine styles rotate with the seed, so that five seeds have every pair. */
-export function variantsOf(seed: number): readonly Variant[] {
-  const styles = [...MACHINE_STYLES, "mixed"] as const;
-  return ID_STYLES.map((ids, at) => ({
-    ids,
-    machines: styles[(seed + 2 * at) % styles.length] ?? "mixed",
-  }));
-}
 
 export async function tryCompany(
   company: Company,
@@ -49,7 +28,7 @@ export async function tryCompany(
   }
   return hearings.map((one) => ({
     ...one,
-    findings: [...one.findings, ...compare(one, hearings)],
+    findings: [...one.findings, ...compareVariants(one, hearings)],
   }));
 }
 
@@ -104,49 +83,6 @@ async function hear(running: RunningCompany, order: Order, round: number): Promi
   return { ...verdict, findings, company, variant, order, round, truth, answer };
 }
 
-function findRepair({ diagnosis }: Answer) {
+function findRepair({ diagnosis }: Answer): Cause["actions"][number] | undefined {
   return diagnosis?.causes[0]?.actions.find(({ kind }) => REPAIRS.includes(kind));
-}
-
-/** Two right answers about the same obstacle must also agree with each other, whatever the ids and styles. */
-function compare(hearing: Hearing, all: readonly Hearing[]): Finding[] {
-  const situationOf = ({ order, truth }: Hearing): string =>
-    JSON.stringify([
-      order.index,
-      truth.obstacles.map(({ kind, at, isAhead, isAwaited, letterIds }) => [
-        kind,
-        at.machineId,
-        isAhead,
-        isAwaited,
-        letterIds.length,
-      ]),
-    ]);
-  const gist = ({ answer }: Hearing): string =>
-    gistOf(answer.diagnosis, ({ machineId }) => machineId);
-  const isComparable = ({ findings, exemption }: Hearing): boolean =>
-    findings.length === 0 && exemption !== "alternative" && exemption !== "unknown";
-  const first = all.find((one) => isComparable(one) && situationOf(one) === situationOf(hearing));
-  if (!first || !isComparable(hearing) || gist(first) === gist(hearing)) return [];
-  const detail = `with ${first.variant.ids} ids and ${first.variant.machines} machines: ${gist(first)}`;
-  return [{ rule: "the answer depends on the ids or the style", detail }];
-}
-
-/** A failed hearing, with all that is needed to understand it. */
-export function describeHearing({
-  company,
-  variant,
-  order,
-  round,
-  truth,
-  answer,
-  findings,
-}: Hearing): string {
-  const when = round === 0 ? "" : `, after ${round} round(s) of repairs`;
-  return [
-    `seed ${company.seed}, ${variant.ids} ids, ${variant.machines} machines${when}`,
-    ...findings.map(({ rule, detail }) => `WRONG: ${rule}${detail && `: ${detail}`}`),
-    ...describeOrder(order, truth),
-    ...describeDiagnosis(answer.diagnosis),
-    ...describeCompany(company, variant).map((line) => `| ${line}`),
-  ].join("\n  ");
 }

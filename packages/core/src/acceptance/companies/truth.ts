@@ -17,7 +17,7 @@ import type { Ids } from "./ids.ts";
 import { isAtStep } from "./partners.ts";
 import type { Providers } from "./providers.ts";
 import { styleOf, type Variant } from "./styles.ts";
-import { partnerEvent } from "./wiring.ts";
+import { CANCELLED, findCancellation, partnerEvent } from "./wiring.ts";
 
 /** A planted fault that has taken effect. */
 export interface Obstacle {
@@ -33,6 +33,8 @@ export interface Obstacle {
   readonly isAwaited: boolean;
   /** Whether one of them, or the instance itself, computes its events. */
   readonly isComputed: boolean;
+  /** Set if the event would end a chart that a cancellation would end too, so that the chart does not show which is expected. */
+  readonly isTied?: boolean;
   /** Set if it is another order's call, behind which this order waits in a shared instance. */
   readonly isAhead?: true;
   /** Set if the order has ended, and only its notice to a shared instance waits. The order may then count as finished. */
@@ -47,6 +49,8 @@ export interface Truth {
   readonly obstacles: readonly Obstacle[];
   /** The existing instances that serve only this order, without its cart and child sagas. */
   readonly own: readonly Place[];
+  /** The cart that it came from, if any. */
+  readonly carts: readonly Place[];
   /** Those that it has in common with other orders: shared instances, and its batch. */
   readonly common: readonly Place[];
   /** Those of other orders, and the instances that their dead letters were addressed to. */
@@ -73,11 +77,13 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
   const own = placesOf("order", "part", "follower");
   const common = placesOf("shared", ...(order.isDirect ? [] : (["batch"] as const)));
   const called = providers.books.filter((attempt) => attempt.order === order);
-  const allowed = [...own, ...common, ...placesOf("cart"), ...called];
+  const carts = placesOf("cart");
+  const allowed = [...own, ...common, ...carts, ...called];
   return {
     order: ids.placeOf(getMachine(company, ORDER), order),
     obstacles: [...ownObstacles(run, rows, order), ...obstaclesAhead(run, rows, order)],
     own: own.filter(exists),
+    carts: carts.filter(exists),
     common: common.filter(exists),
     foreign: [...rows.instances, ...rows.letters].filter(
       (place) => !allowed.some((one) => isSamePlace(one, place)),
@@ -97,14 +103,16 @@ function ownObstacles(run: Run, rows: Rows, order: Order): Obstacle[] {
     const failure = providers.books.find((one) => one.order === order && one.hasFailed);
     return failure === undefined ? [] : [obstacleAt(run, rows, order, fault, failure)];
   }
-  const isKept = machine.defers || styleOf(company, variant, machine) === "saga";
-  if (fault.kind === "early" && isKept) return [];
+  const isSaga = styleOf(company, variant, machine) === "saga";
+  if (fault.kind === "early" && (machine.defers || isSaga)) return [];
   const at = ids.placeOf(machine, order);
   const events = [
     partnerEvent(machine, step),
     ...(machine.loops ? [partnerEvent(machine, step, true)] : []),
   ];
-  const obstacle = { ...obstacleAt(run, rows, order, fault, at), events };
+  const isTied =
+    !isSaga && step === machine.steps.at(-1) && findCancellation(company, machine) === CANCELLED;
+  const obstacle = { ...obstacleAt(run, rows, order, fault, at), events, isTied };
   if (isAtStep(rows, at, step.name)) return [obstacle];
   return fault.kind === "premature" ? [{ ...obstacle, isAwaited: false, isUnreached: true }] : [];
 }

@@ -2,6 +2,7 @@
 
 import type { ServiceCall } from "../../charts/logic.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
+import type { Saga } from "../../sagas/child-saga.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { type Company, getMachine, type Machine, type Step } from "./company.ts";
 import { DEADLINE_MS, findAwaited } from "./flow.ts";
@@ -20,10 +21,12 @@ import {
 interface Builder {
   step(name: string, options: object): Builder;
   waitFor(name: string, options: object): Builder;
-  machine(): MachineDefinition;
+  machine(): AnySaga;
 }
 
-const children = new WeakMap<Providers, Map<Machine, MachineDefinition>>();
+type AnySaga = MachineDefinition & Saga<unknown, unknown>;
+
+const children = new WeakMap<Providers, Map<Machine, AnySaga>>();
 
 /** The type under which a saga publishes an event. */
 export function sagaTypeOf(machine: Machine, event: string): string {
@@ -70,8 +73,8 @@ export function writeSaga(
 }
 
 /** The parent and the project get the same definition. */
-export function writeChildSaga(machine: Machine, providers: Providers): MachineDefinition {
-  const known = children.get(providers) ?? new Map<Machine, MachineDefinition>();
+export function writeChildSaga(machine: Machine, providers: Providers): AnySaga {
+  const known = children.get(providers) ?? new Map<Machine, AnySaga>();
   const empty = sagaBuilder(machine.id) as unknown as Builder;
   const saga =
     known.get(machine) ??

@@ -63,6 +63,23 @@ export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: 
   return [...new Set(events.map(({ event }) => event))];
 }
 
+/**
+ * {@link awaitedEvents}, with those that look like a cancellation last: an event that ends the instance at once, above all
+ * if other states take it too.
+ */
+export function progressFirst(chart: Chart, states: readonly string[], wanted?: string): string[] {
+  const graph = graphOf(chart);
+  const isEnd = (path: string): boolean =>
+    graph.states.some((one) => one.path === path && one.kind === "final" && one.parent === "");
+  const rankOf = (event: string): number => {
+    const all = graph.transitions.filter((one) => one.event === event);
+    const endsAtOnce = all.every(({ to }) => to.some(isEnd));
+    const isGeneral = all.some(({ from }) => !states.includes(from));
+    return endsAtOnce ? 1 + Number(isGeneral) : 0;
+  };
+  return awaitedEvents(chart, states, wanted).sort((one, other) => rankOf(one) - rankOf(other));
+}
+
 /** The routes that deliver the events which move an instance out of its states. */
 export function awaitedRoutes(
   routes: readonly RouteFacts[],

@@ -48,11 +48,11 @@ function rateText({ limit, perMs }: CallRate): string {
 }
 
 /** A retry as a clause: `charge failed (503), and attempt 3 is due at …`. */
-export function retryClause(retry: RetryInProgress): string {
+export function retryClause(retry: RetryInProgress, when?: (time: Date) => string): string {
   const { items, error, attempt, limits, progress } = retry;
   const next = limits
     ? `attempt ${attempt} is waiting for ${awaitedLimits(limits)}`
-    : attemptText(retry);
+    : attemptText(retry, when);
   const before = progress === undefined ? "" : `${progressText(progress)}, `;
   const scope = items === undefined ? "" : ` for ${items} ${items === 1 ? "item" : "items"}`;
   return `${before}${retriedName(retry)} failed${scope} (${error}), and ${next}`;

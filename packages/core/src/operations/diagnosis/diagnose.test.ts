@@ -127,8 +127,8 @@ const detailsOf = (errors: readonly object[]) =>
 
 const PAYING = at("order", "paying");
 const FAILED = at("payment", "capturing", { calls: [DEAD] });
-const WAITS = "order is waiting for payment.captured.";
-const CANNOT = "payment cannot publish it: capturePayment failed 4 times (503).";
+const WAITS = "order is waiting for payment.captured from payment.";
+const STOPPED = "payment has stopped in capturing: capturePayment failed 4 times (503).";
 
 describe("diagnose", () => {
   it("traces an awaited event to its producer's dead letter, and reports that cause once for all waiting machines", () => {
@@ -137,13 +137,13 @@ describe("diagnose", () => {
     });
     expect(diagnosis).toMatchObject({
       status: "blocked",
-      summary: `${WAITS} ${CANNOT}`,
+      summary: `${STOPPED} ${WAITS}`,
       isAmbiguous: false,
       causes: [{ machineId: "payment", letterId: "letter-1" }],
     });
     expect(instances.map((one) => one.diagnosis.summary).slice(1)).toEqual([
       "payment has stopped in capturing: capturePayment failed 4 times (503).",
-      `warehouse is waiting for payment.captured. ${CANNOT}`,
+      `${STOPPED} warehouse is waiting for payment.captured from payment.`,
     ]);
   });
 
@@ -152,14 +152,14 @@ describe("diagnose", () => {
     const held = at("payment", "capturing", { calls, heldBecause: "its code is missing" });
     expect(diagnosed([PAYING, held]).diagnosis).toMatchObject({
       status: "blocked",
-      summary: `${WAITS} payment cannot publish it: it is held because its code is missing.`,
+      summary: `payment has stopped in capturing: it is held because its code is missing. ${WAITS}`,
     });
   });
 
   it("follows a chain of waiting machines to the failed producer", () => {
     const instances = [at("order", "packing"), FAILED, at("warehouse", "announced")];
     expect(diagnosed(instances, { letters: [LETTER] }).diagnosis?.summary).toBe(
-      `order is waiting for parcel.packed. warehouse is waiting for payment.captured. ${CANNOT}`,
+      `${STOPPED} warehouse is waiting for payment.captured from payment. order is waiting for parcel.packed from warehouse.`,
     );
   });
 
@@ -186,7 +186,7 @@ describe("diagnose", () => {
     const calls = [DEAD, { ...DEAD, id: "2", src: "checkFraud" }];
     const both = at("payment", "capturing", { calls });
     expect(diagnosed([PAYING, both], { letters: [LETTER] }).instances[0]?.diagnosis.summary).toBe(
-      `${WAITS} There are 2 possible causes. (1) ${CANNOT} (2) payment cannot publish it: checkFraud failed 4 times (503) and is not being retried.`,
+      `There are 2 possible causes. (1) ${STOPPED} (2) payment has stopped in capturing: checkFraud failed 4 times (503) and is not being retried. ${WAITS}`,
     );
   });
 
@@ -240,7 +240,7 @@ describe("diagnose", () => {
       const { diagnosis } = diagnosed([PAYING, at("payment", "capturing", { calls: [call] })]);
       expect(diagnosis).toMatchObject({
         status,
-        summary: `${WAITS} payment has not published it yet: ${clause}`,
+        summary: `payment is in capturing: ${clause} ${WAITS}`,
       });
     },
   );
@@ -255,7 +255,7 @@ describe("diagnose", () => {
   it("finds the dead letter that kept the awaited event's producer from starting", () => {
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined };
     expect(diagnosed([PAYING], { letters: [letter] }).diagnosis?.summary).toBe(
-      `${WAITS} payment cannot publish it: processing pay failed 4 times (503).`,
+      `payment has not started: processing pay failed 4 times (503). ${WAITS}`,
     );
   });
 
@@ -263,14 +263,14 @@ describe("diagnose", () => {
     const cancelled = at("payment", "capturing", { status: "cancelled", phase: "cancelled" });
     expect(diagnosed([PAYING, cancelled]).diagnosis).toMatchObject({
       status: "blocked",
-      summary: `${WAITS} payment can no longer publish it: it was terminated in capturing.`,
+      summary: `payment can no longer publish payment.captured: it was terminated in capturing. ${WAITS}`,
     });
   });
 
   it("explains that the producer finished without publishing the awaited event, and lists the other events that the instance accepts", () => {
     const declined = at("payment", "declined", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(
-      /it ended in the state declined\. order is waiting for cancel\./,
+      /it ended in the state declined\. order is waiting for payment\.captured from payment\. order is waiting for cancel\./,
     );
   });
 
@@ -288,11 +288,36 @@ describe("diagnose", () => {
   it("names the external service that produces an awaited event, and does not guess why the event has not arrived", () => {
     const observers = [{ name: "checkout", topic: "events", types: ["pay"] }];
     expect(diagnosed([at("payment", "idle")], { observers }).diagnosis?.summary).toBe(
-      "payment is waiting for pay. It comes from the external service checkout, so the reason it has not arrived is unknown.",
+      "payment is waiting for checkout to send pay.",
     );
     expect(diagnosed([at("payment", "idle")], { isPartial: true }).diagnosis?.summary).toContain(
       "that your role can see",
     );
+  });
+
+  it("leads with the deepest wait and its length, followed by the chain and the other exits", () => {
+    const routes = ROUTES.map((route) => ({ ...route, isKeyed: route.machineId === "order" }));
+    const observers = [{ name: "bank", topic: "events", types: ["pay"] }];
+    const order = { ...PAYING, timers: ["after.5"], timerDueAt: new Date("2026-12-09T00:00:00Z") };
+    const payment = at("payment", "idle", { subject: "payment-9" });
+    const readAt = new Date("2026-12-04T05:00:00Z");
+    expect(diagnosed([order, payment], { routes, observers, readAt }).diagnosis?.summary).toBe(
+      `payment-9 has waited 3 days for bank to send pay. ${WAITS} order can also continue on cancel, or when its timer fires at 2026-12-09T00:00:00.000Z.`,
+    );
+  });
+
+  it.each([
+    ["event", "fraud.found", " on fraud.found"],
+    ["timer", "after.5", " when its timer fired"],
+    ["effect", "error.platform.charge", " after a call failed"],
+    ["effect", "done.invoke.charge", ""],
+  ] as const)("says that the %s %s has ended an instance", (kind, event, why) => {
+    const ended = at("order", "over", {
+      status: "done",
+      phase: "completed",
+      endedBy: { kind, event },
+    });
+    expect(diagnosed([ended]).diagnosis?.summary).toBe(`order ended in the state over${why}.`);
   });
 
   it("finds a producer with a different subject when the event's route is keyed by another field", () => {
@@ -302,7 +327,7 @@ describe("diagnose", () => {
       routes,
       letters,
     });
-    expect(diagnosis?.summary).toContain("payment (pay-7) cannot publish it");
+    expect(diagnosis?.summary).toContain("payment (pay-7) has stopped in capturing");
     expect(instances).toHaveLength(1);
   });
 
@@ -337,9 +362,10 @@ describe("diagnose", () => {
 
   it("reports an instance as stuck when no call, timer or event can advance it, and shows that to instances waiting for it", () => {
     const stuck = at("payment", "capturing");
-    const text = "payment is stuck in capturing: it has no call or timer";
+    const text =
+      "payment is stuck in capturing: it has no call or timer, and its chart takes no event there. Rewind, migrate or terminate it.";
     expect(diagnosed([PAYING, stuck]).instances.map(({ diagnosis }) => diagnosis)).toMatchObject([
-      { status: "blocked", summary: expect.stringContaining(`${WAITS} ${text}`) },
+      { status: "blocked", summary: expect.stringContaining(`${text} ${WAITS}`) },
       { status: "blocked", summary: expect.stringContaining(text) },
     ]);
     expect(diagnosed([{ ...stuck, timers: ["after.5"] }]).diagnosis?.status).toBe("waiting");
@@ -468,7 +494,8 @@ describe("a wait for a client's event", () => {
     const routes = routesOf("order", "APPROVE", "WAIVE", "REJECT");
     expect(diagnosed([waitingSaga(["after.60000"])], { routes }).diagnosis).toMatchObject({
       status: "waiting",
-      summary: "order is waiting for APPROVE or WAIVE. A client or an operator must send it.",
+      summary:
+        "order is waiting at step approval for APPROVE or WAIVE. A client or an operator must send it. It can also continue on REJECT.",
       causes: [
         {
           problem: { event: "xsm.order.APPROVE", clientEvent: "APPROVE" },

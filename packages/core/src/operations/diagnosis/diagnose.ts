@@ -148,7 +148,7 @@ function isIdle({ deliveries }: SubjectFacts, instance: InstanceFacts): boolean 
 function isUnfinishedWork({ status, problem }: FoundCause): boolean {
   if (status === "finished") return false;
   if (problem.kind === "awaits-event")
-    return problem.producer === "external" || problem.step !== undefined;
+    return ["external", "missed"].includes(problem.producer) || problem.step !== undefined;
   return problem.kind !== "unexplained" && problem.kind !== "stuck";
 }
 

@@ -1,16 +1,33 @@
-// The wording of a diagnosis's `text` and `summary`. Nothing reads these sentences back.
+// The wording of a diagnosis, for the console and the CLI. Nothing reads these sentences back. Browser-safe.
 
+import { plural } from "../../kernel/plural.ts";
+import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import type { Explanation, Link, ProblemOf, Situation } from "./explanation.ts";
-import { compensationAdvice, endClause, endedSentences, endingSentences } from "./failure-text.ts";
-import { because, clauseOf, stepText, unknownOutcomeAdvice, whereText } from "./problem-text.ts";
+import {
+  briefEndedSentences,
+  compensationAdvice,
+  compensationClause,
+  endClause,
+  endedSentences,
+  endingSentences,
+} from "./failure-text.ts";
+import type { Position } from "./place.ts";
+import {
+  clauseOf,
+  outcomeClause,
+  unknownOutcomeAdvice,
+  until,
+  type Wording,
+  whereText,
+} from "./problem-text.ts";
 
 type Worded = Explanation & { readonly status?: string };
 type ChildLink = Extract<Link, { readonly kind: "child" }>;
 
 /** One or more causes as text. The sentences with which all of them begin or end are stated once. */
-export function summaryOf(causes: readonly Worded[]): string {
-  const chains = causes.map(sentencesOf);
+export function summaryOf(causes: readonly Worded[], wording: Wording = {}): string {
+  const chains = causes.map((cause) => sentencesOf(cause, wording));
   const [first = []] = chains;
   if (chains.length === 1) return first.join(" ");
   const shortest = Math.min(...chains.map(({ length }) => length));
@@ -30,23 +47,41 @@ export function summaryOf(causes: readonly Worded[]): string {
   ].join(" ");
 }
 
-/** What a limited role does not see, as text to append to a summary. */
-export function hiddenText(machines: readonly string[] | undefined): string {
-  if (machines === undefined) return "";
-  const names = machines.join(" and ");
-  return ` Your role cannot see the steps of the child saga ${names}. An operator whose role includes ${names} can see and repair them.`;
+/** A cause for a page that shows a saga's path, effects, times and repairs itself. Any other cause is worded in full. */
+export function headlineOf(cause: Worded, wording: Wording = {}): string {
+  const isBrief = cause.at.steps !== undefined && cause.deadEnd === undefined;
+  return sentencesOf(cause, { ...wording, isBrief }).join(" ");
 }
 
-function sentencesOf(cause: Worded): readonly string[] {
+/** What a limited role does not see of a family, and who can. */
+export function hiddenText(machines: readonly string[]): string {
+  const names = machines.join(" and ");
+  return `Your role cannot see the steps of the child saga ${names}, which may be in effect. An operator whose role includes ${names} can see and repair them.`;
+}
+
+/** Whether a subject begins with its machine's name, as `shipment-3` does, and so needs no other name. */
+export function namesItsMachine({ machineId, subject }: Position): boolean {
+  return subject.startsWith(machineId) && /^[-_:]/.test(subject.slice(machineId.length));
+}
+
+/** The answer first, then each instance that waits for the one before it, and last the other ways out of that wait. */
+function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   const { links, deadEnd } = cause;
-  const sentences = links.flatMap((link, index) => {
-    if (link.kind === "awaits-event") return waitsFor(nameAt(cause, index), link.at, link.event);
-    return links[index - 1]?.kind === "child" ? [] : parentSentences(cause, link, index);
-  });
+  // A family is told from the top down, so the chain is reversed only between families.
+  const families: string[][] = [[]];
+  for (const [index, link] of links.entries()) {
+    if (link.kind === "awaits-event") {
+      const from = `${link.event} from ${situationAt(cause, index + 1).machineId}`;
+      families[0]?.push(`${nameAt(cause, index)} ${waitText(link.at)} for ${from}.`);
+      families.unshift([]);
+    } else if (!wording.isBrief && links[index - 1]?.kind !== "child")
+      families[0]?.push(...parentSentences(cause, link, index));
+  }
+  families[0]?.push(...problemSentences(cause, wording));
   return [
-    ...(deadEnd ? sentencesOf(deadEnd) : []),
-    ...sentences,
-    ...problemSentences(cause),
+    ...(deadEnd ? sentencesOf(deadEnd, wording) : []),
+    ...families.flat(),
+    exitsSentence(cause, wording),
   ].filter(Boolean);
 }
 
@@ -54,13 +89,13 @@ function situationAt({ links, at }: Explanation, index: number): Situation {
   return links[index]?.at ?? at;
 }
 
-/** An instance's machine, with its subject unless the sentences before have named that. */
+/** An instance's machine, with its subject unless that is the diagnosed one or is named as a child's. */
 function nameAt(cause: Explanation, index: number): string {
-  const { machineId, subject } = situationAt(cause, index);
+  const at = situationAt(cause, index);
   const known = cause.links.slice(0, index).findLastIndex(({ kind }) => kind === "child") + 1;
-  const isNamed =
-    subject === situationAt(cause, known).subject && !(cause.isElsewhere && index === 0);
-  return isNamed ? machineId : `${machineId} (${subject})`;
+  if (at.subject === situationAt(cause, known).subject && !(cause.isElsewhere && index === 0))
+    return at.machineId;
+  return namesItsMachine(at) ? at.subject : `${at.machineId} (${at.subject})`;
 }
 
 /** The line of descendants that starts at a link, with the subject of the last: `shipment › customs (subject)`. */
@@ -88,21 +123,23 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
       isLeftInChild(cause) ? "" : `It depends on ${child}.`,
     ];
   if (isLeftInChild(cause)) return [`${name} is ${whereText(at)}.`];
-  const lead = leadOf(name, at, cause.isAside ? undefined : cause.status, cause.links[index - 1]);
+  const lead = leadOf(name, at, cause.isAside ? undefined : cause.status);
   const items = progress === undefined ? "" : `${progressText(progress)}, and `;
   return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at, cause.links[index - 1])];
 }
 
-function problemSentences(cause: Worded): readonly string[] {
+function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const { links, at, problem, isAside } = cause;
+  const { isBrief } = wording;
   const name = nameAt(cause, links.length);
   const last = links.at(-1);
-  if (isLeftInChild(cause)) return leftInChild(cause);
-  if (isAside) return [`${name} has an open dead letter: ${clauseOf(problem)}.`];
+  if (isLeftInChild(cause) && !isBrief) return leftInChild(cause);
+  if (isAside && !(isBrief && problem.kind !== "dead-letter"))
+    return [`${name} has an open dead letter: ${clauseOf(problem, wording)}.`];
   switch (problem.kind) {
     case "dead-end":
       return [
-        `${name} can no longer publish it: it ${at.ending ? endClause(at, at.ending, true) : `is ${whereText(at)}`}.`,
+        `${name} can no longer publish ${last?.kind === "awaits-event" ? last.event : "it"}: it ${at.ending ? endClause(at, at.ending, true) : `is ${whereText(at)}`}.`,
       ];
     case "stuck":
       return [
@@ -113,79 +150,108 @@ function problemSentences(cause: Worded): readonly string[] {
         `${name} is ${whereText(at)}, and the cause is unknown: it has no call or timer, and no known producer is about to publish an event that it waits for.`,
       ];
     case "awaits-event":
-      return [waitsFor(name, at, awaitedText(at, problem)), producerSentence(problem)];
+      return [
+        `${name} ${waitText(at, wording.now)} ${awaitedText(at, problem)}.`,
+        producerSentence(problem),
+      ];
     case "awaits-timer":
-      return [`${name} is waiting ${timerText(at, problem)}.`];
+      return [`${name} ${waitText(at, wording.now)} ${timerText(at, problem, wording)}.`];
   }
   if (at.ending !== undefined && problem.kind !== "dead-letter")
-    return endedSentences(name, at, at.ending, problem);
-  const isProducer = last?.kind === "awaits-event";
+    return isBrief
+      ? briefEndedSentences(name, at, at.ending, problem, wording)
+      : endedSentences(name, at, at.ending, problem);
   const lead =
-    problem.kind === "retries" && !isProducer
+    problem.kind === "retries"
       ? `${name} is ${cause.status}`
-      : leadOf(name, at, cause.status, last);
+      : leadOf(name, at, isAside ? undefined : cause.status);
   const items =
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
-  return [`${lead}: ${items}${clauseOf(problem)}.`, cancellationNote(at, last)];
+  return [
+    `${lead}: ${items}${clauseOf(problem, wording)}.`,
+    isBrief ? "" : cancellationNote(at, last),
+  ];
 }
 
-function leadOf(
-  name: string,
-  at: Situation,
-  status: string | undefined,
-  from: Link | undefined,
-): string {
-  const isBlocked = status === "blocked";
-  if (from?.kind === "awaits-event")
-    return `${name} ${isBlocked ? "cannot publish it" : "has not published it yet"}`;
+function leadOf(name: string, at: Situation, status: string | undefined): string {
   return at.isStarted
-    ? `${name} ${isBlocked ? "has stopped" : "is"} ${whereText(at)}`
+    ? `${name} ${status === "blocked" ? "has stopped" : "is"} ${whereText(at)}`
     : `${name} has not started`;
 }
 
-function waitsFor(name: string, { isStarted }: Situation, event: string): string {
-  return `${name} ${isStarted ? "is" : "has not started: it is"} waiting for ${event}.`;
+/** `has waited 3 days`, or `is waiting` during the first minute. */
+function waitText({ isStarted, since }: Situation, now?: Date): string {
+  if (!isStarted) return "has not started: it is waiting";
+  const waitedMs = now && since ? now.getTime() - Date.parse(since) : 0;
+  const [unit, unitMs] = TIME_UNITS.find(([, ms]) => waitedMs >= ms) ?? ["second", 1_000];
+  if (unit === "second") return "is waiting";
+  return `has waited ${plural(Math.floor(waitedMs / unitMs), unit)}`;
 }
 
 /** The events that an instance waits for, by their declared names instead of generated types. */
-function awaitedText(at: Situation, { event, clientEvent }: ProblemOf<"awaits-event">): string {
-  return clientEvent === undefined ? event : (at.awaitedEvents ?? [clientEvent]).join(" or ");
+function awaitedNames(
+  at: Situation,
+  { event, clientEvent }: ProblemOf<"awaits-event">,
+): readonly string[] {
+  return clientEvent === undefined ? [event] : (at.awaitedEvents ?? [clientEvent]);
+}
+
+function awaitedText(at: Situation, problem: ProblemOf<"awaits-event">): string {
+  const { step, services } = problem;
+  const sender = services.length > 0 ? `${services.join(" or ")} to send ` : "";
+  return `${step === undefined ? "" : `${whereText(at)} `}for ${sender}${awaitedNames(at, problem).join(" or ")}`;
 }
 
 function timerText(
   at: Situation,
   { step, timer, events, deadline }: ProblemOf<"awaits-timer">,
+  wording: Wording,
 ): string {
   if (step === undefined) return `for its timer ${timer}`;
-  return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${deadline ? `, until ${deadline}` : ""}`;
+  return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${until(deadline, wording)}`;
 }
 
-function producerSentence({
-  producer,
-  services,
-  machines,
-  clientEvent,
-}: ProblemOf<"awaits-event">): string {
+/** What else would move the instance that is waiting. A parent only passes its child's exits on. */
+function exitsSentence(cause: Explanation, { when }: Wording): string {
+  const { links, exits, problem } = cause;
+  const index = links.findLastIndex(({ kind }) => kind === "child") + 1;
+  if (exits === undefined || links.slice(0, index).some(({ kind }) => kind !== "child")) return "";
+  const at = situationAt(cause, index);
+  const isOwn = index === links.length;
+  const named = isOwn && problem.kind === "awaits-event" ? awaitedNames(at, problem) : [];
+  const events = exits.events
+    .map((type) => type.replace(`xsm.${at.machineId}.`, ""))
+    .filter((event) => !named.includes(event));
+  const { deadline } = exits;
+  const ways = [
+    events.length > 0 && `on ${events.join(" or ")}`,
+    deadline && `when its timer fires ${when?.(new Date(deadline)) ?? `at ${deadline}`}`,
+  ].filter(Boolean);
+  if (ways.length === 0) return "";
+  return `${isOwn ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}.`;
+}
+
+function producerSentence({ producer, machines, clientEvent }: ProblemOf<"awaits-event">): string {
   if (machines !== undefined)
     return `It comes from ${machines.join(" or ")}, but no recorded event shows which instance will publish it.`;
   if (producer === "unrouted") return "No route delivers it, so only an operator can send it.";
   if (producer === "missed")
     return "That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.";
-  if (clientEvent !== undefined && producer !== "external")
-    return "A client or an operator must send it.";
-  const from = {
-    external: `It comes from the external service ${services.join(" or ")}`,
-    hidden: "No machine that your role can see publishes it",
-    none: "No machine publishes it",
-  }[producer];
-  return `${from}, so the reason it has not arrived is unknown.`;
+  if (producer === "external") return "";
+  if (clientEvent !== undefined) return "A client or an operator must send it.";
+  return `No machine ${producer === "hidden" ? "that your role can see " : ""}publishes it.`;
 }
 
-function cancellationNote({ cancellation }: Situation, above: Link | undefined): string {
+/** What a cancellation means for a saga that is still active. */
+export function cancellationNote(
+  { cancellation }: Situation,
+  above?: Link,
+  pivot = "pivot",
+): string {
   if (cancellation === undefined || (above?.kind === "child" && above.isCompensation)) return "";
   if (cancellation === "compensating") return "It is compensating because it was cancelled.";
   if (cancellation === "pivot")
-    return "Its cancellation was requested, and applies only if the pivot has no effect.";
+    return `Its cancellation was requested, and applies only if the ${pivot} has no effect.`;
   const settled = cancellation === "request" ? "the request has" : "its calls have";
   return `Its cancellation was requested: compensation starts once ${settled} settled.`;
 }
@@ -196,10 +262,7 @@ function leftInChild(cause: Explanation): readonly string[] {
   const lead = `In its child saga ${descendantsText(cause, top)},`;
   const isStated = problem.error === situationAt(cause, top).ending?.error;
   if (problem.kind === "compensation-failed")
-    return [
-      `${lead} the compensation of ${stepText(problem)} failed${because(problem.error)}.`,
-      compensationAdvice(problem),
-    ];
+    return [`${lead} ${compensationClause(problem)}.`, compensationAdvice(problem)];
   if (
     problem.kind !== "unknown-outcome" ||
     problem.step === undefined ||
@@ -207,11 +270,6 @@ function leftInChild(cause: Explanation): readonly string[] {
     problem.compensation === "confirmed"
   )
     return [`${lead} ${clauseOf(problem)}.`];
-  const error = isStated ? "" : because(problem.error);
-  const success = problem.isFound
-    ? "took effect, as its lookup has found"
-    : "succeeded after the saga had stopped waiting for it";
-  const what =
-    (problem.hasSucceeded ?? problem.isFound) ? success : `may have taken effect${error}`;
-  return [`${lead} step ${stepText(problem)} ${what}.`, `${unknownOutcomeAdvice(problem)}.`];
+  const clause = outcomeClause(problem, isStated ? undefined : problem.error);
+  return [`${lead} ${clause}.`, `${unknownOutcomeAdvice(problem)}.`];
 }

@@ -89,9 +89,10 @@ export function toDiagnosis(
   effects: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
 ): Diagnosis {
   const causes = mostUrgent(found);
+  const hidden = effects.hiddenMachines;
   return {
     status: causes[0]?.status ?? "unknown",
-    summary: summaryOf(causes) + hiddenText(effects.hiddenMachines),
+    summary: summaryOf(causes, { now: facts.readAt }) + (hidden ? ` ${hiddenText(hidden)}` : ""),
     isAmbiguous: causes.length > 1,
     causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,
@@ -105,7 +106,7 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const actions = offer(facts, contradictionActions(facts, cause, usual) ?? usual);
   return {
     ...cause,
-    text: summaryOf([found]),
+    text: summaryOf([found], { now: facts.readAt }),
     ...(machineId !== undefined && { machineId }),
     subject: cause.at.subject,
     ...(letterId !== undefined && { letterId }),

@@ -6,7 +6,7 @@ import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
-import type { LimitFacts, ToleratedStep } from "./subject-facts.ts";
+import type { EndedBy, LimitFacts, ToleratedStep } from "./subject-facts.ts";
 
 /** How an instance has ended. */
 export interface Ending {
@@ -28,6 +28,8 @@ export interface Ending {
   readonly failedCompensation?: string | undefined;
   readonly effects?: LedgerSummary | undefined;
   readonly tolerated?: readonly ToleratedStep[] | undefined;
+  /** What took a machine that is not a saga to its final state, unless that has expired. */
+  readonly endedBy?: EndedBy | undefined;
 }
 
 /** Where an instance is. */
@@ -37,6 +39,8 @@ export interface Situation {
   readonly subject: string;
   readonly isStarted: boolean;
   readonly states: readonly string[];
+  /** For an active instance: when it last changed, in ISO 8601. */
+  readonly since?: string | undefined;
   /** The steps that a saga is at or is compensating; undefined for any other machine. */
   readonly steps?: readonly string[] | undefined;
   /** For a saga at a `waitFor`: the events that end it, as they were declared. */

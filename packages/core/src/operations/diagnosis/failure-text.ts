@@ -4,7 +4,14 @@ import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
 import { countOfItems } from "../../ports/item-groups.ts";
 import type { Ending, Problem, ProblemOf, Situation } from "./explanation.ts";
 
-import { because, clauseOf, stepText, whereText } from "./problem-text.ts";
+import {
+  because,
+  capitalised,
+  clauseOf,
+  stepText,
+  type Wording,
+  whereText,
+} from "./problem-text.ts";
 
 /** How an instance ended, as a clause to follow its name: `failed at step charge (card answered 503)`. */
 export function endClause(
@@ -15,6 +22,7 @@ export function endClause(
 ): string {
   const { kind, failedAt, error, failedCompensation } = ending;
   const states = at.states.join(" and ") || "its root state";
+  const why = endedByText(ending);
   if (failedCompensation !== undefined) {
     const first =
       kind === "cancelled"
@@ -32,12 +40,25 @@ export function endClause(
     case "cancelled":
       return isBrief ? "was cancelled" : "was cancelled with compensation";
     case "dead-letter-state":
-      return `ended in the dead-letter state ${states}`;
+      return `ended in the dead-letter state ${states}${why}`;
     case "unsuccessful":
-      return `${isBrief ? "" : "did not succeed: it "}ended in the state ${states}`;
+      return `${isBrief ? "" : "did not succeed: it "}ended in the state ${states}${why}`;
     case "completed":
-      return states === "completed" ? "completed" : `ended in the state ${states}`;
+      return states === "completed" ? "completed" : `ended in the state ${states}${why}`;
   }
+}
+
+function endedByText({ endedBy }: Ending): string {
+  if (endedBy === undefined) return "";
+  const { kind, event } = endedBy;
+  if (event.startsWith("after.")) return " when its timer fired";
+  if (kind === "effect") return event.startsWith("error.") ? " after a call failed" : "";
+  if (event.startsWith("sagascope.")) return "";
+  return kind === "event"
+    ? ` on ${event}`
+    : kind === "command"
+      ? " after an operator's action"
+      : "";
 }
 
 function hasFailed({ kind, failedCompensation, effects }: Ending): boolean {
@@ -45,13 +66,54 @@ function hasFailed({ kind, failedCompensation, effects }: Ending): boolean {
 }
 
 function effectSentences(ending: Ending): readonly string[] {
-  const { effects, tolerated = [] } = ending;
+  const { effects } = ending;
   return [
     effects && hasFailed(ending) ? compensationText(effects) : remainderText(effects),
-    ...tolerated.map(
-      ({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`,
-    ),
+    ...toleratedSentences(ending),
   ];
+}
+
+function toleratedSentences({ tolerated = [] }: Ending): readonly string[] {
+  return tolerated.map(
+    ({ step, failed, total }) => `Step ${step} had no result for ${countOfItems(failed, total)}.`,
+  );
+}
+
+/** The problem of a saga that has ended, without its effects. How it ended is left out, unless that is the problem. */
+export function briefEndedSentences(
+  name: string,
+  at: Situation,
+  ending: Ending,
+  problem: Problem,
+  wording: Wording,
+): readonly string[] {
+  if (problem.kind === "compensation-failed")
+    return [`${capitalised(compensationClause(problem))}.`, compensationNote(problem)];
+  if (problem.kind === "ended" || problem.kind === "step-failed")
+    return [`${name} ${endClause(at, withFailedItem(ending))}.`, ...toleratedSentences(ending)];
+  const clause = clauseOf(problem, wording);
+  return [
+    problem.kind === "pending" ? `${name} has ended, but ${clause}.` : `${capitalised(clause)}.`,
+  ];
+}
+
+/** An ending that names the first failed item of a `forEach`, in place of the summary of all. */
+export function withFailedItem(ending: Ending): Ending {
+  const { failedAt, failedItem } = ending;
+  const last = failedAt.at(-1);
+  if (failedItem === undefined || last === undefined) return ending;
+  const { item, error } = failedItem;
+  return { ...ending, error, failedAt: [...failedAt.slice(0, -1), { ...last, item }] };
+}
+
+export function compensationClause(problem: ProblemOf<"compensation-failed">): string {
+  return `the compensation of ${stepText(problem)} failed${because(problem.error)}`;
+}
+
+/** What has happened since a compensation failed. */
+function compensationNote({ confirmation, child }: ProblemOf<"compensation-failed">): string {
+  if (confirmation !== undefined) return `Since then, ${confirmation}.`;
+  return child === "settled" ? "Its child saga has been settled since." : "";
 }
 
 export function endingSentences(
@@ -84,13 +146,17 @@ export function endedSentences(
       `It has an open dead letter: ${clauseOf(problem)}.`,
     ];
   const ended = ending.kind === "unsuccessful" ? `ended ${whereText(at)}` : endClause(at, ending);
-  return [`${name} ${ended}, but ${clauseOf(problem)}.`, ...effectSentences(ending)];
+  // The report of an unused step has a "but" of its own.
+  const rest = problem.isUnused
+    ? `. ${capitalised(clauseOf(problem))}`
+    : `, but ${clauseOf(problem)}`;
+  return [`${name} ${ended}${rest}.`, ...effectSentences(ending)];
 }
 
 export function compensationAdvice(problem: ProblemOf<"compensation-failed">): string {
   const { confirmation, child, isRetryRefused } = problem;
   if (child === "hidden") return "";
-  if (confirmation !== undefined) return `Since then, ${confirmation}.`;
+  if (confirmation !== undefined) return compensationNote(problem);
   if (child === "failed") return "Skip the compensation.";
   if (child === "remains")
     return "Deal with what the child has left in effect, then skip the compensation and say what became of it.";
@@ -100,7 +166,7 @@ export function compensationAdvice(problem: ProblemOf<"compensation-failed">): s
     return "Its key cannot be sent again: undo the step by hand or keep it, then skip the compensation and say which.";
   if (isRetryRefused && child === undefined)
     return "A retry was refused too: skip the compensation and say what became of the step, or fix the cause and resume.";
-  return `${child === "settled" ? "Its child saga has been settled since. " : ""}Resume it to finish compensating.`;
+  return `${compensationNote(problem)} Resume it to finish compensating.`.trim();
 }
 
 /** What a cancelled saga left in place, as sentences; empty if it left nothing. */

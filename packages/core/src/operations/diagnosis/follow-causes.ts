@@ -8,6 +8,7 @@ import {
   canPublish,
   declaresType,
   initialStatesOf,
+  progressFirst,
 } from "./awaited-events.ts";
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
@@ -57,7 +58,7 @@ export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedC
       queue.push(next);
     }
   }
-  const awaited = awaitedEvents(instance.chart, instance.states).flatMap((event) =>
+  const awaited = progressFirst(instance.chart, instance.states).flatMap((event) =>
     routesTo(facts, machineId, event).map(({ type }) => type),
   );
   return causes.map((cause) => {
@@ -84,7 +85,7 @@ function examine(facts: Inquiry, visit: Visit): Examined {
   const states = instance?.states ?? initialStatesOf(chart);
   const at = instance === undefined ? notStarted(visit, states) : situationOf(facts, instance);
   const isOver = instance !== undefined && instance.status !== "active";
-  const events = isOver ? [] : awaitedEvents(chart, states, wanted);
+  const events = isOver ? [] : progressFirst(chart, states, wanted);
   const routesOf = (event: string) => routesTo(facts, machineId, event);
   const types = events.flatMap(routesOf).map(({ type }) => type);
   const isPossible = wanted === undefined || (!isOver && canPublish(chart, states, wanted));
@@ -284,14 +285,14 @@ function isUntraced(
   );
 }
 
-/** Whether events of the route's type exist for the subject although the instance consumed none of them. */
-function wasMissed(facts: SubjectFacts, { instance, subject }: Visit, route: RouteFacts): boolean {
-  const consumed = instance === undefined ? [] : instance.consumed;
-  if (consumed === undefined || route.isKeyed) return false;
-  const sent = facts.events.filter(
-    (event) =>
-      event.subject === subject && event.topic === route.topic && event.type === route.type,
-  );
+/** Whether events of the route's type were sent to the instance, although it consumed none of them. */
+function wasMissed(facts: SubjectFacts, visit: Visit, route: RouteFacts): boolean {
+  const consumed = visit.instance === undefined ? [] : visit.instance.consumed;
+  if (consumed === undefined) return false;
+  const addressed = route.isKeyed
+    ? (facts.story?.arrivals.filter(isAt(visit)) ?? [])
+    : facts.events.filter(({ subject }) => subject === visit.subject);
+  const sent = addressed.filter(({ topic, type }) => topic === route.topic && type === route.type);
   return (
     sent.length > 0 &&
     !sent.some(({ seq, id }) => consumed.includes(`${seq} ${id}`) || consumed.includes(id))

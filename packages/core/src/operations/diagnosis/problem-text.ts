@@ -3,11 +3,23 @@
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { progressText } from "../../ports/item-groups.ts";
+import type { LastLookup } from "../../ports/last-lookup.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
-import { lastLookupText } from "../words.ts";
 import { awaitedLimits, retryClause } from "./call-waits.ts";
 import type { Problem, ProblemOf, Situation } from "./explanation.ts";
 import type { StepPlace } from "./place.ts";
+
+/** How an interface presents a cause. */
+export interface Wording {
+  /** Without it, the text does not say how long an instance has waited. */
+  readonly now?: Date | undefined;
+  /** Formats a time together with its preposition. Default: `at` and ISO 8601. */
+  readonly when?: ((time: Date) => string) | undefined;
+  /** What a saga's pivot is called. */
+  readonly pivot?: string;
+  /** Leaves out a saga's advice, effects and deadlines, for a page that shows them itself. */
+  readonly isBrief?: boolean;
+}
 
 /** `at step pay` for a saga, and `in paying` for any other machine. A chart without states has only its root. */
 export function whereText({ states, steps = [], isCompensating }: Situation): string {
@@ -16,12 +28,18 @@ export function whereText({ states, steps = [], isCompensating }: Situation): st
   return `at ${isCompensating ? "the compensation of" : noun} ${steps.join(" and ")}`;
 }
 
-export function stepText({ step, item }: StepPlace): string {
-  return item === undefined ? `${step}` : `${step}[${item}]`;
+/** `pay`, or `pay[2]` for an item. */
+export function stepText({ step = "", item }: StepPlace): string {
+  return item === undefined ? step : `${step}[${item}]`;
 }
 
 export function because(error: string | undefined): string {
   return error ? ` (${error})` : "";
+}
+
+/** A clause at the start of a sentence. A name keeps its case. */
+export function capitalised(clause: string): string {
+  return clause.replace(/^(?=(step|the|it) )./, (letter) => letter.toUpperCase());
 }
 
 const UNTIL_DECIDED = "the provider decides, or an operator terminates the saga";
@@ -59,18 +77,48 @@ const FORCE_ADVICE =
   "Another attempt has succeeded since the compensation was sent, so check the step in its service. If it is in effect again, force a replay of the dead letter; otherwise answer 'undone'";
 
 export function unknownOutcomeAdvice(problem: ProblemOf<"unknown-outcome">): string {
-  const { compensation, isDuplicate, isFound, hasSucceeded } = problem;
+  const { compensation, isFound, hasSucceeded } = problem;
   if (problem.isContradicted) return CONTRADICTION_ADVICE;
   if (problem.isRefused) return REFUSAL_ADVICE;
   const decision = isFound && hasSucceeded ? DECISION_ADVICE[compensation] : undefined;
   const advice = problem.needsForce ? FORCE_ADVICE : decision;
-  const isSecond = isDuplicate && compensation !== "confirmed";
-  const duplicate =
-    "The step has also run under another key, so this effect would be a duplicate. ";
-  const followed = problem.isFollowed
-    ? "Its provider may still finish it, and is still asked. "
-    : "";
-  return `${followed}${isSecond ? duplicate : ""}${advice ?? REPLAY_ADVICE[compensation]}`;
+  return [...outcomeNotes(problem), advice ?? REPLAY_ADVICE[compensation]].join(". ");
+}
+
+function outcomeNotes({
+  isFollowed,
+  isDuplicate,
+  compensation,
+}: ProblemOf<"unknown-outcome">): readonly string[] {
+  return [
+    isFollowed && "Its provider may still finish it, and is still asked",
+    isDuplicate &&
+      compensation !== "confirmed" &&
+      "The step has also run under another key, so this effect would be a duplicate",
+  ].flatMap((note) => note || []);
+}
+
+/** Whether more is known than that the step has or may have taken effect, which only its dead letter's report says. */
+function needsReport({
+  isContradicted,
+  isRefused,
+  isUnused,
+  compensation,
+}: ProblemOf<"unknown-outcome">): boolean {
+  return Boolean(isContradicted ?? isRefused ?? isUnused) || compensation === "confirmed";
+}
+
+/** What is known of a step without a result: `step pay[1] may have taken effect (hang up)`. */
+export function outcomeClause(
+  problem: ProblemOf<"unknown-outcome">,
+  error: string | undefined,
+): string {
+  const { isFound, hasSucceeded, replayError } = problem;
+  const known = isFound
+    ? "took effect, as its lookup has found"
+    : hasSucceeded && "succeeded after the saga had stopped waiting for it";
+  const replay = replayError === undefined ? "" : `, and its compensation failed (${replayError})`;
+  return `step ${stepText(problem)} ${known ?? `may have taken effect${because(error)}`}${replay}`;
 }
 
 /** What a call does, without the names that the builder generates. */
@@ -84,14 +132,21 @@ function failed(attempts: number, error: string | undefined): string {
 }
 
 /** A problem of an instance's own work, as a clause: `capturePayment failed 4 times (503)`. */
-export function clauseOf(problem: Problem): string {
+export function clauseOf(problem: Problem, wording: Wording = {}): string {
+  const { isBrief, when } = wording;
   switch (problem.kind) {
     case "stopped":
       return problem.hold
         ? `${stepText(problem)} was not started, because ${HOLD_TEXTS[problem.hold]}`
-        : stoppedClause(problem) + pivotNote(problem);
+        : stoppedClause(problem) + doubtNote(problem, wording);
     case "unknown-outcome": {
       const { src, report, replayError } = problem;
+      if (isBrief && problem.step !== undefined && !needsReport(problem))
+        return [
+          outcomeClause(problem, problem.error),
+          ...outcomeNotes(problem),
+          ...(problem.compensation === "sent" ? [REPLAY_ADVICE.sent] : []),
+        ].join(". ");
       const effect = problem.isFound
         ? "took effect, as its lookup has found"
         : "may have taken effect";
@@ -109,11 +164,13 @@ export function clauseOf(problem: Problem): string {
     case "call":
       return callClause(problem);
     case "pending":
+      if (isBrief)
+        return `the provider accepted ${callName(problem.src, problem)} and ${problem.lastLookup?.isFailing ? "its lookup cannot find out whether it has finished" : "has not finished it"}`;
       return `the provider accepted ${callName(problem.src, problem)} at ${problem.since} and has not finished it; its lookup is asked until ${problem.isFollowed ? UNTIL_DECIDED : problem.until}${lookupNote(problem)}`;
     case "items":
       return progressText(problem.progress ?? {});
     case "retries":
-      return problem.retries.map(retryClause).join("; ");
+      return problem.retries.map((retry) => retryClause(retry, when)).join("; ");
     case "event-queued": {
       const { event = "an event", error, waitingTimer } = problem;
       const timer = waitingTimer
@@ -129,22 +186,37 @@ export function clauseOf(problem: Problem): string {
         : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
     }
     case "sleeping":
-      return `it sleeps until ${problem.until}`;
+      return `it sleeps${until(problem.until, wording, "")}`;
     case "awaits-reply":
     case "command-undelivered":
     case "command-unrouted":
     case "reply-unrouted":
-      return `it waits for a reply to ${problem.command} from ${problem.service}${replyNote(problem)}`;
+      return `it waits for a reply to ${problem.command} from ${problem.service}${replyNote(problem, wording)}`;
     default:
       return problem.error ?? problem.kind;
   }
+}
+
+export function until(time: string | undefined, { isBrief }: Wording, separator = ","): string {
+  return time === undefined || isBrief ? "" : `${separator} until ${time}`;
+}
+
+/** What a pending call's lookup found or threw, as a predicate: `failed (access was revoked)`. */
+export function lastLookupText({ found, error, misses }: LastLookup): string {
+  if (found === "pending") return "found the call still pending";
+  const result = found === "nothing" ? "found no such call" : `failed (${error})`;
+  const count = misses?.count ?? 0;
+  return count > 1 ? `${result}; ${count} lookups in a row were unsuccessful` : result;
 }
 
 function lookupNote({ lastLookup: last }: ProblemOf<"pending">): string {
   return last ? `. The last lookup, at ${last.at}, ${lastLookupText(last)}` : "";
 }
 
-function replyNote(problem: Extract<Problem, { readonly service: string }>): string {
+function replyNote(
+  problem: Extract<Problem, { readonly service: string }>,
+  wording: Wording,
+): string {
   switch (problem.kind) {
     case "command-undelivered":
       return `, but ${problem.consumer} could not deliver the command (${problem.error})`;
@@ -154,7 +226,7 @@ function replyNote(problem: Extract<Problem, { readonly service: string }>): str
       return `, but no route delivers ${problem.event} to it`;
     case "awaits-reply": {
       const { deadline, relay } = problem;
-      return `${deadline ? `, until ${deadline}` : ""}${relay ? `; relay ${relay} has not delivered the command yet` : ""}`;
+      return `${until(deadline, wording)}${relay ? `; relay ${relay} has not delivered the command yet` : ""}`;
     }
   }
 }
@@ -190,15 +262,22 @@ function itemName(place: StepPlace): string {
   return retriedName({ step: stepText(place), isCompensation: place.isCompensation === true });
 }
 
-/** What the pivot means for a step that has stopped, as text to append to its clause. */
-function pivotNote({ pivot, isInDoubt, afterSuccess, request }: ProblemOf<"stopped">): string {
-  if (pivot === undefined) return "";
+/** What the pivot, or an attempt in doubt, means for a step that has stopped, as text to append to its clause. */
+function doubtNote(
+  problem: ProblemOf<"stopped">,
+  { isBrief, pivot: name = "pivot" }: Wording,
+): string {
+  const { pivot, isInDoubt, afterSuccess, request } = problem;
+  const doubt = isBrief && isInDoubt && !afterSuccess ? ". The step may have taken effect" : "";
+  if (pivot === undefined) return doubt;
   if (pivot === "after" || afterSuccess)
-    return ". The saga has passed its pivot, so it cannot compensate";
+    return `${doubt}. The saga has passed its ${name}, so it cannot compensate`;
+  const place = `. This step is the ${name}`;
   if (!isInDoubt)
-    return ". This step is the pivot: resume the saga, or abandon the pivot if it had no effect";
+    return isBrief ? place : `${place}: resume the saga, or abandon the pivot if it had no effect`;
   const confirm = request === undefined ? "skip the call" : "send its reply";
-  return `. This step is the pivot, and this or an earlier attempt may have taken effect. Check its service, then resume the saga, ${confirm} if it took effect, or abandon the pivot only if no attempt did`;
+  const advice = `. Check its service, then resume the saga, ${confirm} if it took effect, or abandon the pivot only if no attempt did`;
+  return `${place}, and this or an earlier attempt may have taken effect${isBrief ? "" : advice}`;
 }
 
 function letterClause(problem: ProblemOf<"dead-letter">): string {

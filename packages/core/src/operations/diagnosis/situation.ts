@@ -57,6 +57,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     subject,
     isStarted: true,
     states,
+    since: status === "active" ? instance.updatedAt.toISOString() : undefined,
     steps: current?.map(({ name }) => name),
     awaitedEvents: current?.[0]?.events,
     isCompensating: current?.some(({ isAtCompensation }) => isAtCompensation) || undefined,
@@ -92,6 +93,7 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
         "repeatable",
       ]),
     tolerated,
+    endedBy: sagaModelOf(instance.chart) ? undefined : instance.endedBy,
   };
 }
 

@@ -8,7 +8,7 @@ import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
-import type { Consequences, Exchange } from "../story/story-members.ts";
+import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
 
@@ -41,6 +41,8 @@ export interface InstanceFacts extends Position {
    * history has expired.
    */
   readonly consumed: readonly string[] | undefined;
+  /** For an instance that has reached a final state: the cause of its last transition, unless that has expired. */
+  readonly endedBy?: EndedBy | undefined;
   /** Why the worker that owns the instance has no code for the instance's version. */
   readonly heldBecause?: string | undefined;
   /** Whether the instance is an active saga that has accepted a cancellation. */
@@ -66,6 +68,12 @@ export interface InstanceFacts extends Position {
   readonly effects?:
     | { readonly listed: readonly RemainingEffect[]; readonly count: number }
     | undefined;
+}
+
+/** The cause of an instance's last transition. `event` is the chart's name for it. */
+export interface EndedBy {
+  readonly kind: "event" | "effect" | "timer" | "command";
+  readonly event: string;
 }
 
 /** A `forEach` that succeeded although items did not. */
@@ -199,6 +207,8 @@ export interface MachineFacts {
 /** A consistent snapshot of everything that the diagnosis of one subject depends on. */
 export interface SubjectFacts {
   readonly subject: string;
+  /** Without it, the text does not say how long an instance has waited. */
+  readonly readAt?: Date;
   /** The story that the subject belongs to: who began it, its subjects other than child sagas, and its dead letters. */
   readonly story?: {
     readonly subject: string;
@@ -207,6 +217,7 @@ export interface SubjectFacts {
     readonly namesakes: readonly Position[];
     /** The instances that also serve other stories. */
     readonly shared: readonly Position[];
+    readonly arrivals: readonly Arrival[];
     readonly exchanges: readonly Exchange[];
     /** Of `subject`, which need not have begun the story. */
     readonly consequences: Consequences;

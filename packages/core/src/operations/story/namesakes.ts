@@ -29,18 +29,21 @@ export function groupNamesakes(
   return groups;
 }
 
-/** Whether one has taken an event of the other, or the same instance has started both. That can be chance for a shared instance. */
+/** Whether one has started the other, or the same instance has started both. That can be chance for a shared instance. */
 function areRecordedTogether(one: StoredInstance, other: StoredInstance): boolean {
   if ([one, other].some(({ takesStartAgain, start }) => takesStartAgain && start?.machineId))
     return false;
   if (one.isLongLived || other.isLongLived) return false;
-  if (one.ownSenders.includes(other.machineId) || other.ownSenders.includes(one.machineId))
-    return true;
+  if (hasStarted(one, other) || hasStarted(other, one)) return true;
   const [first, second] = [one.start, other.start];
   if (first === null || second === null) return false;
   return first.machineId === null
     ? first.seq === second.seq
     : first.machineId === second.machineId && first.subject === second.subject;
+}
+
+function hasStarted({ machineId, subject }: StoredInstance, { start }: StoredInstance): boolean {
+  return start?.machineId === machineId && start.subject === subject;
 }
 
 /** Whether the routes show that two machines use the same ids. */
@@ -59,9 +62,11 @@ export function sharesIds(
   );
 }
 
-/** A field such as `orderId` names the same thing in every event. A field such as `id` does so only within one type. */
+/** `/data/orderId` has the ids of the machine `order` in every event. `/data/reference` is the same thing only within one type. */
 function selectsSameKey(one: StoryRoute, other: StoryRoute): boolean {
   if (one.keyFrom !== other.keyFrom) return false;
-  const isSpecific = one.keyFrom !== null && !/\/(id|key|number|ref|subject)$/i.test(one.keyFrom);
-  return isSpecific || (one.topic === other.topic && one.type === other.type);
+  const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z]/g, "");
+  const field = lettersOf(one.keyFrom?.split("/").at(-1) ?? "");
+  const isNamed = [one, other].some(({ machineId }) => field === `${lettersOf(machineId)}id`);
+  return isNamed || (one.topic === other.topic && one.type === other.type);
 }

@@ -7,6 +7,9 @@ export interface Exchange {
   readonly to: Position;
 }
 
+/** An event that has reached an instance, whether or not that took it. */
+export interface Arrival extends Position, Pick<StoryEnvelope, "seq" | "id" | "topic" | "type"> {}
+
 /** What has happened because of one subject of a story. */
 export interface Consequences {
   /** The instances that it has started, at any depth. */
@@ -28,6 +31,14 @@ export function exchangesOf({ envelopes }: Story): readonly Exchange[] {
     ),
   );
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+export function arrivalsOf({ envelopes }: Story): readonly Arrival[] {
+  return envelopes.flatMap(({ seq, id, topic, type, consumers }) =>
+    consumers
+      .filter(({ isMachine, outcome }) => isMachine && outcome === "handled")
+      .map(({ name, subject }) => ({ machineId: name, subject, seq, id, topic, type })),
+  );
 }
 
 /** Follow a story's envelopes forward from a subject. From the subject that began it, that is the whole story. */

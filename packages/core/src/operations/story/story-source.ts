@@ -55,8 +55,6 @@ export interface StoredInstance extends Omit<MetInstance, "parent"> {
   readonly parent: Position | null;
   /** Whether it can take the event that started it again, until another event ends it. */
   readonly takesStartAgain: boolean;
-  /** The machines whose events it has taken, if they had its subject. */
-  readonly ownSenders: readonly string[];
   /** For a serial subject: the event types that its chart may publish. */
   readonly publishes: readonly string[];
 }

@@ -28,6 +28,8 @@ const EDGE_TYPES = { line: MapEdge };
 const ZOOM_MIN = 0.05;
 /** The zoom at which names are 11 px high, rounded up. */
 const OPENING_ZOOM_MIN = Math.ceil(1100 / TEXT_PX) / 100;
+/** A path may shrink this far to stay whole when the panel of a selected node narrows the canvas. */
+const PANEL_ZOOM_MIN = 0.65;
 
 type Framing = "readable" | "whole" | "manual";
 
@@ -58,9 +60,10 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
     if (next !== framing) setChosen({ part, framing: next });
     move?.();
   };
-  const zoomMin = framing === "whole" ? ZOOM_MIN : OPENING_ZOOM_MIN;
+  const openingZoomMin = area && props.focus.at ? PANEL_ZOOM_MIN : OPENING_ZOOM_MIN;
+  const zoomMin = framing === "whole" ? ZOOM_MIN : openingZoomMin;
   const view = area
-    ? fillingViewport(area, place, zoomMin, centre)
+    ? fillingViewport(layout, area, place, zoomMin, centre)
     : fittingViewport(layout, place, zoomMin, centre);
   const { x, y, zoom } = view;
   useEffect(() => {
@@ -113,6 +116,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
                   area ?? { ...layout, x: 0, y: 0 },
                   centre,
                   path,
+                  openingZoomMin,
                 )}
                 ariaLabel="Minimap"
                 {...MINIMAP_STYLE}
@@ -162,6 +166,7 @@ function cornerFor(
   area: Box,
   centre: Box | undefined,
   path: PlacedPath | undefined,
+  zoomMin: number,
 ): ReturnType<typeof minimapCorner> {
   const inArea = (box: Box): Box => ({ ...box, x: box.x - area.x, y: box.y - area.y });
   const nodes = scene.nodes.filter(({ id }) => marks?.nodes.has(id) ?? true);
@@ -171,7 +176,7 @@ function cornerFor(
     nodes.flatMap(({ id }) => boxes.get(id) ?? []).map(inArea),
     centre && inArea(centre),
     [...(path?.callouts.values() ?? [])].map(({ box }) => inArea(box)),
-    OPENING_ZOOM_MIN,
+    zoomMin,
   );
 }
 

@@ -74,6 +74,7 @@ export function MapContent({
         {marks && path && traced && (
           <PathCard
             key={path.subject}
+            chosen={{ subject: url.subject ?? path.subject, machineId: url.machineId }}
             path={path}
             traced={traced}
             isStrip={isMap}

@@ -20,7 +20,7 @@ export function MapTitle({ data }: { readonly data: ChoreographyView | undefined
   const url = useMapUrl();
   const { at, type, project } = data ? knownFocus(data, url.focus) : url.focus;
   const filters = Object.entries({
-    subject: url.subject && url.machineId ? `${url.subject} in ${url.machineId}` : url.subject,
+    subject: url.subject && url.machineId ? `${url.machineId} ${url.subject}` : url.subject,
     project,
     type,
     at: at && mapNodeName(at),

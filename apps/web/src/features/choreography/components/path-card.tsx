@@ -1,8 +1,10 @@
 import { Fragment, type ReactNode, useEffect, useRef } from "react";
 import { cx } from "@/lib/cx.ts";
+import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { machineParamOf, type SubjectKey } from "@/trpc/subject-key.ts";
 import { Card } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -12,6 +14,8 @@ import type { PathStep, Receiver, TracedPath } from "../path/trace-path.ts";
 import { arrowId } from "../scene/map-lines.ts";
 
 interface PathCardProps {
+  /** The subject that the user chose. Another may have begun its story. */
+  readonly chosen: SubjectKey;
   readonly path: SubjectPath;
   readonly traced: TracedPath;
   /** One row below the map, instead of a list that fills the page. */
@@ -23,7 +27,7 @@ interface PathCardProps {
 
 /** A subject's path as text: its steps in order, and then the events that it expects. */
 export function PathCard(props: PathCardProps) {
-  const { path, traced, isStrip, pointed, onSelect } = props;
+  const { chosen, path, traced, isStrip, pointed, onSelect } = props;
   const { steps, expected } = traced;
   const list = useRef<HTMLOListElement>(null);
   const length = steps.length + expected.length;
@@ -43,7 +47,7 @@ export function PathCard(props: PathCardProps) {
   }, [pointed]);
   return (
     <Card
-      label={`Path of ${path.subject}`}
+      label={`Path of ${chosen.subject}`}
       className={cx("flex flex-col", isStrip ? "flex-none narrow:flex-row" : "min-h-0 flex-1")}
     >
       <header
@@ -54,12 +58,13 @@ export function PathCard(props: PathCardProps) {
       >
         <h2 className="truncate font-semibold">
           Path of{" "}
-          <Link href={paths.subject(path.subject)} className="link mono">
-            {path.subject}
+          <Link href={paths.subject(chosen.subject, machineParamOf(chosen))} className="link mono">
+            {chosen.subject}
           </Link>
         </h2>
         <span className="text-12 text-ink-3">
           {formatPlural(steps.length, "step")}
+          {path.subject !== chosen.subject && `, started by ${elideMiddle(path.subject)}`}
           {path.isCut && <span className="text-amber">; too long to show completely</span>}
         </span>
       </header>
@@ -164,10 +169,11 @@ function Item(
 function Step(
   props: PathCardProps & { readonly step: PathStep; readonly before: PathStep | undefined },
 ) {
-  const { path, step, before, isStrip } = props;
+  const { chosen, path, step, before, isStrip } = props;
   const { envelope, count, from, receivers } = step;
   const href = paths.conversation(path.correlationId ?? envelope.correlationId, {
-    subject: path.subject,
+    subject: chosen.subject,
+    ...machineParamOf(chosen),
     event: envelope.id,
   });
   return (

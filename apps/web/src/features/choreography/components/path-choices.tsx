@@ -4,15 +4,11 @@ import { Link } from "@/ui/link.tsx";
 import type { SubjectPath } from "../choreography.ts";
 
 /** Asks which is meant, if several unrelated things have the same number. */
-export function PathChoices(props: {
-  readonly subject: string;
-  readonly choices: NonNullable<SubjectPath["choices"]>;
-}) {
+export function PathChoices(props: { readonly choices: NonNullable<SubjectPath["choices"]> }) {
   return (
     <Card label="Choices" className="flex-none px-3.5 py-2">
       <h2 className="font-strong">
-        {props.choices.length} unrelated instances have the subject{" "}
-        <span className="mono">{props.subject}</span>. Choose one to see its path.
+        {props.choices.length} unrelated things have this number. Choose one to see its path.
       </h2>
       <ul className="max-h-40 overflow-y-auto">
         {props.choices.map(({ machineId, subject, diagnosis }) => (

@@ -8,7 +8,8 @@ const CALLOUT = { height: 20, padding: 16, widthMax: 320 } as const;
 /** The room around a callout, which also keeps it off the arrowheads. */
 const CLEARANCE = 4;
 const STEP = 6;
-const STEM_WIDTH = 2;
+/** Thinner than a lit line, so that a stem does not look like one. */
+const STEM_WIDTH = 1;
 /** The least distance between a stem and a corner of its node or callout. */
 const STEM_INSET = 10;
 /** What each flaw of a place costs, in pixels of distance from the node. */

@@ -130,20 +130,29 @@ describe("placePath", () => {
 
 describe("fillingViewport", () => {
   const place = { clientWidth: 1_000, clientHeight: 600 };
+  const map = { width: 5_000, height: 2_000 };
 
   it("fills the canvas with an area, and centres it", () => {
-    const area = { x: 400, y: -20, width: 800, height: 160 };
-    expect(fillingViewport(area, place, 0.85)).toEqual({ x: -500, y: 225, zoom: 1.25 });
+    const area = { x: 400, y: 1_000, width: 800, height: 160 };
+    expect(fillingViewport(map, area, place, 0.85)).toEqual({ x: -500, y: -1_050, zoom: 1.25 });
+  });
+
+  it.each([
+    [40, 0],
+    [-20, 25],
+  ])("shows no empty space beyond the map's edge, except for a callout: y %i", (top, y) => {
+    const area = { x: 400, y: top, width: 800, height: 160 };
+    expect(fillingViewport(map, area, place, 0.85).y).toBeCloseTo(y);
   });
 
   it("limits the zoom for a small area", () => {
     const area = { x: 0, y: 0, width: 100, height: 50 };
-    expect(fillingViewport(area, place, 0.85).zoom).toBe(PATH_ZOOM_MAX);
+    expect(fillingViewport(map, area, place, 0.85).zoom).toBe(PATH_ZOOM_MAX);
   });
 
   it("shows the part around the centre of an area that is too large to read", () => {
     const area = { x: 100, y: 0, width: 4_000, height: 600 };
     const centre = { x: 2_450, y: 0, width: 100, height: 30 };
-    expect(fillingViewport(area, place, 1, centre)).toEqual({ x: -2_000, y: 0, zoom: 1 });
+    expect(fillingViewport(map, area, place, 1, centre)).toMatchObject({ x: -2_000, zoom: 1 });
   });
 });

@@ -6,7 +6,7 @@ import type { MapLayout } from "./map-layout.ts";
 import { type PlacedCallout, placeCallouts } from "./place-callouts.ts";
 
 const MARGIN = 16;
-/** Keeps a path of one or two nodes from becoming a poster. */
+/** Limits how much a path of a few nodes is enlarged. */
 export const PATH_ZOOM_MAX = 1.75;
 
 /** Where a subject's path lies in a layout. */
@@ -33,9 +33,25 @@ export function placePath(scene: MapScene, layout: MapLayout, marks: PathMarks):
   return { callouts, bounds: parts.length > 0 ? boundsOf(parts, MARGIN) : undefined };
 }
 
-/** Fills the canvas with an area. If that needs a zoom below `zoomMin`, it shows the part around `centre`. */
-export function fillingViewport(area: Box, place: Place, zoomMin: number, centre?: Box): Viewport {
+/**
+ * Fills the canvas with an area of the map, and any room that is left with the rest of the map. If that needs a zoom
+ * below `zoomMin`, it shows the part around `centre`.
+ */
+export function fillingViewport(
+  map: Pick<MapLayout, "width" | "height">,
+  area: Box,
+  place: Place,
+  zoomMin: number,
+  centre?: Box,
+): Viewport {
   const inArea = centre && { ...centre, x: centre.x - area.x, y: centre.y - area.y };
   const { x, y, zoom } = fittingViewport(area, place, zoomMin, inArea, PATH_ZOOM_MAX);
-  return { x: x - area.x * zoom, y: y - area.y * zoom, zoom };
+  const rest = fittingViewport(map, place, zoom, area, zoom);
+  const offset = (own: number, wanted: number, start: number, slack: number): number =>
+    slack < 0 ? own - start : Math.min(slack - start, Math.max(-start, wanted));
+  return {
+    x: offset(x, rest.x, area.x * zoom, place.clientWidth - area.width * zoom),
+    y: offset(y, rest.y, area.y * zoom, place.clientHeight - area.height * zoom),
+    zoom,
+  };
 }

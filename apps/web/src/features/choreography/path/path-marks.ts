@@ -1,5 +1,6 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { SHOWN_STATUS_TEXTS, shownStatusOf } from "@sagascope/core/internal/status";
+import { isSerial, stepText } from "@sagascope/core/internal/words";
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Outline, Tone } from "@/ui/state-table.ts";
@@ -94,16 +95,24 @@ function nodeMarks(
   }
   for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
   for (const { machineId } of letters) if (machineId) marks.set(`machine:${machineId}`, FAILED);
-  for (const { status, machineId, subject } of diagnosis?.causes.toReversed() ?? []) {
+  for (const cause of diagnosis?.causes.toReversed() ?? []) {
+    const { status, machineId } = cause;
     if (status === "finished" || machineId === undefined) continue;
     const stop = STOPS[status];
     marks.set(`machine:${machineId}`, {
       ...stop,
-      text: `${elideMiddle(subject)} ${stop.text}`,
+      text: `${nameOf(cause, machineId)} ${stop.text}`,
       isCallout: true,
     });
   }
   return marks;
+}
+
+/** A child saga's subject is generated, and a bare number would look like a count. */
+function nameOf({ subject, path }: DiagnosedCause, machineId: string): string {
+  const depth = path.findLastIndex((level) => level.machineId === machineId);
+  if (depth > 0) return stepText({ step: machineId, item: path[depth - 1]?.item });
+  return isSerial(subject) ? `${machineId} ${subject}` : elideMiddle(subject);
 }
 
 function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {

@@ -85,6 +85,7 @@ function follow(envelopes: readonly Envelope[], cause?: DiagnosedCause, pointed?
   const onPoint = vi.fn();
   render(
     <PathCard
+      chosen={path}
       path={path}
       traced={traced}
       isStrip
@@ -165,6 +166,23 @@ describe("a subject's path", () => {
     follow([PAID, sent("packing", "warehouse.pick"), PAID], undefined, pointed);
     const marks = screen.getAllByRole("listitem").map(({ dataset }) => dataset.pointed);
     expect(marks).toEqual(["true", "false", "true"]);
+  });
+
+  it.each<[Partial<DiagnosedCause>, string]>([
+    [{ subject: "42" }, "shipment 42 is waiting"],
+    [
+      {
+        subject: "order/42/ship/1/3",
+        path: [
+          { machineId: "order", subject: "42", item: 3 },
+          { machineId: "shipment", subject: "order/42/ship/1/3" },
+        ],
+      },
+      "shipment[3] is waiting",
+    ],
+  ])("names the machine in the callout of a number or a child saga: %j", (changes, text) => {
+    const { nodes } = follow([PAID], { ...AWAITS_CARRIER, ...changes });
+    expect(nodes.get("machine:shipment")?.text).toBe(text);
   });
 
   it("folds equal envelopes into one step, but never a failed one", () => {

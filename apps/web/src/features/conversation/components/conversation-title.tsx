@@ -2,7 +2,7 @@ import { OverallStatus } from "@/components/overall-status.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import type { SubjectKey } from "@/lib/subject-key.ts";
+import type { SubjectKey } from "@/trpc/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
 import { StateChip, ToneChip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";

@@ -1,7 +1,7 @@
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatCount, formatKnownCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
-import { machineParamOf } from "@/lib/subject-key.ts";
+import { machineParamOf } from "@/trpc/subject-key.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EnvelopeLink } from "@/ui/envelope-link.tsx";

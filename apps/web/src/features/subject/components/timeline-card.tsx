@@ -1,7 +1,7 @@
 import { cx } from "@/lib/cx.ts";
-import { type SubjectKey, subjectKeyOf } from "@/lib/subject-key.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { type SubjectKey, subjectKeyOf } from "@/trpc/subject-key.ts";
 import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";

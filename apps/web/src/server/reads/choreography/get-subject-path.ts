@@ -11,7 +11,7 @@ type Report = Awaited<ReturnType<typeof diagnoseSubject>>;
 export interface SubjectPath
   extends Pick<Story, "subject" | "correlationId" | "isCut">,
     Pick<Report, "diagnosis" | "choices">,
-    Pick<NonNullable<Report["story"]>, "instances" | "letters"> {
+    Pick<NonNullable<Report["story"]>, "instances" | "letters" | "hasExpired"> {
   /** `service` is the observed or imported service that sent the envelope. */
   readonly envelopes: readonly (Story["envelopes"][number] & { readonly service: string | null })[];
 }
@@ -37,6 +37,7 @@ export async function getSubjectPath(
     subject: story.subject,
     correlationId: story.correlationId,
     isCut: story.isCut,
+    hasExpired: report.story?.hasExpired ?? false,
     diagnosis: report.diagnosis,
     ...(report.choices && { choices: report.choices }),
     instances: report.story?.instances ?? [],

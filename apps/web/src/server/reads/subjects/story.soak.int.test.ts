@@ -77,7 +77,9 @@ it("follows an order through webhooks without ids, but not through a shared mach
 });
 
 it("names the shipment and the carrier, and leads back to the order in the CLI", async () => {
-  expect(await summaryOf("order-2")).toMatch(/shipment \(shipment-2\) is waiting.*service carrier/);
+  expect(await summaryOf("order-2")).toMatch(
+    /^shipment-2 (is waiting|has waited .+) for carrier to send carrier\.delivered\. order is waiting/,
+  );
   const { stdout } = await runHere({ DATABASE_URL: database.url }, ["diagnose", "payment-2"]);
   expect(stdout).toContain("started by order-2");
   expect(stdout).toMatch(/^shipment-2 +shipment +active +started$/m);
@@ -134,7 +136,7 @@ it("shows a limited role only its machines", async () => {
     await limited.conversations.get({ correlationId: "c-2", story }),
     await limited.conversations.skeleton({ correlationId: "c-2", story: {}, after: "0" }),
   ]);
-  expect(seen).toContain("shipment (shipment-2)");
+  expect(seen).toMatch(/shipment-2 (is waiting|has waited)/);
   expect(seen).not.toMatch(/payment-2|psp\.|customer-1|manifest/);
 });
 
@@ -153,7 +155,7 @@ it("gives each order only its own dead letter of a start that failed", async () 
   for (const n of [4, 5]) await place(n, { payment: "broken" });
   const { story, diagnosis } = await report("order-5");
   expect(story?.letters).toHaveLength(1);
-  expect(diagnosis?.summary).toContain("payment (broken) cannot publish it");
+  expect(diagnosis?.summary).toContain("payment (broken) has not started");
 });
 
 it("lists the effects of the saga that needs the repair, and not those of a healthy one", async () => {
@@ -175,7 +177,7 @@ it("keeps the orders of a batch apart", async () => {
     expect([envelopes.length, startedBy]).toEqual([PLACED.length, n < 12 ? "batch-1" : undefined]);
   }
   await send("psp.authorized", "payment-11", { breaks: "payment" });
-  expect(await summaryOf("batch-1")).toMatch(/^payment \(payment-11\).*payment is broken/);
+  expect(await summaryOf("batch-1")).toMatch(/^payment-11 .*payment is broken/);
   expect((await report("order-10")).story?.letters).toEqual([]);
   await send("psp.authorized", "payment-13", { breaks: "payment" }, { correlationid: "upload" });
   expect(await pageLettersOf("order-13")).toMatchObject([{ subject: "payment-13" }]);

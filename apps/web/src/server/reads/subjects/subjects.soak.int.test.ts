@@ -38,7 +38,7 @@ describe("a subject that is stuck in a running engine", () => {
   it("is diagnosed across machines, with secrets masked", async () => {
     const { diagnosis, letters } = await viewer().subjects.diagnosis({ subject });
     expect(diagnosis?.summary).toBe(
-      "order is waiting for payment.captured. payment cannot publish it: capturePayment failed 2 times (card answered 503, password=***).",
+      "payment has stopped in capturing: capturePayment failed 2 times (card answered 503, password=***). order is waiting for payment.captured from payment.",
     );
     expect(diagnosis?.causes).toMatchObject([{ letterId: letters[0]?.id }]);
     expect((await viewer().subjects.diagnosis({ subject: "order-41" })).diagnosis?.status).toBe(

@@ -85,8 +85,7 @@ export const LIST_INSTANCES = `
          (extract(epoch FROM i.started_at) * 1000)::float8 AS "startedAtMs",
          floor(extract(epoch FROM i.life_start) * 1000)::float8 AS "lifeStartMs", ${parentOfRow("i")} AS parent,
          (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version,
-         opening.event AS "startEvent", opening.start, coalesce(opening.senders, '{}') AS "otherSenders",
-         coalesce(opening.own_senders, '{}') AS "ownSenders"
+         opening.event AS "startEvent", opening.start, coalesce(opening.senders, '{}') AS "otherSenders"
   FROM unnest($1::text[]) AS s (subject) CROSS JOIN LATERAL (${instancesOf("s.subject")}) i
   LEFT JOIN LATERAL (
     WITH taken AS MATERIALIZED (
@@ -97,8 +96,7 @@ export const LIST_INSTANCES = `
              'seq', seq::text, 'subject', subject, 'machineId', machine_id, 'causationId', causation_id) END AS start,
            ARRAY(SELECT DISTINCT sent.subject FROM taken sent
                  WHERE began.subject <> i.subject AND sent.subject NOT IN (i.subject, began.subject)
-                   AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS senders,
-           ARRAY(SELECT DISTINCT sent.machine_id FROM taken sent WHERE sent.subject = i.subject AND sent.machine_id IS NOT NULL) AS own_senders
+                   AND (sent.machine_id = began.machine_id OR sent.type = began.type)) AS senders
     FROM taken began WHERE revision = 1 LIMIT 1) opening ON true
   ORDER BY i.started_at, i.machine_id`;
 

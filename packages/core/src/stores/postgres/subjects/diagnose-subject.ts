@@ -133,7 +133,7 @@ async function diagnoseInStory(
   const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
-  const found = diagnose({ ...facts, ...commands, isPartial });
+  const found = diagnose({ ...facts, ...commands, isPartial, readAt: new Date() });
   const instances = await withDisplayStatus(sql, found.instances);
   const own = {
     ...found,

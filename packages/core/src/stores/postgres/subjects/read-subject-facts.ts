@@ -21,6 +21,7 @@ import type {
 } from "../../../operations/diagnosis/subject-facts.ts";
 import type { Story } from "../../../operations/story/story.ts";
 import {
+  arrivalsOf,
   consequencesOf,
   exchangesOf,
   isNamesake,
@@ -172,6 +173,7 @@ export async function readSubjectFacts(
       letterIds,
       namesakes: story.namesakes,
       shared: story.instances.filter(({ relation }) => relation === "shared"),
+      arrivals: arrivalsOf(story),
       exchanges: exchangesOf(story),
       consequences: consequencesOf(story, subject),
     },
@@ -239,6 +241,7 @@ function toInstanceFacts(
     wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
     consumed: instance.consumed ?? undefined,
     tolerated: instance.tolerated ?? undefined,
+    endedBy: instance.endedBy ?? undefined,
     heldBecause: instance.heldBecause ?? undefined,
     isCancelling: (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
     retries: instance.retries?.map((one) => toRetry(one, redactor)),

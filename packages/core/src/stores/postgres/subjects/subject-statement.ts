@@ -63,6 +63,8 @@ const INSTANCES = `
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause", (${TOLERATED}) AS tolerated,
          EXISTS (${FOLLOW_UPS}) AS "isFollowing",
+         (SELECT json_build_object('kind', h.cause_kind, 'event', h.event) ${STEPS}
+          AND i.status = 'done' AND h.revision = i.revision ORDER BY h.at DESC LIMIT 1) AS "endedBy",
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
