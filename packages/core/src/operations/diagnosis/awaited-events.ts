@@ -64,18 +64,23 @@ export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: 
 }
 
 /**
- * {@link awaitedEvents}, with those that look like a cancellation last: an event that ends the instance at once, above all
- * if other states take it too.
+ * {@link awaitedEvents}, in this order: those that lead on, those that end the instance at once, those that make it start over
+ * or stay, and those that end it from other states too, as a cancellation does.
  */
 export function progressFirst(chart: Chart, states: readonly string[], wanted?: string): string[] {
   const graph = graphOf(chart);
   const isEnd = (path: string): boolean =>
     graph.states.some((one) => one.path === path && one.kind === "final" && one.parent === "");
+  const initial = initialStatesOf(chart);
+  const hasBegun = states.some((state) => !initial.includes(state));
+  const isBack = (path: string): boolean => [...initial, ...states].includes(path);
   const rankOf = (event: string): number => {
     const all = graph.transitions.filter((one) => one.event === event);
     const endsAtOnce = all.every(({ to }) => to.some(isEnd));
     const isGeneral = all.some(({ from }) => !states.includes(from));
-    return endsAtOnce ? 1 + Number(isGeneral) : 0;
+    if (endsAtOnce) return isGeneral ? 3 : 1;
+    const own = all.filter(({ from }) => states.includes(from));
+    return hasBegun && own.length > 0 && own.every(({ to }) => to.every(isBack)) ? 2 : 0;
   };
   return awaitedEvents(chart, states, wanted).sort((one, other) => rankOf(one) - rankOf(other));
 }

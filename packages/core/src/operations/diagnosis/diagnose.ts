@@ -106,14 +106,24 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
   const { consequences } = story;
   const isStarted = (one: Pick<LetterFacts, "machineId" | "subject">): boolean =>
     consequences.started.some(({ subject }) => subject === one.subject) && !isByChance(facts, one);
-  // An instance that waits for another adds nothing to the cause in that one.
-  const found = facts.instances
-    .filter(isStarted)
+  const isServing = (one: InstanceFacts): boolean =>
+    story.shared.some(isAt(one)) &&
+    story.arrivals.some(
+      (to) => isAt(one)(to) && one.calls.some(({ causeId }) => causeId === to.id),
+    );
+  const all = facts.instances
+    .filter((one) => isStarted(one) || isServing(one))
     .flatMap((one) => [
       ...causesOf(facts, one).filter(({ status }) => status === "blocked" || !isIdle(facts, one)),
       ...lettersBelow(facts, one),
-    ])
-    .filter(({ links }) => links[0]?.kind !== "awaits-event");
+    ]);
+  // An instance may only be listening, so its wait counts only if it leads to one of the others, or to a shared instance's failure.
+  const isDirect = ({ links }: FoundCause): boolean => links[0]?.kind !== "awaits-event";
+  const found = all.filter(
+    (cause) =>
+      all.some((one) => one.root === cause.root && isDirect(one)) ||
+      (["blocked", "retrying"].includes(cause.status) && story.shared.some(isAt(cause.at))),
+  );
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
   const isConsequence = (letter: LetterFacts): boolean =>
     story.letterIds.has(letter.id) &&

@@ -53,7 +53,7 @@ export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedC
     causes.push(...found.causes);
     for (const next of found.producers) {
       const key = JSON.stringify([next.machineId, next.subject, next.wanted]);
-      if (seen.has(key) || next.instance === instance) continue;
+      if (seen.has(key) || next.links.some(({ at }) => isAt(at)(next))) continue;
       seen.add(key);
       queue.push(next);
     }

@@ -112,6 +112,8 @@ export interface CallFacts {
   readonly isDead: boolean;
   readonly attempts: number;
   readonly error: string | undefined;
+  /** The id of the event that led to it. */
+  readonly causeId?: string | undefined;
   /** Set if any attempt may have taken effect, whatever the last error says. */
   readonly isInDoubt?: boolean | undefined;
   /** Set until a worker starts its first attempt. */

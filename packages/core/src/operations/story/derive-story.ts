@@ -50,8 +50,9 @@ export async function deriveStory(
     ...withSubject(story),
     machineId: machineOf(story.subject),
     startedBy: startedBy && subjectOf(startedBy),
+    startedByMachineId: startedBy && machineOf(startedBy),
     subjects,
-    namesakes: source.listNamesakes(new Set([...story.subjects.keys(), asked, startedBy ?? asked])),
+    namesakes: source.listNamesakes(new Set([...story.subjects.keys(), asked])),
     envelopes: story.envelopes.map((one) => ({
       ...withSubject(one),
       consumers: one.consumers.map(withSubject),

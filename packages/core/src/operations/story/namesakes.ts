@@ -18,7 +18,9 @@ export function groupNamesakes(
   let groups: readonly (readonly StoredInstance[])[] = [];
   for (const instance of instances) {
     const joined = groups.filter((group) =>
-      group.some((one) => areRecordedTogether(one, instance) || sharesIds(one, instance, routes)),
+      group.some(
+        (one) => areRecordedTogether(one, instance, routes) || sharesIds(one, instance, routes),
+      ),
     );
     const merged = instances.filter((one) => one === instance || joined.flat().includes(one));
     const others = groups.filter((group) => !joined.slice(1).includes(group));
@@ -30,11 +32,15 @@ export function groupNamesakes(
 }
 
 /** Whether one has started the other, or the same instance has started both. That can be chance for a shared instance. */
-function areRecordedTogether(one: StoredInstance, other: StoredInstance): boolean {
+function areRecordedTogether(
+  one: StoredInstance,
+  other: StoredInstance,
+  routes: readonly StoryRoute[],
+): boolean {
   if ([one, other].some(({ takesStartAgain, start }) => takesStartAgain && start?.machineId))
     return false;
   if (one.isLongLived || other.isLongLived) return false;
-  if (hasStarted(one, other) || hasStarted(other, one)) return true;
+  if (hasStarted(one, other, routes) || hasStarted(other, one, routes)) return true;
   const [first, second] = [one.start, other.start];
   if (first === null || second === null) return false;
   return first.machineId === null
@@ -42,8 +48,17 @@ function areRecordedTogether(one: StoredInstance, other: StoredInstance): boolea
     : first.machineId === second.machineId && first.subject === second.subject;
 }
 
-function hasStarted({ machineId, subject }: StoredInstance, { start }: StoredInstance): boolean {
-  return start?.machineId === machineId && start.subject === subject;
+/** A start by `keyFrom` does not count: import 41 may start the orders 40 to 49. The story still finds what it has started. */
+function hasStarted(
+  { machineId, subject, publishes }: StoredInstance,
+  started: StoredInstance,
+  routes: readonly StoryRoute[],
+): boolean {
+  const isKeyed = routes.some(
+    (to) =>
+      to.machineId === started.machineId && to.keyFrom !== null && publishes.includes(to.type),
+  );
+  return !isKeyed && started.start?.machineId === machineId && started.start.subject === subject;
 }
 
 /** Whether the routes show that two machines use the same ids. */

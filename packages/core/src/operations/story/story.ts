@@ -47,6 +47,8 @@ export interface Story {
   readonly subject: string;
   /** The subject that started this one, but has a story of its own, such as a batch. */
   readonly startedBy: string | undefined;
+  /** The machine that distinguishes `startedBy` from other things with the same number; absent if it is no number. */
+  readonly startedByMachineId?: string | undefined;
   /** The correlation id of its first instance. */
   readonly correlationId: string | undefined;
   /** Whether it began that conversation, and shares it with no subject of its kind. */

@@ -159,6 +159,8 @@ async function diagnoseInStory(
 function originOf(story: Story, facts: Pick<SubjectFacts, "subject" | "instances">) {
   const subject = story.subject === facts.subject ? story.startedBy : story.subject;
   if (subject === undefined) return undefined;
+  if (story.subject === facts.subject && story.startedByMachineId !== undefined)
+    return { subject, machineId: story.startedByMachineId };
   const first = facts.instances.find((one) => one.subject === subject && !isNamesake(story, one));
   return { subject, machineId: first?.machineId };
 }

@@ -113,7 +113,11 @@ export async function readSubjectFacts(
     const own = row.instances.find((one) => one.machineId === machineId && one.subject === subject);
     return own && versions.get(own.chartId)?.chart;
   };
-  for (const { child } of children) whole.add(child.subject);
+  const isByChance = (at: Position): boolean => {
+    const parent = children.find(({ child }) => isAt(child)(at))?.parent;
+    return parent === undefined ? isNamesake(story, at) : isByChance(parent);
+  };
+  for (const { child } of children) if (!isByChance(child)) whole.add(child.subject);
   const letterIds = new Set([
     ...scope.letterIds,
     ...row.letters
@@ -156,7 +160,8 @@ export async function readSubjectFacts(
     const parent = children.find(({ child }) => isAt(child)(instance))?.parent;
     const isOwn =
       instance.subject === subject ||
-      (parent === undefined && instance.subject !== story.startedBy);
+      (parent === undefined &&
+        (instance.subject !== story.startedBy || story.subjects.has(instance.subject)));
     const isInvoked = parent !== undefined && !isSaga(parent);
     const family = letters.filter((letter) => isWithin(letter.subject, instance.subject));
     const isFollowing = row.instances.some(

@@ -40,6 +40,7 @@ const TOLERATED = `
 
 const CALLS = `
   SELECT e.id::text, e.ref, e.src, e.status = 'dead' AS "isDead", e.attempts, e.deaths, e.errors, e.items, ${childOfCall("e")} AS child,
+         e.cause_event_id AS "causeId",
          ${PENDING_STATE} AS pending, e.attempts + e.deaths = 0 AND e.started_at IS NULL AND e.leased_until IS NULL AS "isUnsent",
          CASE WHEN e.errors::text <> '[]' OR e.last_lookup ? 'error' THEN sagascope.whole(e.call) END AS call, ${STOP_OF_CHILD} AS "childStop",
          CASE WHEN ${CALL_IS_LIMITED} AND e.status = 'pending' AND greatest(e.due_at, e.leased_until) <= clock_timestamp()
