@@ -69,13 +69,18 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
   const sources = own.map(({ instance }) => instance);
-  const all = [
+  const direct = [
     ...causes,
     ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
     ...own.flatMap(({ below }) => below),
     ...(own.length > 0 ? [] : queued(facts, subject)),
   ];
-  all.push(...causesElsewhere(inquiry, all));
+  // An instance whose number may be equal by chance is reported as it would be under another one.
+  const byChance = own.flatMap(({ instance, found, below }) =>
+    facts.story?.coincident?.some(isAt(instance)) ? [...found, ...below] : [],
+  );
+  const certain = direct.filter((cause) => !byChance.includes(cause));
+  const all = [...certain, ...causesElsewhere(inquiry, certain), ...byChance];
   return {
     diagnosis:
       all.length === 0
@@ -112,7 +117,7 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
       (to) => isAt(one)(to) && one.calls.some(({ causeId }) => causeId === to.id),
     );
   const all = facts.instances
-    .filter((one) => isStarted(one) || isServing(one))
+    .filter((one) => isStarted(one) || isServing(one) || story.coincident?.some(isAt(one)))
     .flatMap((one) => [
       ...causesOf(facts, one).filter(({ status }) => status === "blocked" || !isIdle(facts, one)),
       ...lettersBelow(facts, one),

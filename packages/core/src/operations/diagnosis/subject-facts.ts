@@ -217,6 +217,7 @@ export interface SubjectFacts {
     readonly subjects: readonly string[];
     readonly letterIds: ReadonlySet<string>;
     readonly namesakes: readonly Position[];
+    readonly coincident?: readonly Position[] | undefined;
     /** The instances that also serve other stories. */
     readonly shared: readonly Position[];
     readonly arrivals: readonly Arrival[];

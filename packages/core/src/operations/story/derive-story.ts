@@ -53,6 +53,10 @@ export async function deriveStory(
     startedByMachineId: startedBy && machineOf(startedBy),
     subjects,
     namesakes: source.listNamesakes(new Set([...story.subjects.keys(), asked])),
+    coincident: story.instances
+      .filter((one) => one.relation !== "shared" && one.subject !== asked)
+      .map(withSubject)
+      .filter((one) => one.subject === subject),
     envelopes: story.envelopes.map((one) => ({
       ...withSubject(one),
       consumers: one.consumers.map(withSubject),

@@ -66,6 +66,8 @@ export interface Story {
    * of order 42. A shared instance is also in `instances`.
    */
   readonly namesakes: readonly Position[];
+  /** Its instances that have the number which was asked for, although no route or start shows that they share their ids. */
+  readonly coincident?: readonly Position[];
   /** In recorded order. */
   readonly envelopes: readonly StoryEnvelope[];
   /** Oldest first. */

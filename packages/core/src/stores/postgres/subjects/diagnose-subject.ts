@@ -84,6 +84,14 @@ export async function diagnoseSubject(
     const own = await readStory(sql, subject, namesake.machineId);
     reports.push(await diagnoseInStory(sql, subject, own, isPartial));
   }
+  // A batch may have started an order with its own number, which has its own story.
+  for (const { machineId: other } of story.coincident ?? []) {
+    const own = await readStory(sql, subject, other);
+    const isKnown = [story, ...reports.map((one) => one.story)].some(
+      (one) => one?.subject === own.subject && one.machineId === own.machineId,
+    );
+    if (!isKnown) reports.push(await diagnoseInStory(sql, subject, own, isPartial));
+  }
   return withChoices(reports, subject) ?? report;
 }
 
