@@ -111,7 +111,7 @@ test("an imported message keeps a limited role's edit through a second failure, 
   const edits = clerk.getByRole("region", { name: "Edits" });
   await expect(edits).toContainText(/clerk@example.com.*two zeros too many/);
   await expect(edits.getByRole("list", { name: "Changes" })).toContainText(/500000.*5000/);
-  await expect(letterPage(clerk).outcome).toContainText("as clerk@example.com edited it");
+  await expect(letterPage(clerk).outcome).toContainText("edited by clerk@example.com is sent");
   await expect(clerk.getByRole("region", { name: "Message" })).toContainText("1 redacted");
   await inspect(clerk, "failed-again");
   await confirmLate(/clerk@example.com has edited it/);
@@ -124,7 +124,7 @@ test("an imported message keeps a limited role's edit through a second failure, 
   await clerk.waitForURL(/replay-jobs/);
   await admin.goto("/replay-jobs");
   const requests = admin.getByRole("region", { name: "Approval requests" });
-  await expect(requests).toContainText("as an operator edited it");
+  await expect(requests).toContainText("edited by an operator is sent");
   await expect(requests).not.toContainText("the original event");
   await inspect(admin, "approval");
   await requests.getByRole("button", { name: "Approve" }).click();

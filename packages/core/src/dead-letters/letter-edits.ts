@@ -17,6 +17,8 @@ export interface StoredEdit {
   readonly actor: string;
   /** For an imported message: the `digest` of the edited body, by which it is recognised when it fails again. */
   readonly body?: string;
+  /** For an imported message: its number of failures before the first edit. A further one shows that an edit has arrived. */
+  readonly occurrences?: number;
   readonly original: MessageVersion;
 }
 

@@ -55,7 +55,7 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
         await inspect(); // check that the queue exists, because an empty or wrong server would make every job look deleted
         return states;
       },
-      async planReplay(given, destination, _marker, { isEdited = false } = {}) {
+      async planReplay(given, destination, _marker, { isEdited = false, original } = {}) {
         const job = identityOf(given);
         const current = destination === queue ? await findFailedJob(keys, job.id) : undefined;
         if (current === undefined || identityOf(current.message).timestamp !== job.timestamp)
@@ -63,8 +63,9 @@ export function bullMqDeadLetters(options: BullMqDeadLetterOptions): DeadLetterA
         if (isEdited && bodyJson(given.body) === undefined)
           throw new BrokerRefusedError(NAME, "a job's data must be JSON");
         const isChanged = Buffer.compare(current.message.body, given.body) !== 0;
+        const isOriginal = original && Buffer.compare(original.body, given.body) === 0;
         const change = isEdited
-          ? "the edit replaces the job's data in Redis"
+          ? `the ${isOriginal ? "original" : "edit"} replaces the job's data in Redis`
           : "the job's data has changed since it was imported";
         const data = isEdited ? Buffer.from(given.body).toString() : undefined;
         // A paused queue's workers stay connected.

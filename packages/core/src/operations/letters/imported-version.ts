@@ -86,10 +86,11 @@ export function importedVersion(
     edit && unstoredEdit && recovered
       ? { ...withOriginal(letter), edit: { ...edit, actor: unstoredEdit.actor } }
       : letter;
+  const occurrences = letter.edit?.occurrences ?? letter.occurrences;
   const settlement = storeVersion(
     letter,
     sealedVersion(capture, letter, version),
-    edit && { ...edit, body: digest(message.body) },
+    edit && { ...edit, body: digest(message.body), occurrences },
   );
   return { ...version, findings: editFindings(command, known), settlements: [settlement] };
 }

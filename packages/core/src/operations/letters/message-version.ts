@@ -37,18 +37,30 @@ export async function checkVersion(
   { target: { seen }, parameters: { jobId }, dryRun }: CommandRecord,
   { edit, editedAt }: LetterRecord,
 ): Promise<CheckedTarget> {
-  const refuse = (why: string) => [finding("Target", "refusal", why)];
   if (typeof jobId === "string") {
     const selectedAt = editedAt && (await commands.findSelectionTime?.(jobId));
     const isOutdated = editedAt && selectedAt && editedAt > selectedAt;
     const why = "the message was edited after it was selected: select it again";
-    return { findings: isOutdated ? refuse(why) : [] };
+    return { findings: isOutdated ? [finding("Target", "refusal", why)] : [] };
   }
   const state = versionNameOf(edit);
-  const isOutdated = seen?.state.startsWith(VERSION_PREFIX) && seen.state !== state;
-  const change = edit ? `${edit.actor} has edited it` : "its edit was discarded";
-  const why = `the message has changed since this action was offered (${change}): look at the dead letter again`;
-  return { findings: isOutdated ? refuse(why) : [], seen: dryRun ? { state } : undefined };
+  const findings = seen === undefined || seen.state === state ? [] : mismatchOf(seen.state, edit);
+  return { findings, seen: dryRun ? { state } : undefined };
+}
+
+/** A saga's state, which comes with the actions that are offered for one of its steps. */
+const SAGA_STATE = /\.[0-9a-f]{8}$/;
+
+function mismatchOf(state: string, edit: StoredEdit | undefined): readonly Finding[] {
+  if (state.startsWith(VERSION_PREFIX)) {
+    const change = edit ? `${edit.actor} has edited it` : "its edit was discarded";
+    const why = `the message has changed since this action was offered (${change}): look at the dead letter again`;
+    return [finding("Target", "refusal", why)];
+  }
+  if (SAGA_STATE.test(state)) return [];
+  // Releases before 0.9 accepted any state, and without an edit there is only one version to send.
+  const why = `the expected state is not a version of this message: pass the dry run's 'seen.state', which is now '${versionNameOf(edit)}'`;
+  return [finding("Target", edit ? "refusal" : "warning", why)];
 }
 
 /**
@@ -66,8 +78,8 @@ export function editFindings(command: CommandRecord, letter: LetterRecord): read
   if (letter.unstoredEdit === undefined)
     return warn(
       command.parameters.edit === undefined
-        ? `the message is sent as ${actor} edited it, not as the original`
-        : `the edit is applied to the message as ${actor} edited it, not to the original`,
+        ? `the message edited by ${actor} is sent instead of the original`
+        : `the edit is applied to the message edited by ${actor}, not to the original`,
     );
   const advice =
     letter.source === "external"
@@ -76,6 +88,33 @@ export function editFindings(command: CommandRecord, letter: LetterRecord): read
   const lost = `an edit by ${actor} on an earlier release cannot be recovered, and is not sent: ${advice}`;
   // Nobody reads the warning of one item in a job.
   return isJob ? [finding("Edit", "refusal", lost)] : warn(lost);
+}
+
+/** The resolution of a dead letter whose edited event was processed. */
+export const REPLAYED_EDITED = "replayed edited";
+
+/**
+ * A refusal if a replay would send another version of a message whose edit has, or may have, taken effect. The consumer would
+ * then apply both.
+ */
+export function secondVersionFindings(
+  command: CommandRecord,
+  { edit, unstoredEdit, resolvedAt, resolution, source }: LetterRecord,
+): readonly Finding[] {
+  const isProcessed = resolution === REPLAYED_EDITED;
+  const hasEdit = isProcessed || (edit ?? unstoredEdit) !== undefined;
+  // An earlier release did not store its edit, so even a plain replay sends the original.
+  const isOtherVersion = choosesVersion(command) || (isProcessed && edit === undefined);
+  if (resolvedAt === undefined || !hasEdit || !isOtherVersion) return [];
+  const isSent = source === "external" && resolution === "replayed";
+  const earlier = isProcessed
+    ? "the edited event was already processed"
+    : isSent
+      ? "the edited message was already sent"
+      : "the dead letter was resolved after an edit, which may have been processed";
+  const version = command.parameters.edit === undefined ? "the original" : "this edit";
+  const why = `${earlier}, and ${version} would be processed in addition: force the replay only if both should take effect`;
+  return [finding("Edit", "forcible", why)];
 }
 
 /** The edits of a dead letter after one more. */

@@ -18,6 +18,8 @@ import {
   choosesVersion,
   EDIT_IS_STORED,
   editFindings,
+  REPLAYED_EDITED,
+  secondVersionFindings,
   storeVersion,
   withChosenVersion,
   withFurtherEdit,
@@ -59,9 +61,12 @@ const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
  */
 export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay): Proposal {
   const { command, letter, original, decoded, target } = replay;
+  const second = secondVersionFindings(command, letter);
+  // With a receipt, the replay is a duplicate and changes nothing.
+  const unlessDuplicate = replay.receipt === undefined ? second : [];
   const findings = [
     ...checkReplay(env, { ...replay, letter: withChosenVersion(command, letter) }),
-    ...editFindings(command, letter),
+    ...(second.length > 0 ? unlessDuplicate : editFindings(command, letter)),
     ...(replay.edit?.warnings ?? []).map((warning) => finding("Request", "warning", warning)),
   ];
   if (original.kind === "none" || !decoded || target.kind === "none") return { findings };
@@ -136,11 +141,14 @@ function performStep(
       : { edit: JSON.parse(JSON.stringify(report.edit)), ...EDIT_IS_STORED }),
   };
   const events = [...recordOf(replay, report), ...(commit?.events ?? [])];
-  const settlements = [...(commit?.settlements ?? []), ...versionToStore(env, replay)];
+  // If both versions have taken effect, the dead letter keeps showing the edit.
+  const keepsEdit = isResolved && secondVersionFindings(replay.command, replay.letter).length > 0;
+  const version = keepsEdit ? [] : versionToStore(env, replay);
+  const settlements = [...(commit?.settlements ?? []), ...version];
   const deadLetters = (commit?.deadLetters ?? []).map((one) => asOccurrence(replay, one));
   return {
     resolves: isResolved
-      ? { resolution: isEdited(replay) ? "replayed edited" : "replayed" }
+      ? { resolution: isEdited(replay) ? REPLAYED_EDITED : "replayed" }
       : undefined,
     writes: { ...commit, events, settlements, deadLetters, audit: [] },
     audit: { detail },

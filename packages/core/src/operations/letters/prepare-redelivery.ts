@@ -93,7 +93,8 @@ export async function prepareRedelivery(
   const isRewritten = !hasBody(original, version.message.body);
   const planned = await plan(version.message, isRewritten || !hasBody(stored, original.body));
   const { sourceBody: body } = planned;
-  const isChanged = body && ![original, stored, version.message].some((one) => hasBody(one, body));
+  const expected = [stored, version.message, ...(hasEditArrived(letter) ? [] : [original])];
+  const isChanged = body && !expected.some((one) => hasBody(one, body));
   if (isChanged && !choosesVersion(command)) {
     const message = { ...stored, body };
     const changed = sealedVersion(env.capture, letter, { origin, original, message });
@@ -114,6 +115,12 @@ export async function prepareRedelivery(
     settlements: version.settlements,
     changes: edited?.changes,
   };
+}
+
+/** After a send that was not confirmed, the source may still hold the original without any other tool's doing. */
+function hasEditArrived({ edit, occurrences, resolution }: LetterRecord): boolean {
+  if (edit === undefined) return false;
+  return resolution === "replayed" || occurrences > (edit.occurrences ?? occurrences);
 }
 
 function hasBody(message: RawMessage, body: Uint8Array): boolean {

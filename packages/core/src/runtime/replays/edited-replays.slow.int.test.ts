@@ -184,7 +184,7 @@ describe.for([
     const { id, root, replay, receive, sql } = ops;
     expect(await receive(() => replay(id, setting(root, "cents", 5_000)))).toEqual(CORRECTED);
     expect((await replay(id, { dryRun: true })).warnings).toContainEqual(
-      expect.stringContaining("as ada edited it"),
+      expect.stringContaining("the message edited by ada is sent instead of the original"),
     );
     expect(await receive(() => replay(id))).toEqual(CORRECTED);
     const second = { ...setting(root, "password", "new secret"), actor: "bo", reason: "rotated" };
@@ -214,7 +214,7 @@ describe.for([
     await receive(async () => {
       const dryRun = await replayAll(ops, { dryRun: true });
       expect((await summarizeDryRun(sql, dryRun.id)).warnings).toContainEqual({
-        text: expect.stringContaining("as an operator edited it"),
+        text: expect.stringContaining("edited by an operator is sent"),
         count: 1,
       });
     }, true);
@@ -260,6 +260,63 @@ describe.for([
     expect(await receive(() => replay(id, { original: true }))).toEqual(PAYOUT);
     expect(await receive(() => replayAll(ops), true)).toEqual(PAYOUT);
   });
+});
+
+describe.for([
+  ["an event", machineConsumer, "the edited event was already processed"],
+  ["an imported message", importedConsumer, "the edited message was already sent"],
+] as const)("after an edited replay of %s has succeeded", ([, startConsumer, refusal]) => {
+  it.concurrent("the original is sent only if it is forced", async (context) => {
+    const ops = await startConsumer(context);
+    const { id, root, replay, receive, sql, project } = ops;
+    const selection = await freezeSelection(sql, { project, filter: {}, actor: "bo" });
+    await receive(() => replay(id, setting(root, "cents", 42)), true);
+
+    expect((await replay(id, { original: true, dryRun: true })).refusals.join()).toContain(refusal);
+    const again = setting(root, "cents", 43);
+    for (const request of [{ original: true }, again, { ...again, original: true }])
+      expect(await receive(() => replay(id, request), true)).toBeUndefined();
+    const job = { selectionId: selection.id, hash: selection.hash, actor: "bo", reason: "all" };
+    const runJob = async () =>
+      replayJobEnd(sql, await startReplayJob(sql, { ...job, dryRun: false, force: true }));
+    expect(await receive(runJob, true)).toBeUndefined();
+    expect((await findShownLetter(sql, id))?.edits).toHaveLength(1);
+
+    const forced = { original: true, force: true };
+    expect((await replay(id, { ...forced, dryRun: true })).warnings.join()).toContain(refusal);
+    expect(await receive(() => replay(id, forced), true)).toEqual(PAYOUT);
+  });
+});
+
+describe("an event whose edit was processed", () => {
+  it.concurrent("keeps the edit after a forced replay of the original", async (context) => {
+    const { id, root, replay, receive, sql } = await machineConsumer(context);
+    await receive(() => replay(id, setting(root, "cents", 42)), true);
+    await replay(id, { original: true, force: true });
+    expect((await findShownLetter(sql, id))?.edits).toHaveLength(1);
+    for (const original of [true, false])
+      expect((await replay(id, { original })).outcome).toBe("duplicate");
+  });
+
+  it.concurrent("is not replayed as the original if an earlier release made the edit", async (context) => {
+    const { id, root, replay, receive } = await machineConsumer(context);
+    await receive(() => replay(id, setting(root, "cents", 42)), true);
+    await forgetEdit(id);
+    expect((await replay(id)).refusals).toEqual([expect.stringContaining("already processed")]);
+  });
+});
+
+it("a state that names no version is a warning, and a refusal once there is an edit", async (context) => {
+  const { id, root, replay, receive } = await machineConsumer(context);
+  const target = { letterId: id, seen: { state: "original" } };
+  expect(await replay(id, { target, dryRun: true })).toMatchObject({
+    refusals: [],
+    warnings: [expect.stringContaining("'message.original'")],
+  });
+  await receive(() => replay(id, setting(root, "cents", 42)));
+  expect((await replay(id, { target })).refusals).toEqual([
+    expect.stringContaining("not a version of this message"),
+  ]);
 });
 
 describe("an imported message", () => {
