@@ -187,6 +187,8 @@ export interface Redelivery {
    */
   readonly consumers?: number;
   readonly warnings: readonly string[];
+  /** Why a bulk job's canary can pass without being processed. Only a dry run shows it. */
+  readonly canaryWarning?: string;
   /** The body that the queue holds now, for systems where another tool can change a failed message in place. */
   readonly sourceBody?: Uint8Array;
   /** Exactly what `send` sends. */

@@ -1,6 +1,8 @@
 import type { TestContext } from "vitest";
+import type { ReplayReport } from "../../operations/letters/replay-report.ts";
 import type { JobSettings } from "../../ports/replay-jobs.ts";
 import { defineProject } from "../../projects/define-project.ts";
+import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { changeReplayJob } from "../../stores/postgres/replay-jobs/change-job.ts";
 import { freezeSelection } from "../../stores/postgres/replay-jobs/freeze-selection.ts";
@@ -62,6 +64,8 @@ export async function openBench(database: TestDatabase, context: TestContext, st
     ops,
     service,
     recover: consumers.recover,
+    /** Let `payer` receive messages, but finish none until `release`. */
+    hang: consumers.hang,
     release: consumers.release,
     handledSoFar: consumers.handled,
     async deadLetters(count: number) {
@@ -89,6 +93,11 @@ export async function openBench(database: TestDatabase, context: TestContext, st
       const root = service.declared.deadLetterSources ? "/body" : "/data";
       return ops.act(id, false, "replay", [{ op: "replace", path: `${root}/cents`, value: cents }]);
     },
+    async dryRunOriginal(letterId: string) {
+      const request = { project, kind: "replay", target: { letterId }, original: true } as const;
+      const id = await requestCommand(sql, { ...request, dryRun: true, actor: "test" });
+      return (await awaitCommand(sql, id, { timeoutMs: 20_000 }))?.result as ReplayReport;
+    },
     async replayOriginal(letterId: string) {
       const request = { project, kind: "replay", target: { letterId }, original: true } as const;
       await requestCommand(sql, { ...request, dryRun: false, actor: "test", reason: "fixed" });
@@ -107,6 +116,7 @@ export async function openBench(database: TestDatabase, context: TestContext, st
 /** Consumers that record what they handle. Messages whose id starts with `signal` only synchronise the test. */
 function recordingConsumers() {
   let isDown = true;
+  let isHung = false;
   let handled: Record<string, unknown[]> = {};
   const seen = new Set<string>();
   let release = (): void => undefined;
@@ -121,7 +131,7 @@ function recordingConsumers() {
     async handle(name: string, body: unknown) {
       const id = idOf(body);
       seen.add(`${name} ${id}`);
-      if (id === "signal-hold" && name === "payer") await released;
+      if ((isHung || id === "signal-hold") && name === "payer") await released;
       if (fails(name, body)) return false;
       if (!id.startsWith("signal")) handled[name] = [...(handled[name] ?? []), body];
       return true;
@@ -130,6 +140,9 @@ function recordingConsumers() {
     handled: () => handled,
     forget() {
       handled = {};
+    },
+    hang() {
+      isHung = true;
     },
     recover() {
       isDown = false;

@@ -21,7 +21,7 @@ import { eventually } from "../../testing/fixtures/postgres/test-engine.ts";
 import { CANARY, openBench, payout, type ReplayBench, type StartService } from "./replay-bench.ts";
 
 /** Why a consumer that no longer fails still cannot process a canary. */
-type Obstacle = "stopped" | "paused" | "busy";
+type Obstacle = "stopped" | "paused" | "busy" | "hung";
 
 interface Differences {
   /** Whether an operator can edit the message, and whether another tool can change it where it is kept. */
@@ -34,7 +34,7 @@ interface Differences {
   readonly detects: readonly Obstacle[] | "nothing";
 }
 
-const BACKLOG: readonly Obstacle[] = ["stopped", "busy"];
+const BACKLOG: readonly Obstacle[] = ["stopped", "busy", "hung"];
 
 /** Every intended difference between the sources. */
 // biome-ignore format: a table
@@ -43,7 +43,7 @@ const DIFFERENCES = {
   "a relay":                { changedBy: [],                   whenGone: "copy",              reaches: "payer",        detects: [] },
   "an outbox table":        { changedBy: ["operator", "tool"], whenGone: "copy",              reaches: "payer",        detects: BACKLOG },
   BullMQ:                   { changedBy: ["operator", "tool"], whenGone: /does not exist/,    reaches: "payer",        detects: [...BACKLOG, "paused"] },
-  RabbitMQ:                 { changedBy: ["operator"],         whenGone: /EasyNetQ's report/, reaches: "payer",        detects: BACKLOG },
+  RabbitMQ:                 { changedBy: ["operator"],         whenGone: /EasyNetQ's report/, reaches: "payer",        detects: ["stopped", "busy"] },
   SQS:                      { changedBy: ["operator"],         whenGone: /Lambda's record/,   reaches: "payer",        detects: BACKLOG },
   NATS:                     { changedBy: ["operator"],         whenGone: /only .* advisory/,  reaches: "all",          detects: BACKLOG },
   "NATS, a sourced stream": { changedBy: ["operator"],         whenGone: /only .* advisory/,  reaches: "all",          detects: BACKLOG },
@@ -131,6 +131,8 @@ function keepsLaterChanges(test: Test, { changedBy }: Differences): void {
       await bench.replayEdited(id, corrected.cents);
       await bench.ops.letters(1, 2);
       bench.recover();
+      const { warnings } = await bench.dryRunOriginal(id);
+      bench.expect(warnings.join()).not.toContain("the edit replaces");
       await bench.replayOriginal(id);
       bench.expect((await bench.handled(1)).payer).toEqual([payout(0)]);
     });
@@ -143,6 +145,17 @@ function keepsLaterChanges(test: Test, { changedBy }: Differences): void {
       bench.expect((await bench.ops.act(id, true)).warnings.join()).toContain("changed");
       await bench.ops.act(id);
       bench.expect((await bench.handled(1)).payer).toEqual([corrected]);
+    });
+
+  if (changedBy.includes("tool"))
+    test("sends the original if another tool has restored it after a failed edit, and says so", async (bench) => {
+      const [id] = await bench.deadLetters(1);
+      await bench.replayEdited(id, corrected.cents);
+      await bench.ops.letters(1, 2);
+      await bench.service.change?.(payout(0));
+      bench.recover();
+      bench.expect((await bench.ops.act(id)).warnings.join()).toContain("changed at its source");
+      bench.expect((await bench.handled(1)).payer).toEqual([payout(0)]);
     });
 }
 
@@ -161,7 +174,7 @@ function sendsOnlyTheMessage(test: Test, { whenGone }: Differences): void {
 }
 
 function namesReceivers(test: Test, { reaches }: Differences): void {
-  test("names in the dry run everyone who then gets the message, or says that it cannot tell", async (bench) => {
+  test("names in the dry run everyone who then gets the message, or says that it cannot determine that", async (bench) => {
     const { expect, ops, service } = bench;
     const [id] = await bench.deadLetters(1);
     bench.recover();
@@ -177,7 +190,7 @@ function namesReceivers(test: Test, { reaches }: Differences): void {
     const receivers = Object.keys(await bench.handled(1)).sort();
     expect(receivers).toEqual(reaches === "payer" ? ["payer"] : [...service.consumers].sort());
     expect(said).toContain(service.destination);
-    if (reaches === "all, unnamed") expect(said).toMatch(/cannot tell which groups/);
+    if (reaches === "all, unnamed") expect(said).toMatch(/cannot determine which groups/);
     else for (const name of receivers) expect(said).toContain(name);
     expect(said).not.toMatch(/no consumer is active|no longer reads/);
   });
@@ -207,19 +220,28 @@ function provesTheCanary(test: Test, { detects }: Differences): void {
     return;
   }
 
+  if (detects.length > 0 && !detects.includes("hung"))
+    test("warns in the dry run that a canary can pass while the consumer is hung", async (bench) => {
+      const [id] = await bench.deadLetters(1);
+      bench.expect((await bench.ops.act(id, true)).warnings.join()).toMatch(/canary can pass/);
+    });
+
   for (const obstacle of detects)
     test(`does not pass a canary while the consumer is ${obstacle}`, async (bench) => {
       const { expect, service } = bench;
       await bench.deadLetters(COUNT);
       bench.recover();
-      await { stopped: service.stop, paused: service.pause, busy: bench.occupy }[obstacle]?.();
+      const { stop: stopped, pause: paused } = service;
+      await { stopped, paused, busy: bench.occupy, hung: bench.hang }[obstacle]?.();
+      // A hung consumer holds the whole canary, so that none of it waits at the broker.
+      const canary = obstacle === "hung" ? 1 : CANARY;
 
-      const job = await bench.replayAll();
+      const job = await bench.replayAll({ canary });
 
       expect(bench.handledSoFar().payer).toBeUndefined();
-      expect(job).toMatchObject({ state: "paused", waiting: COUNT - CANARY });
+      expect(job).toMatchObject({ state: "paused", waiting: COUNT - canary });
       expect(job.why).toMatch(/no consumer was active|may not have been processed/);
-      if (obstacle !== "busy") return;
+      if (obstacle !== "busy" && obstacle !== "hung") return;
       bench.release();
       await bench.resume(job.id);
       await eventually("every payout", async () => bench.handledSoFar().payer?.length === COUNT);

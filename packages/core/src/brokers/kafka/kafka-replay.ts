@@ -101,7 +101,7 @@ async function planReplay(
       }),
     }),
     warnings: [
-      "Kafka cannot address one consumer: every group on the topic gets it again, and the dry run cannot tell which groups those are",
+      "Kafka cannot address one consumer: every group on the topic gets it again, and the dry run cannot determine which groups those are",
       "the record gets a new timestamp, which matters to a consumer that windows or routes by time",
       ...(isTombstone
         ? ["the record is a tombstone: on a compacted topic, it deletes its key"]

@@ -112,8 +112,8 @@ describe.skipIf(!(await hasProgram("nats-server")))("a NATS dead-letter source",
   });
 
   it.for([
-    ["unlisted", "cannot tell which other streams take it"],
-    ["confined", "cannot tell which consumers of 'COPY' get it"],
+    ["unlisted", "cannot determine which other streams take it"],
+    ["confined", "cannot determine which consumers of 'COPY' get it"],
   ] as const)(
     "still replays as user %s, and says what it may not see",
     async ([user, warning], context) => {

@@ -80,22 +80,22 @@ export function audienceWarnings(audience: Audience): readonly string[] {
   const quoted = (names: readonly string[]) => names.map((name) => `'${name}'`);
   const [including = ""] = about(namesOf(true), (list) => `, including ${list}`);
   return [
-    `NATS cannot address one consumer: every subscriber of the subject gets it again${including}; the dry run cannot tell which core NATS subscribers, or other accounts and domains, get it`,
+    `NATS cannot address one consumer: every subscriber of the subject gets it again${including}; the dry run cannot determine which core NATS subscribers, or other accounts and domains, get it`,
     ...about(quoted(republished), (list) => `it is also republished to ${list}`),
     ...about(
       namesOf(false),
       (list) =>
-        `the dry run cannot tell whether it reaches ${list}, because it cannot follow a source or a subject transform`,
+        `the dry run cannot determine whether it reaches ${list}, because it cannot follow a source or a subject transform`,
     ),
     ...about(
       quoted(hidden),
       (list) =>
-        `the dry run cannot tell which consumers of ${list} get it: that needs permission for $JS.API.CONSUMER.LIST.<stream>`,
+        `the dry run cannot determine which consumers of ${list} get it: that needs permission for $JS.API.CONSUMER.LIST.<stream>`,
     ),
     ...(areStreamsListed
       ? []
       : [
-          "the dry run cannot tell which other streams take it: that needs permission for $JS.API.STREAM.LIST",
+          "the dry run cannot determine which other streams take it: that needs permission for $JS.API.STREAM.LIST",
         ]),
   ];
 }

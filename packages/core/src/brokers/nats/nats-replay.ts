@@ -15,7 +15,7 @@ import { findConsumer } from "./nats-subjects.ts";
  */
 const PUBLISH_DIRECTIVES = /^Nats-(Msg-Id$|Expected-|Rollup$|Batch-|Schedule|Stream-Source$)/i;
 
-/** A replay has been delivered once one of these consumers has reached the sequence number in its stream. */
+/** A replay has been processed once one of these consumers has acknowledged the sequence number in its stream. */
 type Position = readonly {
   readonly stream: string;
   readonly consumer: string;
@@ -41,10 +41,16 @@ export function natsReplays(
     planReplay: (message, subject, marker) => planReplay(parts, message, subject, marker),
     async findUnprocessed(position) {
       const targets = position as Position;
+      let holder: string | undefined;
       for (const { stream, consumer, sequence } of targets) {
         const info = await findConsumer(nats, stream, consumer);
-        if (info !== undefined && info.delivered.stream_seq >= sequence) return undefined;
+        if (info === undefined || info.delivered.stream_seq < sequence) continue;
+        // A message that has used up its deliveries can hold the floor back without being pending.
+        if (info.ack_floor.stream_seq >= sequence || info.num_ack_pending === 0) return undefined;
+        holder ??= consumer;
       }
+      if (holder !== undefined)
+        return `consumer '${holder}' has not acknowledged it, or an earlier message`;
       return `it has not been delivered to consumer ${targets.map(({ consumer }) => `'${consumer}'`).join(" or ")}`;
     },
   };
@@ -69,6 +75,7 @@ async function planReplay(
   const own = found.length === 0 && isForOthers ? receivers : found;
   const isRead = (await Promise.all(own.map(({ info }) => isActive(info)))).includes(true);
   const { message, hasMarker } = await fittedMessage(nats, { stored, stream, subject, marker });
+  const unacknowledging = own.find(({ info }) => info.config.ack_policy === "none");
   let sequence = 0;
   const position = (): Position =>
     own.map(({ info, lastSequence }) => ({
@@ -92,6 +99,9 @@ async function planReplay(
         : []),
       ...own.flatMap(({ info }) => idleWarning(info) ?? []),
     ],
+    canaryWarning:
+      unacknowledging &&
+      `consumer '${unacknowledging.info.name}' does not acknowledge messages, so a bulk job's canary can pass while its handler hangs`,
     message,
     async send() {
       try {

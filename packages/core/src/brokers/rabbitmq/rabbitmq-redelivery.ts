@@ -21,6 +21,9 @@ import { type RabbitClient, type Route, routeToExchange, routeToQueue } from "./
 /** amqplib encodes a message's headers in a buffer of this size. Other clients send larger ones. */
 const HEADERS_BYTES_MAX = 65_536;
 
+const UNACKNOWLEDGED =
+  "AMQP does not report unacknowledged messages, so a bulk job's canary can pass while a consumer holds it without processing it";
+
 /** A source's connections, its account and its dead-letter queue. */
 export interface RabbitSender extends RabbitClient {
   readonly user: string;
@@ -80,7 +83,13 @@ export async function planRabbitReplay(
     ? ["the message records no routing key, so it is sent with the queue's name as its key"]
     : [];
   const sent = sending(sender, { ...route, warnings: [...unknown, ...route.warnings] }, message);
-  return { destination: `queue '${destination}'`, consumers, position: () => destination, ...sent };
+  return {
+    destination: `queue '${destination}'`,
+    consumers,
+    position: () => destination,
+    canaryWarning: UNACKNOWLEDGED,
+    ...sent,
+  };
 }
 
 /** AMQP cannot locate a message, so only an empty queue proves that a replay has been delivered. */

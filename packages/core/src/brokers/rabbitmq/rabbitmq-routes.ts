@@ -89,7 +89,7 @@ export async function routeToExchange(
   const bound = `bound to exchange '${exchange}' for the routing key '${routingKey}'`;
   return {
     warnings: [
-      `the message names no queue, so every queue ${bound} gets it again, including those whose consumers have handled it; the dry run cannot tell which queues those are; set 'replayTo' to reach only one`,
+      `the message names no queue, so every queue ${bound} gets it again, including those whose consumers have handled it; the dry run cannot determine which queues those are; set 'replayTo' to reach only one`,
     ],
     ignoresCc: false,
     async send(message) {

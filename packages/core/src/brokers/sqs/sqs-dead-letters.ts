@@ -89,15 +89,20 @@ export function sqsDeadLetters(options: SqsDeadLetterOptions): DeadLetterAdapter
         const plan = await planSqsRedelivery(sqs, { name: address.name, url }, replay, timeoutMs);
         return { ...plan, position: () => destination };
       },
-      // SQS cannot locate a message, so only an empty queue shows that a replay has been received.
+      // SQS cannot locate a message, so only an empty queue shows that a replay has been processed.
       async findUnprocessed(position) {
         const address = addressOf(String(position));
         const url = await sqs.urlOf(address);
-        const [visible, delayed] = await Promise.all([
+        const [visible, delayed, inFlight] = await Promise.all([
           sqs.attributeOf(url, "ApproximateNumberOfMessages"),
           sqs.attributeOf(url, "ApproximateNumberOfMessagesDelayed"),
+          sqs.attributeOf(url, "ApproximateNumberOfMessagesNotVisible"),
         ]);
-        return backlogOf(address.name, Number(visible ?? 0) + Number(delayed ?? 0));
+        const held = `queue '${address.name}' has messages that were received but not deleted`;
+        return (
+          backlogOf(address.name, Number(visible ?? 0) + Number(delayed ?? 0)) ??
+          (Number(inFlight ?? 0) > 0 ? held : undefined)
+        );
       },
       async planPutBack(stored, value) {
         const url = await sqs.urlOf(queue);

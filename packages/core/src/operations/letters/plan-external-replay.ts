@@ -9,7 +9,12 @@ import { type Finding, finding } from "../findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import type { Performed, Proposal } from "./conclude.ts";
 import { sha256Of } from "./imported-version.ts";
-import { choosesVersion, EDIT_IS_STORED, withOriginal } from "./message-version.ts";
+import {
+  choosesVersion,
+  EDIT_IS_STORED,
+  secondVersionFindings,
+  withOriginal,
+} from "./message-version.ts";
 import { ALREADY_RESOLVED } from "./plan-destination-replay.ts";
 import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery.ts";
 import type { ReplayReport, ReportedDelivery } from "./replay-report.ts";
@@ -55,6 +60,7 @@ export async function planExternalReplay(
     prepared.kind === "ready" ? laterChangeFindings(command, letter, prepared, sameMessage) : [];
   const findings = storable([
     ...findingsOf(command, letter, prepared),
+    ...secondVersionFindings(command, letter),
     ...later,
     ...earlier,
     ...twins,
@@ -108,6 +114,10 @@ function laterChangeFindings(
     : letter.changedCopyId &&
       `the message came back with another body, as dead letter ${letter.changedCopyId}`;
   if (!change) return findings;
+  if (isEdited && command.target.original && latest.resolution === "replayed") {
+    const why = `${change} and already sent, and the original would be processed in addition: force the replay only if both should take effect`;
+    return [...findings, finding("Same message", "forcible", why)];
+  }
   // A job is often forced for another reason, and nobody reads the warning of one item.
   const byDefault = command.parameters.jobId === undefined ? "forcible" : "refusal";
   const why = `${change}, and this replay does not send that version: replay that dead letter instead`;
@@ -133,10 +143,13 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     const name = prepared.isAboutMessage && command.kind === "put-back" ? "Message" : "Destination";
     return [...status, finding(name, "refusal", prepared.why)];
   }
-  const { destination, warnings } = prepared.redelivery;
+  const { destination, warnings, canaryWarning } = prepared.redelivery;
   return [
     finding("Destination", "fine", `${destination} exists`),
     ...(command.kind === "put-back" ? [] : consumerFindings(prepared.redelivery)),
+    ...(command.dryRun && canaryWarning && prepared.redelivery.consumers !== 0
+      ? [finding("Consumers", "warning", canaryWarning)]
+      : []),
     ...warnings.map((warning, at) => ({
       ...finding("Destination", "warning", warning),
       name: `Warning ${at + 1}`,
@@ -149,7 +162,7 @@ function consumerFindings({ consumers, position }: Redelivery): readonly Finding
   if (consumers === 0)
     return [finding("Consumers", "warning", "no consumer is active: the message will wait")];
   if (consumers !== undefined) return [];
-  const unknown = "the dry run cannot tell whether a consumer is active";
+  const unknown = "the dry run cannot determine whether a consumer is active";
   return [
     position === undefined
       ? finding("Consumers", "warning", `${unknown}, and a bulk job's canary can pass without one`)

@@ -44,7 +44,7 @@ export function findIntakeReplay(
     return {
       kind: "found",
       name: `topic '${topic}'`,
-      detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}${also}; the dry run cannot tell which other projects get it`,
+      detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}${also}; the dry run cannot determine which other projects get it`,
       text: encodeEnvelope(envelope),
       deliver: async () => void (await intake.receive([event])),
     };

@@ -7,6 +7,8 @@ import { natsDeadLetters } from "../../brokers/nats/nats-dead-letters.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { findLetterView } from "../../stores/postgres/dead-letters/list-letters.ts";
 import { withSendStatus } from "../../stores/postgres/dead-letters/read-send-status.ts";
+import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
+import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { findReplayJob } from "../../stores/postgres/replay-jobs/list-jobs.ts";
 import { isKafkaMissing } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
@@ -182,6 +184,26 @@ describe.skipIf(await isServerMissing(url))(
         warnings: [expect.stringContaining(sent.id)],
       });
       expect(resolutions(await ops.rows())).toEqual(["covered", "replayed"]);
+      expect(await service.published()).toBe(2);
+    });
+
+    it("is not sent as the original from a slower consumer's dead letter once its edit was sent", async (context) => {
+      const service = await startFanOut(context);
+      const ops = opsProject(database, context);
+      await service.publish();
+      await service.consume("fail", ["billing"]);
+      await ops.start(service.source);
+      const [sent] = await ops.letters(1);
+      await ops.act(sent.id, false, "replay", [{ op: "add", path: "/body/cents", value: 42 }]);
+      await service.consume("fail", ["mail"]);
+      const [, late] = await ops.letters(2);
+      const request = { project: ops.project, kind: "replay", original: true } as const;
+      const consent = { dryRun: false, actor: "test", reason: "fixed" };
+      const target = { letterId: late.id };
+      const id = await requestCommand(ops.sql, { ...request, ...consent, target });
+      expect((await awaitCommand(ops.sql, id, { timeoutMs: 20_000 }))?.result).toMatchObject({
+        refusals: [expect.stringContaining(`${sent.id} and already sent`)],
+      });
       expect(await service.published()).toBe(2);
     });
 
