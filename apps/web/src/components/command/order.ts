@@ -73,10 +73,9 @@ export function sendOrder(
         ? deadLetters.dryRunLookup.mutate(target)
         : deadLetters.lookup.mutate({ ...target, reason });
     case "edit":
-      return deadLetters.editAndReplay.mutate({
+      return deadLetters[order.original ? "editOriginalAndReplay" : "editAndReplay"].mutate({
         ...target,
         edit: order.edit,
-        ...(order.original && { original: true }),
         dryRun,
         reason: how.reason,
       });

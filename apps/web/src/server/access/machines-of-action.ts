@@ -105,6 +105,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "deadLetters.resolve": ofLetter,
   "deadLetters.unseal": ofLetter,
   "deadLetters.editAndReplay": ofLetter,
+  "deadLetters.editOriginalAndReplay": ofLetter,
   "deadLetters.replayOriginal": ofLetter,
   "deadLetters.archive": ofIdsOrSelection,
   "deadLetters.restore": ofIdsOrSelection,

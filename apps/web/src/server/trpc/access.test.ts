@@ -87,6 +87,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "deadLetters.dryRunLookup": "dryRun",
   "deadLetters.dryRunResolve": "resolve",
   "deadLetters.editAndReplay": "replayEdited",
+  "deadLetters.editOriginalAndReplay": "replayEdited",
   "deadLetters.facets": "view",
   "deadLetters.get": "view",
   "deadLetters.history": "view",

@@ -222,8 +222,10 @@ async function requestLetterAct(
   if (kind === "lookup") return deadLetters[dryRun ? "dryRunLookup" : "lookup"].mutate(required);
   const input = { id, force, reason, seen };
   if (kind === "put-back") return deadLetters.putBack.mutate({ ...input, dryRun });
-  if (edit !== undefined)
-    return deadLetters.editAndReplay.mutate(writable({ ...input, edit, original, dryRun }));
+  if (edit !== undefined) {
+    const procedure = original ? "editOriginalAndReplay" : "editAndReplay";
+    return deadLetters[procedure].mutate(writable({ ...input, edit, dryRun }));
+  }
   if (original) return deadLetters.replayOriginal.mutate({ ...input, dryRun });
   return deadLetters[dryRun ? "dryRun" : "replay"].mutate({
     ...required,

@@ -39,6 +39,12 @@ const NOTE_MAX = 4_000;
 const idInput = z.object({ id });
 const commandInput = idInput.extend({ seen: optionalSeen });
 const replayInput = commandInput.extend({ force: z.boolean().default(false), answer: noEffect });
+const editInput = commandInput.extend({
+  edit: z.array(z.unknown()).min(1).max(100),
+  dryRun: z.boolean().default(true),
+  reason: optionalReason,
+  force: z.boolean().default(false),
+});
 
 /** Dead letters given by id or by a frozen selection. */
 const targetInput = z.union([
@@ -252,20 +258,28 @@ export const deadLettersRouter = router({
 
   /** Replay with edited data, as a new envelope caused by the original. A dry run by default. */
   editAndReplay: protectedProcedure("replayEdited")
-    .input(
-      commandInput.extend({
-        edit: z.array(z.unknown()).min(1).max(100),
-        original: z.boolean().optional(),
-        dryRun: z.boolean().default(true),
-        reason: optionalReason,
-        force: z.boolean().default(false),
-      }),
-    )
+    .input(editInput)
     .mutation(({ ctx, input: { id: letterId, edit, ...request } }) =>
       runLetterCommand(ctx, ctx.actor, {
         kind: "replay",
         letterId,
         edit: edit as never,
+        ...request,
+      }),
+    ),
+
+  /**
+   * Edit the original, and discard earlier edits. It is not an option of `editAndReplay`, because an older console would
+   * ignore the option.
+   */
+  editOriginalAndReplay: protectedProcedure("replayEdited")
+    .input(editInput)
+    .mutation(({ ctx, input: { id: letterId, edit, ...request } }) =>
+      runLetterCommand(ctx, ctx.actor, {
+        kind: "replay",
+        letterId,
+        edit: edit as never,
+        original: true,
         ...request,
       }),
     ),
