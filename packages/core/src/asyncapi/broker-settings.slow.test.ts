@@ -1,9 +1,13 @@
 import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { describe, expect, it } from "vitest";
+import { z } from "zod";
+import { decodeJson } from "../brokers/json-mapping.ts";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { defineProject } from "../projects/define-project.ts";
+import { forbiddenFieldWarningsOf } from "../projects/forbidden-fields.ts";
 import { systemDocumentOf } from "../projects/project-documents.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { partOf, resolved } from "../schemas/resolve-schema.ts";
@@ -91,7 +95,66 @@ it("a layout has the database and key prefix of a Redis client, and no part of a
     expect(JSON.stringify(broker.layoutOf?.("t"))).not.toContain("3456");
 });
 
+it.each([
+  ["guest:guest@127.0.0.1/team@prod", "team@prod"],
+  ["guest:guest@rabbit:5672/team@prod", "team@prod"],
+  ["guest:guest@rabbit/team%40prod", "team@prod"],
+  ["rabbit/team@prod", "team@prod"],
+  ["ada:12/34@rabbit/shop", "{vhost}"],
+  ["ada:12?34@rabbit/shop", "{vhost}"],
+  ["ada:p@ss/word@rabbit/shop", "{vhost}"],
+])("the virtual host of amqp://%s is documented as %s", (url, vhost) => {
+  expect(rabbitMqBroker({ url: `amqp://${url}` }).layoutOf?.("t").vhost).toBe(vhost);
+});
+
+describe("a schema that forbids other fields", () => {
+  const strict = z.strictObject({ n: z.int(), meta: z.strictObject({}) });
+  const projectOf = (schema: object, route: object = {}) =>
+    defineProject({
+      name: "strict",
+      machines: [{ chart: { id: "m", initial: "a", states: { a: { on: { T: {} } } } } }],
+      routes: [{ topic: "in", type: "T", machine: "m", keyFrom: "/data/meta/key", ...route }],
+      schemas: { T: schema },
+      intakes: [
+        {
+          broker: rabbitMqBroker({ url: "amqp://rabbit" }),
+          from: { queue: "in" },
+          topic: "in",
+          decode: decodeJson({ typeFrom: "/kind", subjectFrom: "/who" }),
+        },
+      ],
+    } as never);
+
+  it.each([
+    ["an object", strict],
+    ["a union", z.union([strict, z.strictObject({ m: z.int(), meta: z.strictObject({}) })])],
+  ])("allows the mapped fields in plain JSON, in %s", (_, schema) => {
+    const given = systemDocumentOf(projectOf(schema));
+    const { payload } = formAt("in.amqp", "T", given);
+    const check = compileSchema({ ...partOf(payload), components: partOf(given.components) });
+    const body = { n: 1, kind: "T", who: "a", meta: { key: "k" } };
+    expect(check(body)).toBeUndefined();
+    expect(check({ ...body, other: 1 })).toBeDefined();
+    expect(check({ n: 1, kind: "T", meta: { key: "k" } })).toBeDefined();
+  });
+
+  it("is warned of only if its route enforces it", () => {
+    expect(forbiddenFieldWarningsOf(projectOf(strict))).toEqual([]);
+    const open = z.object({ n: z.int() });
+    expect(forbiddenFieldWarningsOf(projectOf(open, { validate: true }))).toEqual([]);
+    expect(forbiddenFieldWarningsOf(projectOf(strict, { validate: true }))).toEqual(
+      ["/meta/key", "/kind", "/who"].map((field) => expect.stringContaining(`'${field}'`)),
+    );
+  });
+});
+
 describe("a plain JSON message", () => {
+  it("has only the bindings of the brokers that carry it", () => {
+    expect(formAt("shop.commands.nats", "order.placed").bindings).toBeUndefined();
+    const { bindings } = formAt("shop.commands.amqp", "order.placed");
+    expect(Object.keys(partOf(bindings))).toEqual(["amqp"]);
+  });
+
   const lines = [{ orderId: 7 }];
   const keyOf = (form: JsonObject) => form["x-sagascope-instance-keys"];
 

@@ -88,7 +88,7 @@ describe("messageData", () => {
     ];
     expect(messageData({}, { payload: { oneOf }, dataSchema: undefined }).fields).toMatchObject([
       { path: "kind", isRequired: true, meaning: '"card", "bank"' },
-      { path: "last4", isRequired: false, meaning: 'in kind "card"' },
+      { path: "last4", isRequired: false, meaning: 'in objects whose kind is "card"' },
       { path: "payer", isRequired: false },
       { path: "payer.name", isRequired: true, meaning: "" },
       { path: "iban", isRequired: false, meaning: "in Transfer" },
@@ -157,6 +157,24 @@ describe("messageData", () => {
       ],
     ],
     [
+      "a nullable union",
+      { anyOf: [{ anyOf: [having("email"), having("phone")] }, { type: "null" }] },
+      [
+        "f?: one of several (one of several (object) or null)",
+        "f.email?: string (in variant 1)",
+        "f.phone?: string (in variant 2)",
+      ],
+    ],
+    [
+      "a condition on a field with a type",
+      JSON.parse(`{
+        "properties": { "k": { "type": "string" } },
+        "if": { "properties": { "k": { "const": "a" } } },
+        "then": {}
+      }`),
+      ["f?: any", 'f.k?: string (in objects whose k is "a": always "a")'],
+    ],
+    [
       "a condition",
       JSON.parse(`{
         "type": "object",
@@ -165,8 +183,8 @@ describe("messageData", () => {
       }`),
       [
         "f?: object",
-        'f.kind?: any (in kind "card"; always "card")',
-        'f.last4?: any (in kind "card")',
+        'f.kind?: any (in objects whose kind is "card"; always "card")',
+        'f.last4?: any (in objects whose kind is "card")',
       ],
     ],
     [

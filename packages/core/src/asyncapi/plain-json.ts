@@ -3,6 +3,7 @@
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import { groupBy } from "../kernel/group-by.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { allowingField } from "../schemas/allow-field.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
 import type { BrokerEndpoint } from "./asyncapi-options.ts";
 import { reference } from "./document-objects.ts";
@@ -78,7 +79,12 @@ function formOf(
   message: OutlineMessage,
   carriers: readonly BrokerEndpoint[],
 ): JsonObject {
-  const { type, bindings } = message;
+  const { type } = message;
+  const bindings = Object.fromEntries(
+    Object.entries(message.bindings).filter(([name]) =>
+      carriers.some(({ protocol }) => protocol === name),
+    ),
+  );
   const [attributes = {}] = carriers.map(attributesOf);
   const sameType = Object.values(componentsOf(document, "messages"))
     .map((one) => partOf(one))
@@ -86,9 +92,14 @@ function formOf(
   const accepts = sameType[0]?.[ACCEPTS];
   const keys = (message.keys ?? []).flatMap((key) => plainKey(key, attributes) ?? []);
   const held = heldValues(type, attributes, keys);
-  const data = partOf(ownPartOf(message.payload).properties).data ?? {};
-  const required = held
-    .filter(({ location, isRequired }) => isRequired && sourceOf(location) === "payload")
+  const inBody = held.filter(({ location }) => sourceOf(location) === "payload");
+  // The body holds the mapped fields, even if the data's schema forbids other fields.
+  const data = inBody.reduce<JsonValue>(
+    (schema, { location }) => allowingField(document, schema, namesOf(location)) ?? schema,
+    partOf(ownPartOf(message.payload).properties).data ?? {},
+  );
+  const required = inBody
+    .filter(({ isRequired }) => isRequired)
     .filter(({ location }) => namesOf(location).length > 0)
     .map(({ location, schema }) => requirementOf(document, namesOf(location), data, schema));
   const number = sameType.filter((one) => one[PLAIN_JSON_OF] !== undefined).length + 1;

@@ -177,7 +177,8 @@ function meaningOf(read: ReadShape, shape: Shape, levels: number): string[] {
   const wordsOf = (option: Shape): string => {
     const type = typeWords(read, option, levels);
     const details = meaningOf(read, option, levels);
-    return details.length === 0 ? type : `${type} (${details.join(", ")})`;
+    if (details.length === 0) return type;
+    return type === "any" ? details.join(", ") : `${type} (${details.join(", ")})`;
   };
   const unions = shape.unions.flatMap((variants) =>
     isChoice(variants)

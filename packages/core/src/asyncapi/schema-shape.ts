@@ -96,13 +96,13 @@ function unionsOf(document: JsonObject, schema: JsonObject, read: ReadShape): Va
   ].filter((variants) => variants.length > 0);
 }
 
-/** A variant's title, or else its first constant field, such as `kind "card"`; empty if it has neither. */
+/** A variant's title, or else its first constant field, as in `objects whose kind is "card"`; empty if it has neither. */
 function variantName(document: JsonObject, variant: JsonValue | undefined): string {
   const { title, properties } = flattened(document, variant, 2);
   if (typeof title === "string") return title;
   for (const [name, field] of Object.entries(partOf(properties))) {
     const { const: constant } = flattened(document, field, 2);
-    if (constant !== undefined) return `${name} ${JSON.stringify(constant)}`;
+    if (constant !== undefined) return `objects whose ${name} is ${JSON.stringify(constant)}`;
   }
   return "";
 }
@@ -265,7 +265,9 @@ export function variantsWith(shape: Shape, member: Member): string[] | undefined
     if (found.length > 0 && found.every(({ inner }) => inner?.length === 0)) return [];
     for (const { name, inner } of found) {
       if (inner === undefined) continue;
-      names.push(inner.length === 0 ? name : `${name} (${inner.join(" or ")})`);
+      // The only variant that can have members, as in a nullable union, needs no name.
+      const within = found.length === 1 && shape.unions.length === 1 ? "" : ` within ${name}`;
+      names.push(...(inner.length === 0 ? [name] : inner.map((one) => `${one}${within}`)));
     }
   }
   return names.length === 0 ? undefined : [...new Set(names)];

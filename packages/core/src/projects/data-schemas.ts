@@ -81,6 +81,17 @@ export function schemaWarningsOf({
   ];
 }
 
+/** The JSON Schemas that a route's data must match: the route's own, and the input schema of a saga that it starts. */
+export function enforcedSchemasOf(
+  route: Route,
+  { machines, schemas = {} }: ProjectDefinition,
+): readonly JsonObject[] {
+  return [
+    isValidated(route) ? routeSchema(route, machines, schemas as DeclaredSchemas) : undefined,
+    inputSchemaOf(route, machines) && routeSchema(route, machines, {}),
+  ].filter((schema) => schema !== undefined);
+}
+
 /** Two schemas may transform in turn on purpose, but a copy of one schema, such as from `extend`, transforms twice. */
 function repeatedTransformsOf(route: Route, project: CheckedProject): readonly string[] {
   const [first, second] = [parsedSchemaOf(route, project), inputSchemaOf(route, project.machines)];

@@ -2,6 +2,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { omittedEventsOf } from "../sagas/omitted-events.ts";
 import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { schemaWarningsOf } from "./data-schemas.ts";
+import { forbiddenFieldWarningsOf } from "./forbidden-fields.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import { versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
@@ -25,6 +26,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...unknownSettingsOf(project),
     ...ofMachines,
     ...schemaWarningsOf(project),
+    ...forbiddenFieldWarningsOf(project),
     ...(project.schedules ?? []).flatMap(scheduleWarningsOf),
     ...(project.schedules ?? []).flatMap((one) => scheduleInputWarningsOf(project, one)),
   ];

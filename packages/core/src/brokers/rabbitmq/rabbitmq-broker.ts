@@ -3,14 +3,13 @@ import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
 import type { BrokerOptions } from "../broker-options.ts";
-import { isMisread } from "../broker-server.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError } from "../errors.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
-import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
+import { publishedVhostOf, rabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitExisting } from "./rabbitmq-existing.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
@@ -63,7 +62,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
   // Use separate connections, because a resource alarm blocks any connection that publishes, and consumers must still
   // be able to ack.
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
-  const vhost = isMisread(new URL(options.url)) ? {} : { vhost: vhostOf(options.url) };
+  const vhost = publishedVhostOf(options.url);
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
   const topics = createTopicCache((topic, isRepair) =>
     consuming.use(({ openChannel }) => {
@@ -114,7 +113,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
     layoutOf: (topic) => ({
       protocol: "amqp",
       addresses: perShard(shards, (shard) => queueOf(topic, shard)),
-      ...vhost,
+      vhost,
     }),
     existing: rabbitExisting(publishing, consuming, vhost, prefix, prefetch),
     createTopics: async (names) => {

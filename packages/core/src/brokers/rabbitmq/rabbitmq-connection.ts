@@ -1,6 +1,7 @@
 import querystring from "node:querystring";
 import type { Channel } from "amqplib";
 import { withinTime } from "../../kernel/within-time.ts";
+import { isMisread } from "../broker-server.ts";
 import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { createReconnecting } from "../reconnecting.ts";
 import { classifyRabbitMqError, codeOf, isRefusal, NAME } from "./rabbitmq-errors.ts";
@@ -53,6 +54,19 @@ export function rabbitConnection(options: Parameters<typeof openSession>[0]): Ra
 /** The virtual host that a URL names. */
 export function vhostOf(url: string): string {
   return querystring.unescape(new URL(url).pathname.slice(1)) || "/";
+}
+
+/**
+ * The virtual host for a document, or the placeholder `{vhost}` if the URL's path may be part of a password that is not escaped.
+ * `ada:12/34@rabbit` and `ada:p@ss/word@rabbit` both parse as a host and a path.
+ */
+export function publishedVhostOf(url: string): string {
+  const parsed = new URL(url);
+  const { password, hostname, port } = parsed;
+  const hasNoPassword = !/:.*@/s.test(url.slice(url.indexOf("//")));
+  const isHost = port !== "" || hostname === "localhost" || /[.:]/.test(hostname);
+  const isClear = !isMisread(parsed) || hasNoPassword || (password !== "" && isHost);
+  return isClear ? vhostOf(url) : "{vhost}";
 }
 
 /** Whether a string is a valid AMQP queue or exchange name. */

@@ -18,7 +18,7 @@ const SHORT_BYTES_MAX = 255;
 export function rabbitExisting(
   publishing: RabbitConnection,
   consuming: RabbitConnection,
-  vhost: Pick<TopicLayout, "vhost">,
+  vhost: string,
   prefix: string,
   prefetch: number,
 ): ExistingDriver {
@@ -29,7 +29,7 @@ export function rabbitExisting(
   const layoutOf = ({ queue }: BrokerAddress): TopicLayout => ({
     protocol: "amqp",
     addresses: queue === undefined ? [] : [queue],
-    ...vhost,
+    vhost,
   });
 
   return {
