@@ -54,8 +54,8 @@ beforeAll(async () => {
     "UPDATE sagascope.alert_channel SET settings = regexp_replace(settings::text, 'http://[^/]+', $1)::json",
     `http://${RECEIVER_HOST}:${(receiver.address() as AddressInfo).port}`,
   );
-  // A sent notification is deleted after 90 days, and its open alert is then sent again. The fixture must not reach that age.
-  await rows("UPDATE sagascope.alert_notice SET ended_at = now() WHERE ended_at IS NOT NULL");
+  // The notifications of an open alert outlast their retention.
+  await rows("UPDATE sagascope.alert_notice SET ended_at = ended_at - interval '1 year'");
 });
 afterAll(() => receiver.close().closeAllConnections());
 

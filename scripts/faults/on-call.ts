@@ -24,7 +24,7 @@ const IN_NEED = `
 
 /** Shortens the wait between the alerts of an outage. */
 const PASS_TIME = `
-  UPDATE sagascope.alert SET announced = jsonb_set(announced::jsonb, '{atMs}', to_jsonb((announced ->> 'atMs')::bigint - 10000))::json
+  UPDATE sagascope.alert SET announced = jsonb_set(announced::jsonb, '{atMs}', to_jsonb((announced ->> 'atMs')::bigint - 20000))::json
   WHERE id IN (SELECT id FROM sagascope.alert WHERE recovered_at IS NULL FOR UPDATE SKIP LOCKED)`;
 
 interface Need extends Record<"machine" | "subject" | "reason", string> {

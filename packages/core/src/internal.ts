@@ -3,7 +3,14 @@
 
 export { ALERT_SIGNALS, type QuietHours } from "./alerts/alert-rule.ts";
 export { type DueWork, describeDueWork, isLateWork } from "./alerts/due-work.ts";
-export type { IncidentFacts } from "./alerts/incident-facts.ts";
+export type {
+  HeldInstances,
+  OverdueCount,
+  StalledWork,
+  StuckGroup,
+} from "./alerts/engine-facts.ts";
+export { type EngineProblem, listEngineProblems } from "./alerts/engine-problems.ts";
+export { type IncidentFacts, SEVERITIES } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
 export { brokerTopicsOf, withBrokerTopics } from "./asyncapi/broker-topics.ts";
@@ -353,6 +360,12 @@ export {
 } from "./stores/postgres/growth/find-vacuum-holder.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
 export { FAILING_LOOKUPS } from "./stores/postgres/incidents/find-lookup-groups.ts";
+export {
+  countOverdue,
+  countStuck,
+  listVisibleWork,
+  readEngineFacts,
+} from "./stores/postgres/incidents/read-engine-facts.ts";
 export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
@@ -406,8 +419,6 @@ export {
 } from "./stores/postgres/instances/stop-sql.ts";
 export {
   LATE_INSTANCES,
-  OVERDUE_CANDIDATES,
-  stuckGroupsSql,
   stuckInstancesSql,
 } from "./stores/postgres/instances/stuck-sql.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
@@ -520,16 +531,13 @@ export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
-export {
-  type HeldInstances,
-  listHeldInstances,
-} from "./stores/postgres/workers/list-held-instances.ts";
+export { listHeldInstances } from "./stores/postgres/workers/list-held-instances.ts";
 export { listInputs } from "./stores/postgres/workers/list-inputs.ts";
 export {
   type LeaseHolder,
   listLeaseHolders,
 } from "./stores/postgres/workers/list-lease-holders.ts";
-export { listStalledWork, type StalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
+export { listStalledWork } from "./stores/postgres/workers/list-stalled-work.ts";
 export { listWorkerReleases } from "./stores/postgres/workers/list-worker-releases.ts";
 export { listWorkers, type WorkerView } from "./stores/postgres/workers/list-workers.ts";
 export {

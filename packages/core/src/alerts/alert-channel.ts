@@ -1,4 +1,4 @@
-import type { IncidentFacts } from "./incident-facts.ts";
+import type { IncidentFacts, Severity } from "./incident-facts.ts";
 
 /** The kinds of notification channel. */
 export const CHANNEL_KINDS = ["webhook", "slack", "email", "pagerduty"] as const;
@@ -7,8 +7,16 @@ export type ChannelKind = (typeof CHANNEL_KINDS)[number];
 /** A notification channel, including the secrets needed to send to it. */
 export type AlertChannel = WebhookChannel | SlackChannel | EmailChannel | PagerDutyChannel;
 
+/** What a channel of any kind receives. */
+export interface ChannelFilter {
+  /** By default, every severity. The alerts of signals other than `incident` count as `error`. */
+  readonly minSeverity?: Severity;
+  /** Leaves out the texts of errors, which can contain customers' data. */
+  readonly omitsErrors?: boolean;
+}
+
 /** A signed POST of {@link AlertMessage} as JSON. */
-export interface WebhookChannel {
+export interface WebhookChannel extends ChannelFilter {
   readonly kind: "webhook";
   readonly url: string;
   /** The signing key. Secret. */
@@ -16,14 +24,14 @@ export interface WebhookChannel {
 }
 
 /** A POST of `{"text": …}`, which Slack, Mattermost and others accept. */
-export interface SlackChannel {
+export interface SlackChannel extends ChannelFilter {
   readonly kind: "slack";
   /** The webhook URL. Secret, because anyone who knows it can post to it. */
   readonly url: string;
 }
 
 /** An email, sent through an SMTP server. */
-export interface EmailChannel {
+export interface EmailChannel extends ChannelFilter {
   readonly kind: "email";
   readonly host: string;
   readonly port: number;
@@ -39,7 +47,7 @@ export interface EmailChannel {
 }
 
 /** A PagerDuty service, through the Events API v2. */
-export interface PagerDutyChannel {
+export interface PagerDutyChannel extends ChannelFilter {
   readonly kind: "pagerduty";
   /** The integration key. Secret. */
   readonly routingKey: string;
@@ -64,6 +72,8 @@ export interface AlertMessage {
   /** When the alert was raised, in ISO 8601. */
   readonly raisedAt: string;
   readonly recoveredAt?: string;
+  /** Set if the alert has ended although its condition may still hold. */
+  readonly reason?: "rule-disabled" | "rule-deleted";
   /** Set for the signal `incident`. */
   readonly incident?: IncidentFacts;
 }

@@ -1,10 +1,9 @@
-import type { Harm, IncidentFacts } from "./incident-facts.ts";
-import type { IncidentTrace } from "./incident-reading.ts";
+import type { Harm, IncidentFacts, Severity } from "./incident-facts.ts";
 
 /**
  * The signals that a rule can monitor. Each is measured per machine, consumer, project or input:
  *
- * - `incident`: the sagas or messages of each row of the incident list that needs a person
+ * - `incident`: the sagas or messages that need a person at each step, and each problem of the engine
  * - `new-letter`: a consumer's open dead letters that were created, or recurred, within the last five minutes
  * - `stuck-compensation`: a machine's compensating instances that have no call or timer to advance them
  * - `overdue`: a machine's instances that are older than the sum of their chart's timeouts, or have an overdue timer
@@ -87,8 +86,29 @@ export interface Announced {
   readonly atMs?: number;
   /** The lowest count of its worst harm since then. */
   readonly count?: number;
-  /** The incidents that it stands for, as last seen. */
-  readonly rows?: readonly IncidentTrace[];
+  /** The places that it stands for, as last seen. */
+  readonly rows?: readonly PlaceTrace[];
+  /** When they were last paged. */
+  readonly pagedAtMs?: number;
+  /** Set if it takes the further places of an outage. */
+  readonly isShared?: boolean;
+}
+
+/** What an alert stores of a place. It has no business data. Release 0.8 stored one for each row, without the optional fields. */
+export interface PlaceTrace {
+  readonly place: string;
+  /** Worst first. Empty for a while after the place has recovered. */
+  readonly harms: readonly Harm[];
+  /** Its highest recent severity, and since when it has been below that. */
+  readonly peak?: Severity;
+  readonly fellAtMs?: number | undefined;
+  /** The sagas or messages at its current severity, and when their number last grew. */
+  readonly count?: number;
+  readonly grewAtMs?: number;
+  /** What release 0.8 stored instead: the time of the last failure. */
+  readonly lastAtMs?: number;
+  /** Release 0.8 fails without this list, after a rollback. */
+  readonly partIds: readonly string[];
 }
 
 /** An alert that has not recovered. */

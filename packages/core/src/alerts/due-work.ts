@@ -1,7 +1,7 @@
 import type { AlertReading } from "./alert-rule.ts";
 
 /** Work is late once it has been due for this long: enough for a lease to expire and another worker to take over. */
-const LATE_SECONDS = 60;
+export const LATE_SECONDS = 60;
 
 const ITEMS = {
   delivery: (name) => `an envelope for '${name}'`,

@@ -89,11 +89,11 @@ describe("planAlerts", () => {
   });
 
   it.each([
-    ["switched off", [rule({ enabled: false })]],
-    ["deleted", []],
-  ])("immediately marks alerts as recovered if their rule was %s", (_what, rules) => {
+    ["switched off", [rule({ enabled: false })], "rule-disabled"],
+    ["deleted", [], "rule-deleted"],
+  ])("immediately marks alerts as recovered if their rule was %s", (_what, rules, reason) => {
     expect(planAlerts(rules, [reading(9)], [open()])).toEqual([
-      { kind: "recover", id: "a-1", rule: undefined },
+      { kind: "recover", id: "a-1", rule: undefined, reason },
     ]);
   });
 });

@@ -1,3 +1,4 @@
+import type { AlertMessage } from "./alert-channel.ts";
 import type { AlertReading, AlertRule, Announced, OpenAlert } from "./alert-rule.ts";
 import { summaryOf } from "./alert-summary.ts";
 import type { IncidentFacts } from "./incident-facts.ts";
@@ -24,6 +25,8 @@ export type AlertChange =
       readonly id: string;
       /** The rule whose channels are notified again. */
       readonly notifies?: AlertRule;
+      /** Set if that must wake someone, although the alert is open. */
+      readonly isPage?: boolean;
     })
   /** Notify these of the rule's channels of an alert that is already open. */
   | {
@@ -34,7 +37,11 @@ export type AlertChange =
     }
   /** The value has just dropped below the threshold. */
   | { readonly kind: "silence"; readonly id: string }
-  | { readonly kind: "recover"; readonly id: string; readonly rule: AlertRule | undefined };
+  | ({
+      readonly kind: "recover";
+      readonly id: string;
+      readonly rule: AlertRule | undefined;
+    } & Pick<AlertMessage, "reason">);
 
 /**
  * Compare rules with the current readings and the open alerts, and return the changes to apply. There is at most one
@@ -68,7 +75,10 @@ export function planAlerts(
     const still = broken.find(
       (each) => each.rule.id === alert.ruleId && each.reading.subject === alert.subject,
     );
-    if (rule === undefined) return [{ kind: "recover", id: alert.id, rule }];
+    if (rule === undefined) {
+      const reason = rules.some(({ id }) => id === alert.ruleId) ? "rule-disabled" : "rule-deleted";
+      return [{ kind: "recover", id: alert.id, rule, reason }];
+    }
     if (still === undefined) return planRecovery(alert, rule);
     return [...updateOf(alert, rule, still.reading), ...planLateChannels(alert, rule)];
   });
@@ -76,16 +86,21 @@ export function planAlerts(
 }
 
 /** The next change of an alert whose condition is clear. */
-export function planRecovery(alert: OpenAlert, rule: AlertRule): readonly AlertChange[] {
+export function planRecovery(
+  alert: OpenAlert,
+  rule: AlertRule,
+  afterMs: number = RECOVER_AFTER_MS,
+): readonly AlertChange[] {
   if (alert.silentMs === undefined) return [{ kind: "silence", id: alert.id }];
   if (alert.hasOpenLetters) return planLateChannels(alert, rule);
-  return alert.silentMs >= RECOVER_AFTER_MS ? [{ kind: "recover", id: alert.id, rule }] : [];
+  return alert.silentMs >= afterMs ? [{ kind: "recover", id: alert.id, rule }] : [];
 }
 
 export function planLateChannels(
-  { id, lateChannels: channels = [] }: OpenAlert,
+  { id, lateChannels = [] }: OpenAlert,
   rule: AlertRule,
 ): readonly AlertChange[] {
+  const channels = lateChannels.filter((channel) => rule.channels.includes(channel));
   return channels.length === 0 ? [] : [{ kind: "announce", id, rule, channels }];
 }
 
@@ -105,9 +120,12 @@ function breachesOf(rule: AlertRule, readings: readonly AlertReading[]): readonl
 }
 
 function isBreached(rule: AlertRule, reading: AlertReading): boolean {
+  return isWatchedBy(rule, reading) && reading.value >= rule.threshold;
+}
+
+export function isWatchedBy(rule: AlertRule, reading: AlertReading): boolean {
   return (
     reading.signal === rule.signal &&
-    reading.value >= rule.threshold &&
     (rule.machineId === undefined ||
       [reading.subject, ...(reading.owners ?? [])].includes(rule.machineId))
   );

@@ -5,52 +5,75 @@ import { type IncidentReading, incidentReading } from "./incident-reading.ts";
 import { planIncidentAlerts } from "./plan-incident-alerts.ts";
 
 const MINUTE_MS = 60_000;
+const KINDS: Record<string, object> = {
+  retrying: { kind: "retrying" },
+  compensated: { kind: "compensated" },
+  lasting: { kind: "retrying", isOutage: true },
+};
 
-/** @param counts - by the reason of its dead letters, or `retrying` or `compensated` */
+/** @param counts - by the reason of its dead letters, or one of `KINDS` */
 function row(
   cause: string,
   counts: Record<string, number>,
-  { step = "charge", minute = 0, parents = [] as string[][] } = {},
+  { step = "charge", parents = [] as string[][] } = {},
 ): IncidentReading {
   const parts = Object.entries(counts).map(([reason, count]) => ({
-    ...{ id: `${cause} ${reason}`, count, project: "shop", work: { reason } },
-    kind: ["retrying", "compensated"].includes(reason) ? reason : "letters",
-    fold: cause === "many" ? {} : undefined,
+    ...{ kind: "letters", count, project: "shop", work: { reason } },
+    ...KINDS[reason],
   }));
+  const incident = { id: `${step} ${cause}`, consumer: "order", name: step, error: cause };
   return incidentReading({
-    ...{ id: `${step} ${cause}`, consumer: "order", name: step, error: cause, parts, parents },
-    ...{ isCompensation: false, firstAt: new Date(0), lastAt: new Date(minute * MINUTE_MS) },
+    ...incident,
+    parts,
+    parents,
+    isCompensation: false,
   } as unknown as Incident);
 }
 
-/** Returns a function that evaluates the rule at a minute, and returns the notifications. */
-function watch(threshold = 1): (minute: number, ...rows: IncidentReading[]) => string[] {
-  const rule = { id: "r", signal: "incident", threshold } as AlertRule;
-  const open = new Map<string, OpenAlert>();
-  return (minute, ...rows) =>
-    planIncidentAlerts(rule, rows, [...open.values()], minute * MINUTE_MS).flatMap((change) => {
+/** Returns a function that evaluates the rule at a minute, and returns the notifications. A new alert has no prefix. */
+function watch(threshold = 1, stored: readonly object[] = []) {
+  const rule = { id: "r", signal: "incident", threshold, channels: ["c"] } as unknown as AlertRule;
+  const open = new Map((stored as OpenAlert[]).map((alert) => [alert.id, alert]));
+  const silentSince = new Map<string, number>();
+  return (minute: number, ...rows: IncidentReading[]): string[] => {
+    const alerts = [...open.values()].map((alert) => {
+      const since = silentSince.get(alert.id);
+      return { ...alert, silentMs: since === undefined ? since : (minute - since) * MINUTE_MS };
+    });
+    return planIncidentAlerts(rule, rows, alerts, minute * MINUTE_MS).flatMap((change) => {
       const id = change.kind === "raise" ? change.subject : change.id;
       expect(open.has(id)).toBe(change.kind !== "raise");
-      const silentMs = change.kind === "silence" ? MINUTE_MS : undefined;
-      open.set(id, { ...open.get(id), ...change, id, silentMs } as OpenAlert);
-      if (change.kind === "raise") return change.summary;
-      if (change.kind === "update") return change.notifies ? `again ${change.summary}` : [];
+      if (change.kind === "silence") silentSince.set(id, minute);
+      else silentSince.delete(id);
+      open.set(id, JSON.parse(JSON.stringify({ ...open.get(id), ...change, id })));
+      if (change.kind === "raise") return change.rule.channels.length > 0 ? change.summary : [];
+      if (change.kind === "update")
+        return change.notifies ? `${change.isPage ? "page" : "again"} ${change.summary}` : [];
       return change.kind === "recover" && open.delete(id) ? `ended ${id}` : [];
     });
+  };
 }
 
-it("notifies once, again when the harm rises, and at the end", () => {
+it("notifies once, pages again when the severity rises, and notifies at the end", () => {
   const at = watch();
   expect(at(0, row("503", { retrying: 5 }))).toEqual(["order › charge: 5 retrying: 503"]);
   expect(at(1, row("503", { retrying: 900 }))).toEqual([]);
   expect(at(2, row("503", { retrying: 9, paused: 1 }))).toEqual([
-    "again order › charge: 1 paused, 9 retrying: 503",
+    "page order › charge: 1 paused, 9 retrying: 503",
   ]);
   expect(at(3, row("503", { paused: 90, unknown_outcome: 1 }))).toEqual([
-    "again order › charge: 1 unknown outcome, 90 paused: 503",
+    "page order › charge: 1 unknown outcome, 90 paused: 503",
   ]);
   for (const minute of [100, 200]) expect(at(minute, row("503", { paused: 90 }))).toEqual([]);
-  expect([at(201), at(202)]).toEqual([[], ["ended order/charge 503"]]);
+  expect([at(201), at(202)]).toEqual([[], ["ended order › charge"]]);
+});
+
+it("has one alert for a place, with its causes in the text, however they change", () => {
+  const at = watch();
+  const paused = (cause: string, count = 1): IncidentReading => row(cause, { paused: count });
+  expect(at(0, paused("a"), paused("b", 2))).toEqual(["order › charge: 3 paused: b; a"]);
+  for (const [minute, cause] of ["many", "c", "d"].entries())
+    expect(at(minute + 1, paused(cause, 3))).toEqual([]);
 });
 
 it.each([
@@ -62,39 +85,43 @@ it.each([
   expect(watch()(0, row("503", { paused: 2 }, { parents }))).toEqual([`${place}: 2 paused: 503`]);
 });
 
-it("reports tenfold growth, further unknown outcomes and a second outage, but not a steady trickle", () => {
-  const notified = (reason: string, counts: Record<number, number>): number[] => {
+it("repeats for tenfold growth and further unknown outcomes, and pages after a quiet period", () => {
+  const notified = (reason: string, counts: Record<number, number>): string[] => {
     const at = watch();
-    return Object.keys(counts)
-      .map(Number)
-      .filter(
-        (minute) => at(minute, row("503", { [reason]: counts[minute] ?? 0 }, { minute })).length,
-      );
+    return Object.entries(counts).flatMap(([minute, count]) =>
+      at(Number(minute), row("503", { [reason]: count })).map(
+        (text) => `${minute} ${text.split(" ")[0]}`,
+      ),
+    );
   };
   expect(notified("paused", { 0: 1, 5: 50, 20: 60, 70: 70, 120: 80, 300: 81 })).toEqual([
-    0, 20, 300,
+    "0 order",
+    "20 again",
+    "300 page",
   ]);
-  expect(notified("unknown_outcome", { 0: 1, 30: 2, 60: 2, 110: 2, 160: 2 })).toEqual([0, 60]);
+  const trickle = Object.fromEntries([0, 1, 2, 3, 4, 5, 6, 7].map((n) => [10 * n, 10 + n]));
+  expect(notified("unknown_outcome", trickle)).toEqual(["0 order", "60 again"]);
+  expect(notified("unknown_outcome", { 0: 1, 20: 1, 21: 2, 22: 51 })).toEqual([
+    "0 order",
+    "21 page",
+  ]);
 });
 
-it.each([1, 20, 500])(
-  "sends a handful of messages for 500 causes at %i steps, and the unknown charge among them at once",
-  (steps) => {
-    const at = watch();
-    const rows = Array.from({ length: 500 }, (_, n) =>
-      row(`cause ${n}`, { paused: 20 }, { step: `step${n % steps}` }),
-    );
-    const sent = [1, 2, 3, 4, 10, 50, 100, 200, 300, 400, 500].flatMap((count, n) =>
-      at(n / 15, ...rows.slice(0, count)),
-    );
-    expect(at(0.68, ...rows, row("lost", { unknown_outcome: 1 }, { step: "step0" }))).toEqual([
-      "order › step0: 1 unknown outcome: lost",
-    ]);
-    sent.push(...at(2, ...rows));
-    expect(sent).toHaveLength(steps === 1 ? 3 : 5);
-    expect(at(60, ...rows).filter((text) => text.startsWith("order"))).toEqual([]);
-  },
-);
+it.each([1, 4, 40])("pages at most eight times for an outage that worsens at %i steps", (steps) => {
+  const at = watch();
+  const reasons = Array.from({ length: steps }, () => "");
+  const sent = ["retrying", "paused", "unknown_outcome"].flatMap((reason, phase) =>
+    reasons.slice(0, 25).flatMap((_, n) => {
+      reasons.fill(reason, n, n === 24 ? steps : n + 1);
+      const rows = reasons.flatMap((one, step) =>
+        one ? row("503", { [one]: 1 }, { step: `s${step}` }) : [],
+      );
+      return at(phase * 3 + n / 10, ...rows);
+    }),
+  );
+  const pages = sent.filter((text) => !text.startsWith("again") && !text.includes(": 1 retrying"));
+  expect(pages).toHaveLength(2 * Math.min(steps, 4));
+});
 
 it("names each step at which an outage that shares one alert leaves an unknown outcome", () => {
   const at = watch();
@@ -102,18 +129,59 @@ it("names each step at which an outage that shares one alert leaves an unknown o
     [..."abcdefgh"].map((step) =>
       row("503", { paused: 1, unknown_outcome: Number(unknown.includes(step)) }, { step }),
     );
-  expect(at(0, ...outage(""))).toEqual([expect.stringContaining("and 7 more incidents")]);
-  expect(at(0, ...outage("c"))).toEqual([expect.stringContaining("order › c: 1 unknown outcome")]);
-  expect(at(0, ...outage("cg"))).toEqual([expect.stringContaining("order › g: 1 unknown outcome")]);
+  expect(at(0, ...outage(""))).toEqual([expect.stringContaining("and 7 more places")]);
+  expect(at(0, ...outage("c"))).toEqual([expect.stringMatching(/^page order › c: 1 unknown/)]);
+  expect(at(0, ...outage("cg"))).toEqual([expect.stringMatching(/^again order › g: 1 unknown/)]);
 });
 
-it("neither ends nor repeats an alert when its cause is folded or unfolded", () => {
+it("lets no old place of a shared alert mute a new outage at another", () => {
   const at = watch();
-  const paused = (cause: string): IncidentReading => row(cause, { paused: 1 });
-  expect(at(0, paused("a"), paused("b"))).toHaveLength(2);
-  for (const minute of [1, 2, 3]) expect(at(minute, paused("many"))).toEqual([]);
-  for (const minute of [30, 31]) expect(at(minute, paused("b"), paused("z"))).toEqual([]);
-  expect([at(32), at(33)]).toEqual([[], ["ended order/charge a", "ended order/charge b"]]);
+  const others = [..."abc"].map((step) => row("lost", { unknown_outcome: 1 }, { step }));
+  expect(at(0, ...others, row("503", { retrying: 5 }))).toHaveLength(1);
+  expect(at(599, ...others, row("503", { retrying: 9 }))).toEqual([
+    expect.stringMatching(/^again/),
+  ]);
+  expect(at(600, ...others, row("503", { paused: 9 }))).toEqual([
+    expect.stringMatching(/^page order › charge: 9 paused/),
+  ]);
+});
+
+it("keeps the alert of a flapping provider open until it has been well for 15 minutes", () => {
+  const at = watch();
+  const down = row("503", { lasting: 4 });
+  const sent = [0, 10, 20, 30].flatMap((minute) => [
+    at(minute, down),
+    at(minute + 2),
+    at(minute + 9),
+  ]);
+  expect(sent.flat()).toEqual(["order › charge: 4 retrying, with no success in 5 minutes: 503"]);
+  expect(at(47)).toEqual(["ended order › charge"]);
+});
+
+it("continues the alerts that 0.8.0 opened for each cause, and ends them together", () => {
+  const stored = ["a", "b"].map((id) => ({
+    ...{ id, subject: `order/${id}`, value: 1 },
+    announced: {
+      harms: ["stopped"],
+      atMs: 0,
+      count: 1,
+      rows: [{ id, place: "order › charge", harms: ["stopped"], partIds: [], lastAtMs: 0 }],
+    },
+  }));
+  const at = watch(1, stored);
+  const rows = [row("a", { paused: 1 }), row("b", { paused: 1 })];
+  expect([at(100, ...rows), at(102, ...rows), at(103), at(104)]).toEqual([
+    [],
+    [],
+    [],
+    ["ended a", "ended b"],
+  ]);
+});
+
+it("leaves a problem to the older rule that sends it to the same channel", () => {
+  const served = { ...row("503", { paused: 1 }), servedChannels: ["c"] };
+  expect(watch()(0, served)).toEqual([]);
+  expect(watch()(0, served, row("502", { paused: 1 }))).toHaveLength(1);
 });
 
 it("applies a threshold neither to an unknown outcome nor to the end of an incident", () => {
@@ -121,7 +189,7 @@ it("applies a threshold neither to an unknown outcome nor to the end of an incid
   expect(at(0, row("bug", { paused: 9 }))).toEqual([]);
   expect(at(1, row("bug", { paused: 10 }))).toHaveLength(1);
   for (const minute of [2, 3]) expect(at(minute, row("bug", { paused: 1 }))).toEqual([]);
-  expect(at(4, row("lost", { unknown_outcome: 1 }))).toHaveLength(1);
+  expect(at(4, row("lost", { unknown_outcome: 1 }, { step: "ship" }))).toHaveLength(1);
 });
 
 it("reports an unknown outcome that follows just after the last one was settled", () => {
@@ -138,13 +206,13 @@ it.each([1, 60])(
     expect(at(0, row("503", { unknown_outcome: 2, compensated: 30 }))).toHaveLength(1);
     expect([0, 1, 2, 3, 30].map((later) => at(minute + later, left))).toEqual([
       [],
-      ["ended order/charge 503"],
+      ["ended order › charge"],
       ["order › charge: 40 sagas compensated: 503"],
       [],
       [],
     ]);
     expect(at(minute + 31, row("503", { unknown_outcome: 1, compensated: 40 }))).toEqual([
-      "again order › charge: 1 unknown outcome, 40 sagas compensated: 503",
+      "page order › charge: 1 unknown outcome, 40 sagas compensated: 503",
     ]);
   },
 );
@@ -156,4 +224,10 @@ it("puts a long cause with control characters on one short line", () => {
 
 it("does not advise a replay of a call that has succeeded", () => {
   expect(row("cycle", { unstorable_result: 1 }).facts.action).toContain("do not repeat");
+});
+
+it("does not cut a long cause inside an e-mail address, whose rest would not be masked", () => {
+  expect(row(`${"x ".repeat(143)}zelda.quorn@example.test`, { paused: 1 }).facts.cause).toMatch(
+    /x …$/,
+  );
 });

@@ -1,239 +1,245 @@
-// An alert stands for one row of the incident list or, during an outage, for several rows with the same harm.
-import { groupBy } from "../kernel/group-by.ts";
-import { plural } from "../kernel/plural.ts";
-import type { AlertRule, Announced, OpenAlert } from "./alert-rule.ts";
-import { HARMS, type Harm } from "./incident-facts.ts";
-import { HARM_WORDS, type IncidentTrace, type IncidentReading as Row } from "./incident-reading.ts";
-import {
-  type AlertChange,
-  type AlertContent,
-  planLateChannels,
-  planRecovery,
-} from "./plan-alerts.ts";
+// An alert stands for one place or, during a wide outage, for all places beyond the first few.
+import type { AlertRule, Announced, OpenAlert, PlaceTrace } from "./alert-rule.ts";
+import { HARM_WORDS } from "./harm-words.ts";
+import { HARMS, type Harm, isAbove, type Severity } from "./incident-facts.ts";
+import { describePlaces, type Place, placesOf } from "./incident-places.ts";
+import type { IncidentReading } from "./incident-reading.ts";
+import { type AlertChange, planLateChannels, planRecovery } from "./plan-alerts.ts";
 
-/** Notifications that are less than this apart belong to one outage. */
+/** Failures and notifications that are less than this apart belong to one outage. */
 const OUTAGE_MS = 15 * 60_000;
-/** The most alerts of one harm in an outage, before incidents share an alert per step, and before steps share one. */
-const ALERTS_MAX = { perIncident: 3, perPlace: 5 };
-/** Each alert beyond those waits this much longer than the last, unless it is critical. */
-const BACKOFF_STEP_MS = 30_000;
+/** How many places of an outage get their own alerts. */
+const OWN_ALERTS_MAX = 3;
+/** The shared alert reports further places this often, unless they are critical or raise its severity. */
+const JOIN_MS = 60_000;
 const GROWTH_FACTOR = 10;
 /** After this long, more of the same harm is reported again: if it is critical, or if it had stopped. */
 const REPEAT_MS = 3_600_000;
-const NAMED_PLACES_MAX = 5;
 
-/** An open alert, and the current rows that it stands for. */
+/** An open alert, and the current places that it stands for. */
 interface Cover {
   readonly alert: OpenAlert;
   readonly known: Required<Announced>;
-  readonly rows: Row[];
+  readonly peak: Severity;
+  readonly places: Place[];
 }
 
 /** The changes to the open alerts of one enabled rule with the signal `incident`. */
 export function planIncidentAlerts(
   rule: AlertRule,
-  readings: readonly Row[],
+  readings: readonly IncidentReading[],
   open: readonly OpenAlert[],
   nowMs: number,
 ): readonly AlertChange[] {
-  const rows = readings.filter(
-    ({ owners }) => rule.machineId === undefined || owners.includes(rule.machineId),
+  const places = placesOf(
+    readings.filter(
+      ({ owners }) => rule.machineId === undefined || owners.includes(rule.machineId),
+    ),
   );
-  const covers = open.map(
-    (alert): Cover => ({
-      alert,
-      known: { harms: [], atMs: 0, count: 0, rows: [], ...alert.announced },
-      rows: [],
-    }),
-  );
-  const fresh: Row[] = [];
-  for (const row of rows) {
-    const cover =
-      covers.find(({ known }) => known.rows.some(({ id }) => id === row.trace.id)) ??
-      covers.find(({ alert }) => alert.subject === subjectOf(row)) ??
-      covers.find((one) => isContinuedBy(one, row, rows));
-    if (cover) cover.rows.push(row);
-    else if (row.size >= rule.threshold || isCritical(row.facts.harm)) fresh.push(row);
-  }
-  const raised = [...groupBy(fresh, ({ facts }) => facts.harm)]
-    .flatMap(([harm, alike]) => distribute(harm, alike, covers, nowMs))
-    .flatMap((group): AlertChange[] =>
-      group[0]
-        ? [
-            {
-              kind: "raise",
-              rule,
-              subject: subjectOf(group[0]),
-              ...contentOf(group[0], group, nowMs),
-            },
-          ]
-        : [],
+  const covers = open
+    .map(coverOf)
+    .sort(
+      (one, other) => Number(isAbove(other.peak, one.peak)) - Number(isAbove(one.peak, other.peak)),
     );
+  const fresh: Place[] = [];
+  for (const place of places) {
+    const cover = covers.find((one) => standsFor(one, place));
+    const isExempt = place.severity === "critical" || place.name === "workers";
+    if (cover) cover.places.push(place);
+    else if (place.size >= rule.threshold || isExempt) fresh.push(place);
+  }
+  const raised = raise(rule, fresh, covers, nowMs);
   const changed = covers.flatMap((cover) => {
-    if (isRepaired(cover)) return planRecovery(cover.alert, rule);
-    if (cover.rows.length > 0)
-      return [...updateOf(cover, rule, nowMs), ...planLateChannels(cover.alert, rule)];
-    // Its sagas may now be in a row of another alert, so their trouble has not ended.
-    return rows.some((row) => isContinuedBy(cover, row, rows))
-      ? []
-      : planRecovery(cover.alert, rule);
+    const { alert, known, peak } = cover;
+    const isOpenAt = (place: Place): boolean => peak === "warning" || place.severity !== "warning";
+    if (cover.places.some(isOpenAt)) {
+      const served = servedBy(rule, cover.places);
+      return [...updateOf(cover, served, nowMs), ...planLateChannels(alert, served)];
+    }
+    // Release 0.8 opened several alerts for one place. All stay open with it.
+    if (places.some((place) => standsFor(cover, place) && isOpenAt(place))) return [];
+    // Warnings that are left get an alert of their own afterwards, so that this one is resolved at the pager.
+    return planRecovery(alert, rule, known.rows.some(mayFlap) ? OUTAGE_MS : undefined);
   });
   return [...raised, ...changed];
 }
 
-/**
- * Whether only compensated sagas are left of a worse harm. They stay listed for days, and PagerDuty would not page for
- * that harm again while the alert is open. So it ends, and they get an alert of their own.
- */
-function isRepaired({ known, rows }: Cover): boolean {
-  return (
-    rows.length > 0 &&
-    known.harms.some((harm) => rankOf(harm) < rankOf("compensated")) &&
-    rows.every(({ trace }) => trace.harms.every((harm) => harm === "compensated"))
-  );
+function coverOf(alert: OpenAlert): Cover {
+  const { atMs = 0 } = alert.announced ?? {};
+  const blank = { harms: [], atMs, count: 0, rows: [], pagedAtMs: atMs, isShared: false };
+  const known = { ...blank, ...alert.announced };
+  return { alert, known, peak: highest(known.rows.map(peakOf)), places: [] };
 }
 
-/** Whether a row has taken over members of an alert's rows, as when causes are folded or attempts run out. */
-function isContinuedBy({ alert, known }: Cover, { trace }: Row, all: readonly Row[]): boolean {
-  if (alert.silentMs !== undefined) return false;
-  return known.rows.some((old) => {
-    if (old.place !== trace.place) return false;
-    if (old.partIds.some((id) => trace.partIds.includes(id))) return true;
-    const isAlike = old.harms.some((harm) => trace.harms.includes(harm));
-    if (isAlike && old.isFold && (trace.firstAtMs ?? 0) <= (old.lastAtMs ?? 0)) return true;
-    if (all.some((row) => row.trace.id === old.id)) return false;
-    return (
-      (isAlike && trace.isFold) ||
-      (old.harms[0] === "retrying" && (trace.lastAtMs ?? 0) >= known.atMs)
-    );
-  });
+function standsFor({ alert, known }: Cover, { name }: Place): boolean {
+  return alert.subject === name || known.rows.some(({ place }) => place === name);
 }
 
-/** Add new rows of one harm to the alerts of an outage, and return the groups that need a new alert now. */
-function distribute(
-  harm: Harm,
-  fresh: readonly Row[],
+/** Open alerts for new places, or add them to the outage's shared alert. */
+function raise(
+  rule: AlertRule,
+  fresh: readonly Place[],
   covers: readonly Cover[],
   nowMs: number,
-): Row[][] {
-  const recent = covers.filter(
-    ({ known }) => known.harms.includes(harm) && nowMs - known.atMs < OUTAGE_MS,
-  );
-  if (recent.length + fresh.length <= ALERTS_MAX.perIncident) return fresh.map((row) => [row]);
-  const groups: Row[][] = [];
-  for (const [place, group] of groupBy(fresh, ({ trace }) => trace.place)) {
-    const cover = recent.find(({ rows }) => rows.some(({ trace }) => trace.place === place));
-    if (cover) cover.rows.push(...group);
-    else groups.push(group);
+): AlertChange[] {
+  const recent = covers.filter(({ known }) => nowMs - known.atMs < OUTAGE_MS);
+  const shared = recent.find(({ known }) => known.isShared);
+  if (shared !== undefined) {
+    const isDue = ({ severity }: Place): boolean =>
+      severity === "critical" ||
+      isAbove(severity, shared.peak) ||
+      nowMs - shared.known.atMs >= JOIN_MS;
+    if (fresh.some(isDue)) shared.places.push(...fresh);
+    return [];
   }
-  if (recent.length + groups.length <= ALERTS_MAX.perPlace) return groups;
-  const waitMs = Math.max(1, recent.length - ALERTS_MAX.perPlace + 1) * BACKOFF_STEP_MS;
-  const isDue = recent.every(({ known }) => nowMs - known.atMs >= waitMs);
-  return isDue || isCritical(harm) ? [groups.flat()] : [];
+  const isShared = recent.length + fresh.length > OWN_ALERTS_MAX;
+  return (isShared ? [fresh] : fresh.map((place) => [place])).flatMap((group) => {
+    const [first] = group;
+    if (first === undefined) return [];
+    const announced = { ...announce(group, [], nowMs), pagedAtMs: nowMs, isShared };
+    const content = { ...describePlaces(first, group), announced };
+    return { kind: "raise", rule: servedBy(rule, group), subject: first.name, ...content };
+  });
 }
 
 function updateOf(cover: Cover, rule: AlertRule, nowMs: number): readonly AlertChange[] {
   const { alert, known } = cover;
-  const rows = cover.rows.toSorted(
-    (one, other) => rankOf(one.facts.harm) - rankOf(other.facts.harm),
-  );
-  const news = findNews({ ...cover, rows }, nowMs);
-  const lead = news ?? rows[0];
-  if (lead === undefined) return [];
-  const update = { kind: "update", id: alert.id, ...contentOf(lead, rows, nowMs) } as const;
-  if (news) return [{ ...update, notifies: rule }];
-  const current = update.announced;
+  const places = placesOf(cover.places.flatMap(({ rows }) => rows));
+  const [worst] = places;
+  if (worst === undefined) return [];
+  const page = findPage(cover, places, nowMs);
+  const news = page ?? findRepeat(cover, places, worst, nowMs);
+  const content = describePlaces(news ?? worst, places);
+  const update = { kind: "update", id: alert.id, ...content } as const;
+  const current = announce(places, known.rows, nowMs);
+  if (news) {
+    const isPage = page !== undefined && page.severity !== "warning";
+    const announced = { ...known, ...current, pagedAtMs: isPage ? nowMs : known.pagedAtMs };
+    return [{ ...update, announced, notifies: rule, isPage }];
+  }
+  const isSameHarm = worst.harms[0] === known.harms[0];
   const announced = {
+    ...known,
     // A harm that comes and goes during an outage is reported once.
     harms: nowMs - known.atMs < OUTAGE_MS ? known.harms : current.harms,
-    atMs: known.atMs,
-    count:
-      update.incident.harm === alert.incident?.harm
-        ? Math.min(known.count, current.count)
-        : current.count,
+    count: isSameHarm ? Math.min(known.count, current.count) : current.count,
     rows: current.rows,
   };
   const isSame =
-    JSON.stringify([announced, update.incident, update.value]) ===
+    JSON.stringify([announced, content.incident, content.value]) ===
     JSON.stringify([known, alert.incident, alert.value]);
   return isSame && alert.silentMs === undefined ? [] : [{ ...update, announced }];
 }
 
-/** The row whose harm has risen since the last notification. `rows` has the worst first. */
-function findNews({ alert, known, rows }: Cover, nowMs: number): Row | undefined {
-  const byPlace = groupBy(known.rows, ({ place }) => place);
-  const tracesAt = (place: string): IncidentTrace[] => byPlace.get(place) ?? [];
-  const isKnown = (place: string, harm: Harm): boolean =>
-    alert.silentMs === undefined && tracesAt(place).some(({ harms }) => harms.includes(harm));
-  const critical = rows.find(({ trace }) =>
-    trace.harms.some((harm) => isCritical(harm) && !isKnown(trace.place, harm)),
-  );
-  const [worst] = rows;
-  if (critical || worst === undefined) return critical;
-  const { harm } = worst.facts;
-  if (known.harms.every((old) => rankOf(harm) < rankOf(old))) return worst;
+/** The place whose severity has risen, or whose failures have resumed after a quiet period. */
+function findPage(
+  { known, peak }: Cover,
+  places: readonly Place[],
+  nowMs: number,
+): Place | undefined {
+  return places.find(({ name, severity, count }) => {
+    if (isAbove(severity, peak)) return true;
+    if (nowMs - known.pagedAtMs < OUTAGE_MS) return false;
+    const traces = known.rows.filter(({ place }) => place === name);
+    const [trace] = traces;
+    if (trace === undefined || isAbove(severity, highest(traces.map(peakOf)))) return true;
+    if (severity !== severityOf(trace) || count <= (trace.count ?? count)) return false;
+    const quietMs = nowMs - (trace.grewAtMs ?? nowMs);
+    return severity === "critical" ? quietMs >= OUTAGE_MS : quietMs >= REPEAT_MS && !mayFlap(trace);
+  });
+}
+
+/** The place with news that needs no page: it has joined, has a worse or another critical harm, or has grown. */
+function findRepeat(
+  { alert, known }: Cover,
+  places: readonly Place[],
+  worst: Place,
+  nowMs: number,
+): Place | undefined {
+  const changed = places.find(({ name, harms }) => {
+    const traces = known.rows.filter(({ place }) => place === name);
+    const isKnown = (harm: Harm): boolean =>
+      alert.silentMs === undefined && traces.some((trace) => trace.harms.includes(harm));
+    return traces.length === 0 || harms.some((harm) => isCritical(harm) && !isKnown(harm));
+  });
+  const { harm } = worst.lead.facts;
+  if (changed) return changed;
+  if (known.harms.every((old) => HARMS.indexOf(harm) < HARMS.indexOf(old))) return worst;
   const sinceMs = nowMs - known.atMs;
-  if (sinceMs < OUTAGE_MS) return undefined;
+  if (sinceMs < OUTAGE_MS || harm !== known.harms[0]) return undefined;
   const countMin =
     isCritical(harm) && sinceMs >= REPEAT_MS ? known.count + 1 : known.count * GROWTH_FACTOR;
-  if (harm === alert.incident?.harm && countWorst(rows) >= countMin) return worst;
-  if (sizeOf(rows) <= alert.value) return undefined;
-  // A failure after a long pause is a new outage, which a row that was left open must not mute.
-  return rows.find(({ trace: { place, lastAtMs = 0 } }) =>
-    tracesAt(place).every((old) => lastAtMs - (old.lastAtMs ?? nowMs) >= REPEAT_MS),
-  );
+  return countOf(places, harm) >= countMin ? worst : undefined;
 }
 
-function contentOf(
-  lead: Row,
-  rows: readonly Row[],
+/** What the channels know once they are notified of these places. */
+function announce(
+  places: readonly Place[],
+  before: readonly PlaceTrace[],
   nowMs: number,
-): Required<AlertContent> & { readonly announced: Required<Announced> } {
-  const {
-    facts,
-    above = [],
-    trace: { place },
-  } = lead;
-  const traces = rows.map(({ trace }) => trace);
-  const otherCount = rows.length - 1;
-  const otherPlaces = [...new Set(traces.map((trace) => trace.place))].filter(
-    (one) => one !== place,
+): Required<Pick<Announced, "harms" | "atMs" | "count" | "rows">> {
+  const harms = HARMS.filter((harm) => places.some((place) => place.harms[0] === harm));
+  const names = new Set([...places.map(({ name }) => name), ...before.map(({ place }) => place)]);
+  const rows = [...names].flatMap((name) =>
+    traceOf(
+      name,
+      places.find((place) => place.name === name),
+      before.find(({ place }) => place === name),
+      nowMs,
+    ),
   );
-  const named = otherPlaces.slice(0, NAMED_PLACES_MAX).join(", ");
-  const others =
-    otherCount > 0
-      ? ` (and ${plural(otherCount, "more incident")}${named && `, including ${named}`})`
-      : "";
-  return {
-    value: sizeOf(rows),
-    summary: `${[...above, place].join(" › ")}: ${facts.impact}: ${facts.cause}${others}`,
-    incident: { ...facts, otherCount, otherPlaces },
-    announced: {
-      harms: HARMS.filter((harm) => traces.some(({ harms }) => harms[0] === harm)),
-      atMs: nowMs,
-      count: countWorst(rows),
-      rows: traces,
+  return { harms, atMs: nowMs, count: harms[0] ? countOf(places, harms[0]) : 0, rows };
+}
+
+/** A place keeps its peak, and its trace, until it has been below that for the length of an outage. */
+function traceOf(
+  name: string,
+  place: Place | undefined,
+  old: PlaceTrace | undefined,
+  nowMs: number,
+): PlaceTrace[] {
+  const { harms = [], severity = "warning", count = 0 } = place ?? {};
+  const fellAtMs = old?.fellAtMs ?? nowMs;
+  const isBelow =
+    old !== undefined && (!place || isAbove(peakOf(old), severity)) && nowMs - fellAtMs < OUTAGE_MS;
+  if (!place && !isBelow) return [];
+  const hasGrown = !old || severity !== severityOf(old) || count > (old.count ?? count);
+  return [
+    {
+      ...{ place: name, harms, count, partIds: [] },
+      ...(isBelow ? { peak: peakOf(old), fellAtMs } : { peak: severity }),
+      grewAtMs: hasGrown ? nowMs : (old.grewAtMs ?? old.lastAtMs ?? nowMs),
     },
-  };
+  ];
 }
 
-function sizeOf(rows: readonly Row[]): number {
-  return rows.reduce((total, { size }) => total + size, 0);
+/** The rule without the channels that older rules notify of all of these places. */
+function servedBy(rule: AlertRule, places: readonly Place[]): AlertRule {
+  const rows = places.flatMap((place) => place.rows);
+  const isServed = (channel: string): boolean =>
+    rows.every(({ servedChannels }) => servedChannels?.includes(channel));
+  return { ...rule, channels: rule.channels.filter((channel) => !isServed(channel)) };
 }
 
-function countWorst(rows: readonly Row[]): number {
-  return rows.reduce(
-    (total, { facts }) => total + (facts.harm === rows[0]?.facts.harm ? facts.count : 0),
-    0,
-  );
+function countOf(places: readonly Place[], harm: Harm): number {
+  return places.reduce((total, { counts }) => total + (counts[harm] ?? 0), 0);
 }
 
-function subjectOf({ facts }: Row): string {
-  return `${facts.saga}/${facts.id}`;
+function severityOf({ harms: [harm] }: PlaceTrace): Severity {
+  // A later release may have stored a harm that this one does not know.
+  return (harm && HARM_WORDS[harm]?.severity) ?? "warning";
 }
 
-function rankOf(harm: Harm): number {
-  return HARMS.indexOf(harm);
+function peakOf(trace: PlaceTrace): Severity {
+  return trace.peak ?? severityOf(trace);
+}
+
+function highest(severities: readonly Severity[]): Severity {
+  return severities.reduce((top, one) => (isAbove(one, top) ? one : top), "warning");
+}
+
+function mayFlap({ harms }: PlaceTrace): boolean {
+  return harms.some((harm) => HARM_WORDS[harm]?.mayFlap);
 }
 
 function isCritical(harm: Harm): boolean {

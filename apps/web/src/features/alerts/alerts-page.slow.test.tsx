@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen } from "@testing-library/react";
+import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { AlertsPage } from "./alerts-page.tsx";
@@ -75,18 +75,6 @@ describe("AlertsPage", () => {
     expect(await screen.findByText(/pager: its secrets cannot be decrypted/)).toBeDefined();
   });
 
-  it("lets an admin add a basic alert rule that does not exist yet", async () => {
-    const { callsOf } = renderWithMockServer(<AlertsPage />, {
-      "session.me": () => ({ permissions: ["administer"], role: "admin" }),
-      "alerts.list": () => ALERTS,
-      "alerts.rules": () => [{ ...RULE, signal: "incident" }],
-    });
-    fireEvent.click(await screen.findByRole("button", { name: "Add No worker" }));
-    await expect
-      .poll(() => callsOf("alerts.saveRule"))
-      .toMatchObject([{ input: { signal: "no-worker", threshold: 1, enabled: true } }]);
-    expect(screen.queryByRole("button", { name: "Add Incidents" })).toBeNull();
-  });
   it("shows a rule that another user created, without a reload", async () => {
     let rules: readonly object[] = [];
     const { hint } = renderWithMockServer(<AlertsPage />, {

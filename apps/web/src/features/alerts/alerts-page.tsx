@@ -15,7 +15,6 @@ import { EvaluationStatus, isEvaluated } from "./components/evaluation-status.ts
 import { RuleDialog } from "./components/rule-dialog.tsx";
 import { RulesCard } from "./components/rules-card.tsx";
 import { SealedChannelsNote } from "./components/sealed-channels-note.tsx";
-import { SuggestedRules } from "./components/suggested-rules.tsx";
 import { UndeliveredNote } from "./components/undelivered-note.tsx";
 
 /** Matches the interval at which alert rules are evaluated and notifications are sent. */
@@ -64,12 +63,7 @@ export function AlertsPage() {
               consequence="Existing rules still apply."
               rows={4}
             >
-              {(all) => (
-                <>
-                  <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />
-                  {mayEdit && <SuggestedRules rules={all} />}
-                </>
-              )}
+              {(all) => <RulesCard rules={all} onEdit={mayEdit ? setEdited : undefined} />}
             </QueryView>
             <AlertsCard
               title="History"

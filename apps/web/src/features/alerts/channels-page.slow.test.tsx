@@ -23,6 +23,10 @@ const read: ReadPage = {
   none: { answer: [], words: "No alert channels yet." },
 };
 
+HTMLDialogElement.prototype.showModal = function show() {
+  this.open = true; // jsdom does not implement `showModal`
+};
+
 describe("ChannelsPage", () => {
   testReadStates(read);
   testForAdmins(read, "alert channels");
@@ -30,9 +34,6 @@ describe("ChannelsPage", () => {
   it.each([true, false])(
     "saves a new channel with the rule for incidents, unless it is deselected (%s)",
     async (isKept) => {
-      HTMLDialogElement.prototype.showModal = function show() {
-        this.open = true; // jsdom does not implement `showModal`
-      };
       const { callsOf } = renderWithMockServer(<ChannelsPage />, {
         "session.me": () => ({ permissions: ["administer"], role: "admin" }),
         "alerts.channels": () => [CHANNEL],
@@ -46,4 +47,22 @@ describe("ChannelsPage", () => {
         .toMatchObject([{ input: { name: "pager", notifiesOfIncidents: isKept } }]);
     },
   );
+
+  it.each([
+    ["Slack", "warning"],
+    ["PagerDuty", "error"],
+  ])("saves a new %s channel with the minimum severity %s", async (kind, minSeverity) => {
+    const { callsOf } = renderWithMockServer(<ChannelsPage />, {
+      "session.me": () => ({ permissions: ["administer"], role: "admin" }),
+      "alerts.channels": () => [CHANNEL],
+    });
+    fireEvent.click(await screen.findByRole("button", { name: "New channel" }));
+    fireEvent.change(screen.getByLabelText(/^Name/), { target: { value: "pager" } });
+    fireEvent.click(screen.getByText(kind));
+    fireEvent.click(screen.getByLabelText(/texts of errors/));
+    fireEvent.click(screen.getByRole("button", { name: "Save channel" }));
+    await expect
+      .poll(() => callsOf("alerts.saveChannel"))
+      .toMatchObject([{ input: { minSeverity, omitsErrors: true } }]);
+  });
 });

@@ -1,6 +1,6 @@
 import type { StateName } from "@/ui/state-table.ts";
 
-/** A problem that is no incident, such as a missing worker. It is dealt with on another page. */
+/** A problem without a repair of its own, such as a missing worker. It is dealt with on another page. */
 export interface AttentionItem {
   readonly key: string;
   readonly state: StateName;

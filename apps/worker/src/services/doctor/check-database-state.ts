@@ -2,7 +2,6 @@ import type { SealKeyRing } from "@sagascope/core";
 import {
   CONSOLE_POOL,
   findWriteRefusal,
-  listStalledWork,
   ReleaseTooOldError,
   sampleSealed,
 } from "@sagascope/core/internal";
@@ -19,9 +18,8 @@ import { plural } from "../plural.ts";
 import { checkDatabase } from "../up/check-database.ts";
 import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "../worker/citus-tables.ts";
 import { checkConnections } from "./check-connections.ts";
-import { checkDueWork } from "./check-due-work.ts";
+import { checkEngine } from "./check-engine.ts";
 import { checkGrowth } from "./check-growth.ts";
-import { checkHeldInstances } from "./check-held-instances.ts";
 import { checkIncidentAlerts } from "./check-incident-alerts.ts";
 import { checkNotifications } from "./check-notifications.ts";
 import { checkOldestRelease, checkReleases } from "./check-releases.ts";
@@ -69,9 +67,7 @@ export async function checkDatabaseState(
       ...(await checkOldestRelease(fromPg(pool))),
       ...(await checkNotifications(fromPg(pool))),
       await checkIncidentAlerts(fromPg(pool)),
-      ...(await checkProgress(pool)),
-      ...(await checkDueWork(fromPg(pool))),
-      ...(await checkHeldInstances(pool)),
+      ...(await checkEngine(fromPg(pool))),
       ...(ring === undefined ? [] : await checkSealed(pool, ring)),
     ];
   } catch (error) {
@@ -137,21 +133,6 @@ async function checkOwners(pool: pg.Pool): Promise<readonly Finding[]> {
   ];
 }
 
-async function checkProgress(pool: pg.Pool): Promise<readonly Finding[]> {
-  const stalled = await listStalledWork(fromPg(pool));
-  if (stalled.length === 0) return [ok("progress", "no shard is stalled")];
-  const unexplained = await listStalledWork(fromPg(pool), { exceptHeld: true });
-  return stalled.map(({ project, subjects, oldestSeconds }) =>
-    problem(
-      "progress",
-      `project '${project}': work for ${plural(subjects, "subject")} has been due for up to ${oldestSeconds} s and is not moving`,
-      unexplained.some((other) => other.project === project)
-        ? "check that a worker of the project runs, then its log and pg_locks"
-        : "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again",
-    ),
-  );
-}
-
 async function checkCitus(pool: pg.Pool): Promise<readonly Finding[]> {
   const { distributed, local } = await findCitusTables(pool);
   if (distributed !== undefined)
@@ -213,21 +194,12 @@ async function checkTables(pool: pg.Pool): Promise<Finding> {
 }
 
 async function checkPeople(pool: pg.Pool): Promise<readonly Finding[]> {
-  const { rows } = await pool.query<{ workers: number; admins: number; endless: number }>(`
-    SELECT (SELECT count(*)::int FROM sagascope.worker
-             WHERE stopped_at IS NULL AND heartbeat_at > clock_timestamp() - interval '30 s') AS workers,
-           (SELECT count(*)::int FROM sagascope."user" WHERE role = 'admin' AND coalesce(banned, false) = false) AS admins,
+  const { rows } = await pool.query<{ admins: number; endless: number }>(`
+    SELECT (SELECT count(*)::int FROM sagascope."user" WHERE role = 'admin' AND coalesce(banned, false) = false) AS admins,
            (SELECT count(*)::int FROM sagascope.api_token
              WHERE revoked_at IS NULL AND expires_at IS NULL AND 'administer' = ANY(scopes)) AS endless`);
-  const { workers = 0, admins = 0, endless = 0 } = rows[0] ?? {};
+  const { admins = 0, endless = 0 } = rows[0] ?? {};
   return [
-    workers > 0
-      ? ok("workers", `${workers} alive`)
-      : warning(
-          "workers",
-          "no worker is running: events are not being processed",
-          "start one: 'sagascope worker' or 'sagascope up'",
-        ),
     admins > 0
       ? ok("admins", String(admins))
       : warning(

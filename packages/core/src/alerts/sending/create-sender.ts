@@ -3,8 +3,8 @@ import type { SendAlert } from "../watch-alerts.ts";
 import { postJson } from "./post-json.ts";
 import { sendEmail } from "./send-email.ts";
 import { sendPagerDuty } from "./send-pagerduty.ts";
+import { sendSlack } from "./send-slack.ts";
 import { webhookHeaders } from "./sign-webhook.ts";
-import { slackBody } from "./slack-body.ts";
 
 /**
  * Create a sender that delivers alerts over the network. Private addresses are refused, except for hosts that the
@@ -19,7 +19,7 @@ export function createAlertSender(hosts: readonly string[]): SendAlert {
       case "webhook":
         return sendWebhook(channel, message, noticeId, allowed);
       case "slack":
-        return postJson(new URL(channel.url), slackBody(message), {}, allowed);
+        return sendSlack(channel, message, allowed);
       case "email":
         return sendEmail(channel, message, noticeId, allowed);
       case "pagerduty":

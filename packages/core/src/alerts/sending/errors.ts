@@ -11,8 +11,9 @@ export class NoticeRejectedError extends Error {}
 export class ReceiverStatusError extends RetryAfterError {
   readonly status: number;
 
-  constructor(host: string, status: number, retryAfter: string | undefined) {
-    super(`'${host}' answered ${status}`, { retryAfter });
+  /** @param code - the receiver's name for the error, such as `channel_is_archived` */
+  constructor(host: string, status: number, retryAfter: string | undefined, code?: string) {
+    super(`'${host}' answered ${status}${code ? ` (${code})` : ""}`, { retryAfter });
     this.status = status;
   }
 }

@@ -1,8 +1,11 @@
 import type { AlertMessage } from "../alert-channel.ts";
 
+const REASONS = { "rule-disabled": "rule disabled", "rule-deleted": "rule deleted" } as const;
+
 /** `[raised] mail: 3 new dead letters (sagas.example.com)`. */
-export function headlineOf({ kind, summary, deployment }: AlertMessage): string {
-  return oneLine(`[${kind}] ${summary}${deployment === undefined ? "" : ` (${deployment})`}`);
+export function headlineOf({ kind, reason, summary, deployment }: AlertMessage): string {
+  const status = reason === undefined ? kind : REASONS[reason];
+  return oneLine(`[${status}] ${summary}${deployment === undefined ? "" : ` (${deployment})`}`);
 }
 
 /** An incident's facts by their labels. A recovery advises no action. */
@@ -10,7 +13,8 @@ export function incidentFields({ kind, incident }: AlertMessage): Readonly<Recor
   if (incident === undefined) return {};
   const { saga, parents, step, isCompensation, cause, impact, action } = incident;
   const fields = {
-    Saga: parents.length === 0 ? saga : `${saga}, a child of ${parents.join(", ")}`,
+    [step === "" ? "Component" : "Saga"]:
+      parents.length === 0 ? saga : `${saga}, a child of ${parents.join(", ")}`,
     Step: isCompensation && step !== "" ? `undo ${step}` : step,
     Cause: cause,
     Affected: impact,

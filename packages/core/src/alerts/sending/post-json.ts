@@ -10,6 +10,7 @@ const TIMEOUT_MS = 10_000;
  * POST a JSON text. Redirects are not followed, because they would bypass the address check. Errors never include the
  * URL, because it may contain a token.
  *
+ * @param codes - the error responses that may be quoted
  * @throws {Error} for a private address, no response within 10 s, or a status other than 2xx
  */
 export async function postJson(
@@ -17,6 +18,7 @@ export async function postJson(
   body: string,
   headers: Readonly<Record<string, string>>,
   allowedHosts: ReadonlySet<string>,
+  codes: readonly string[] = [],
 ): Promise<void> {
   const addresses = await addressesOf(url.hostname, allowedHosts);
   const lookup: LookupFunction = (_host, options, answer) => {
@@ -26,8 +28,20 @@ export async function postJson(
   };
   const response = await send(url, body, headers, lookup);
   const status = response.statusCode ?? 0;
-  if (status < 200 || status > 299)
-    throw new ReceiverStatusError(url.hostname, status, response.headers["retry-after"]);
+  const isAccepted = status >= 200 && status <= 299;
+  const start = isAccepted || codes.length === 0 ? "" : await readStart(response);
+  response.destroy(); // The rest may be unbounded.
+  if (isAccepted) return;
+  const code = codes.find((one) => one === start.trim());
+  throw new ReceiverStatusError(url.hostname, status, response.headers["retry-after"], code);
+}
+
+/** The first chunk of a response; empty if it does not arrive in time. */
+function readStart(response: IncomingMessage): Promise<string> {
+  return new Promise((resolve) => {
+    response.once("data", (chunk) => resolve(String(chunk)));
+    response.on("error", () => resolve("")).once("close", () => resolve(""));
+  });
 }
 
 function send(
@@ -47,10 +61,7 @@ function send(
         signal: AbortSignal.timeout(TIMEOUT_MS),
         headers: { ...headers, "content-type": "application/json", "content-length": length },
       },
-      (answer) => {
-        answer.destroy(); // Discard the response body: it is not needed, and may be unbounded.
-        resolve(answer);
-      },
+      resolve,
     );
     sent.on("error", (error) => {
       const code = "code" in error ? String(error.code) : error.name;

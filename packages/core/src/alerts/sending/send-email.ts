@@ -4,6 +4,7 @@ import { loadExtra } from "../../kernel/load-extra.ts";
 import { isError } from "../../kernel/realm.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { AlertMessage, EmailChannel } from "../alert-channel.ts";
+import { NoticeRejectedError } from "./errors.ts";
 import { addressesOf } from "./guarded-lookup.ts";
 import { fieldLines, headlineOf, incidentFields, oneLine } from "./message-text.ts";
 
@@ -16,6 +17,7 @@ const TOTAL_MS = 30_000;
  * Send an email through the channel's SMTP server.
  *
  * @throws {MissingExtraError} if nodemailer is not installed
+ * @throws {NoticeRejectedError} if the server refuses a recipient. Another attempt would repeat the message for the others.
  * @throws {Error} with only the host and error code, never the server's reply or the password
  */
 export async function sendEmail(
@@ -46,9 +48,10 @@ export async function sendEmail(
     disableFileAccess: true,
     disableUrlAccess: true,
   });
+  let rejected: readonly unknown[];
   try {
     await withinTime({ timeoutMs: TIMEOUT_MS }, () => once(connection, "connect"));
-    await withinTime({ timeoutMs: TOTAL_MS }, () =>
+    ({ rejected } = await withinTime({ timeoutMs: TOTAL_MS }, () =>
       transport.sendMail({
         from: channel.from,
         to: [...channel.to],
@@ -56,13 +59,25 @@ export async function sendEmail(
         text: emailBody(message),
         messageId: `<${noticeId}@sagascope>`,
       }),
-    );
+    ));
   } catch (error) {
-    throw new Error(`the email was not sent through '${channel.host}': ${codeOf(error)}`);
+    rejected = rejectedForGood(error);
+    if (rejected.length === 0)
+      throw new Error(`the email was not sent through '${channel.host}': ${codeOf(error)}`);
   } finally {
     transport.close();
     connection.destroy();
   }
+  if (rejected.length > 0)
+    throw new NoticeRejectedError(
+      `'${channel.host}' rejected the recipient ${rejected.join(", ")}`,
+    );
+}
+
+/** The recipients, if the server has refused them all with a permanent status. */
+function rejectedForGood(error: unknown): readonly unknown[] {
+  const { rejected, responseCode = 0 } = error as { rejected?: unknown[]; responseCode?: number };
+  return (responseCode >= 500 && rejected) || [];
 }
 
 function codeOf(error: unknown): string {
@@ -77,7 +92,7 @@ function emailBody(message: AlertMessage): string {
     Deployment: message.deployment,
     Rule: message.rule,
     Raised: message.raisedAt,
-    Recovered: message.recoveredAt,
+    [message.reason ? "Ended with its rule" : "Recovered"]: message.recoveredAt,
   };
   return [oneLine(message.summary), "", ...fieldLines(fields)].join("\n");
 }

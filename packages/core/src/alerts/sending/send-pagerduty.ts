@@ -30,10 +30,7 @@ export async function sendPagerDuty(
   await Promise.all([...keys].map((key) => post({ event_action: "resolve", dedup_key: key })));
 }
 
-/**
- * PagerDuty only logs a trigger whose key is open, so greater harm, or harm at another step of an outage, needs a key of its
- * own to page anyone. Names are hashed, because a key has at most 255 characters.
- */
+/** `withPagerKey` chooses these fields. Names are hashed, because a key has at most 255 characters. */
 function dedupKeyOf({ alertId, incident }: AlertMessage, noticeId: string): string {
   const id = alertId ?? `test-${noticeId}`;
   if (incident === undefined) return id;

@@ -54,13 +54,13 @@ interface Seen {
 }
 
 /** A server that responds with a fixed status and records its requests. */
-async function startReceiver(status: number, headers: Record<string, string> = {}) {
+async function startReceiver(status: number, headers: Record<string, string> = {}, answer = "") {
   const seen: Seen[] = [];
   const server = createHttpServer(async (request, response) => {
     let body = "";
     for await (const chunk of request) body += chunk;
     seen.push({ headers: request.headers, body });
-    response.writeHead(status, headers).end();
+    response.writeHead(status, headers).end(answer);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   closing.push(() => server.close());
@@ -100,6 +100,26 @@ describe("a webhook", () => {
 });
 
 describe("a Slack-compatible webhook", () => {
+  it.each([
+    [410, "channel_is_archived", true, "answered 410 (channel_is_archived): check"],
+    [403, "<html>an internal page", true, "answered 403: check"],
+    [404, "", true, "answered 404: check"],
+    [500, "", false, "answered 500"],
+  ])("fails with status %i and %j, for good: %s", async (status, answer, isForGood, text) => {
+    const { url } = await startReceiver(status, {}, answer);
+    const send = createAlertSender(["127.0.0.1"]);
+    const error = await send({ kind: "slack", url }, MESSAGE, "1").catch((thrown) => thrown);
+    expect(error.message).toContain(text);
+    expect(error instanceof NoticeRejectedError).toBe(isForGood);
+  });
+
+  it("says that a rule was disabled, and not that its alert has recovered", async () => {
+    const { url, seen } = await startReceiver(200);
+    const message = { ...MESSAGE, kind: "recovered", reason: "rule-disabled" } as const;
+    await createAlertSender(["127.0.0.1"])({ kind: "slack", url }, message, "1");
+    expect(seen[0]?.body).toContain("[rule disabled] mail: 3 new dead letters");
+  });
+
   it("receives one line of text", async () => {
     const receiver = await startReceiver(200);
     await createAlertSender(["127.0.0.1"])({ kind: "slack", url: receiver.url }, MESSAGE, "1");
@@ -212,6 +232,7 @@ async function startMailServer(refuse = false) {
         if (line === "DATA") socket.write("354 go\r\n");
         else if (line === "QUIT") socket.end("221 bye\r\n");
         else if (refuse && line.startsWith("MAIL")) socket.write("550 no password=geheim\r\n");
+        else if (line.startsWith("RCPT TO:<gone")) socket.write("550 unknown user\r\n");
         else socket.write("250 ok\r\n");
         isData = line === "DATA";
       }
@@ -271,6 +292,17 @@ describe("an email", () => {
       /^the email was not sent through '127\.0\.0\.1': EENVELOPE$/,
     );
   });
+
+  it.each([[["one@example.com", "gone@example.com"]], [["gone@example.com"]]])(
+    "reports the rejected recipient among %j, and is not retried",
+    async (to) => {
+      const { port } = await startMailServer();
+      const sending = createAlertSender(["127.0.0.1"])({ ...channelTo(port), to }, MESSAGE, "7");
+      await expect(sending).rejects.toEqual(
+        new NoticeRejectedError("'127.0.0.1' rejected the recipient gone@example.com"),
+      );
+    },
+  );
 
   /** Send to a server that only greets. Resolves once the sender has written something. */
   async function sendToGreeter(security: "none" | "tls") {

@@ -78,7 +78,11 @@ export function maskEveryPattern(text: string, rules: SecretTextRules): string {
   const paired = maskPairs(ANY_SHAPE.test(text) ? maskShapes(text) : text, rules);
   const mayHaveNumber = paired.length >= NUMBER_LENGTH_MIN && /\d\d/.test(paired);
   const numbered = mayHaveNumber ? maskCardNumbers(maskIbans(paired), rules.field) : paired;
-  return rules.emails ? numbered.replace(EMAIL, MASK) : numbered;
+  return rules.emails ? maskEmails(numbered) : numbered;
+}
+
+export function maskEmails(text: string): string {
+  return text.replace(EMAIL, MASK);
 }
 
 function maskShapes(text: string): string {

@@ -10,7 +10,7 @@ import {
 const NAMED_MAX = 20;
 
 const OUTSIDE =
-  "Backups, the database's write-ahead log, brokers, logs, exports, and whatever relays and feeds already delivered.";
+  "Backups, the database's write-ahead log, brokers, logs, exports, whatever relays and feeds already delivered, and the error texts that alerts already sent to their channels.";
 
 /** Describe a dry run or a finished erasure. */
 export function describeErasurePlan({

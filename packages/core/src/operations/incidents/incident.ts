@@ -73,6 +73,8 @@ export type Part = {
       /** One of the instances. */
       readonly subject: string;
       readonly isLowerBound?: boolean;
+      /** Set if nearly every saga fails at its step, or its retries have lasted while no call succeeded there. */
+      readonly isOutage?: true | undefined;
     }
 );
 

@@ -71,7 +71,7 @@ function hashOf(key: readonly unknown[]): string {
 }
 
 function rankOf({ part, isCompensation }: Pick<Finding, "part" | "isCompensation">): number {
-  if (part.kind === "lookups") return RANKS.stopped;
+  if (part.kind === "lookups" || (part.kind !== "letters" && part.isOutage)) return RANKS.stopped;
   if (part.kind !== "letters") return RANKS[part.kind === "failed" ? "harmful" : part.kind];
   if (isCompensation || part.work.reason === "unknown_outcome") return RANKS.harmful;
   return UNUSED_REASONS.includes(part.work.reason) ? RANKS.unused : RANKS.stopped;

@@ -2,6 +2,12 @@
 
 export type {
   /** @deprecated Internal. */
+  HeldInstances,
+  /** @deprecated Internal. */
+  StalledWork,
+} from "../../alerts/engine-facts.ts";
+export type {
+  /** @deprecated Internal. */
   SubjectDiagnosis,
 } from "../../operations/diagnosis/diagnose.ts";
 export type {
@@ -480,8 +486,6 @@ export {
 } from "./workers/end-abandoned-sessions.ts";
 export {
   /** @deprecated Internal. */
-  type HeldInstances,
-  /** @deprecated Internal. */
   listHeldInstances,
 } from "./workers/list-held-instances.ts";
 export {
@@ -493,8 +497,6 @@ export {
 export {
   /** @deprecated Internal. */
   listStalledWork,
-  /** @deprecated Internal. */
-  type StalledWork,
 } from "./workers/list-stalled-work.ts";
 export {
   /** @deprecated Internal. */

@@ -18,6 +18,13 @@ const KINDS = [
 ] as const;
 type Kind = (typeof KINDS)[number]["value"];
 
+const SEVERITIES = [
+  { value: "warning", label: "Everything" },
+  { value: "error", label: "Errors and critical" },
+  { value: "critical", label: "Only critical" },
+] as const;
+type Severity = (typeof SEVERITIES)[number]["value"];
+
 interface FieldSpec {
   readonly name: string;
   readonly label: string;
@@ -74,6 +81,12 @@ function ChannelForm(props: {
   );
   const [fields, setFields] = useState<Fields>(fieldsOf(channel));
   const [notifiesOfIncidents, setNotifiesOfIncidents] = useState(channel === undefined);
+  const [chosen, setChosen] = useState<Severity | undefined>(
+    channel &&
+      (SEVERITIES.find(({ value }) => value === channel.settings.minSeverity)?.value ?? "warning"),
+  );
+  const minSeverity = chosen ?? (kind === "pagerduty" ? "error" : "warning");
+  const [omitsErrors, setOmitsErrors] = useState(channel?.settings.omitsErrors === true);
   const save = useMutation(trpc.alerts.saveChannel.mutationOptions({ onSuccess }));
   const remove = useMutation(trpc.alerts.deleteChannel.mutationOptions({ onSuccess }));
   return (
@@ -83,7 +96,14 @@ function ChannelForm(props: {
       mutations={[save, remove]}
       isDisabled={name.trim() === ""}
       onSubmit={() =>
-        save.mutate({ id: channel?.id, name, channel: draftOf(kind, fields), notifiesOfIncidents })
+        save.mutate({
+          id: channel?.id,
+          name,
+          channel: draftOf(kind, fields),
+          notifiesOfIncidents,
+          minSeverity,
+          omitsErrors,
+        })
       }
       secondary={
         channel && { verb: "Delete channel", onClick: () => remove.mutate({ id: channel.id }) }
@@ -117,12 +137,32 @@ function ChannelForm(props: {
           onChange={(event) => setNotifiesOfIncidents(event.target.checked)}
         />
       )}
+      <Segmented
+        label="Severities to send"
+        value={minSeverity}
+        options={SEVERITIES}
+        onChange={setChosen}
+        fill
+      />
+      <Checkbox
+        label="Leave out the texts of errors"
+        checked={omitsErrors}
+        onChange={(event) => setOmitsErrors(event.target.checked)}
+      />
+      <p className="text-12 text-ink-3">{whatLeaves(kind, omitsErrors)}</p>
       <p className="text-12 text-ink-3">
         Secrets are kept sealed and never shown again. Private networks are refused, unless
         SAGASCOPE_ALERT_HOSTS allows the host.
       </p>
     </FormDialog>
   );
+}
+
+function whatLeaves(kind: Kind, omitsErrors: boolean): string {
+  const always = "Messages contain counts and the names of machines and steps";
+  if (omitsErrors) return `${always}.`;
+  const masked = kind === "webhook" ? "Secrets" : "Secrets and e-mail addresses";
+  return `${always}, and the texts of errors. ${masked} are masked, but an error can still name a customer. An erasure does not reach the channel.`;
 }
 
 function fieldsOf(channel: Channel | undefined): Fields {

@@ -26,7 +26,8 @@ export function ChannelRow(props: {
   return (
     <li className="flex min-h-12 flex-wrap items-center gap-3 border-line px-3.5 py-2 not-last:border-b">
       <div className="min-w-0 flex-1">
-        <b className="font-strong">{channel.name}</b> <Chip>{channel.kind}</Chip>
+        <b className="font-strong">{channel.name}</b> <Chip>{channel.kind}</Chip>{" "}
+        <span className="text-12 text-ink-2">{describeFilter(channel)}</span>
         <div className="mono truncate text-12 text-ink-3">{describeDestination(channel)}</div>
         {channel.problem !== undefined && (
           <div className="text-12 text-red">The console cannot send to it: {channel.problem}.</div>
@@ -59,4 +60,14 @@ function describeDestination({ kind, settings }: Channel): string {
   if (kind === "pagerduty") return String(settings.url ?? "events.pagerduty.com");
   if (kind === "slack") return "its address is a secret";
   return `${String(settings.host)}:${String(settings.port)} to ${String(settings.to)}`;
+}
+
+function describeFilter({ settings: { minSeverity, omitsErrors } }: Channel): string {
+  return [
+    minSeverity === "error" && "no warnings",
+    minSeverity === "critical" && "only critical",
+    omitsErrors === true && "no error texts",
+  ]
+    .filter(Boolean)
+    .join(", ");
 }

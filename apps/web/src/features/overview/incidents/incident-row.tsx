@@ -116,6 +116,9 @@ export function IncidentRow({
               {parts.some((part) => part.kind === "letters" && part.sharedTopic) && (
                 <span>topic shared with another project</span>
               )}
+              {parts.some((part) => part.kind !== "letters" && part.isOutage) && (
+                <span>the step fails for nearly every saga</span>
+              )}
               {parts.some(isPausedInDoubt) && <span>may have taken effect</span>}
               {isUrgent && firstAt && (
                 <span>

@@ -1,10 +1,10 @@
 import { defineProject, RetryPolicy, sagaBuilder } from "@sagascope/core";
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
+import { countOverdue } from "@sagascope/core/internal";
+import { fromPgPool, fromPrismaClient, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedEffect, seedInstance } from "../../testing/seed-rows.ts";
 import { listInstances } from "../instances/list-instances.ts";
-import { countOverdue } from "./count-overdue.ts";
 
 let database: WebTestDatabase;
 beforeAll(async () => {
@@ -53,7 +53,9 @@ describe("an instance older than the sum of its timeouts", () => {
     await seed("order-2", 120_000, "running");
     await seed("order-3", 120_000, "compensating");
 
-    expect(await countOverdue(prisma)).toMatchObject([{ machineId: "fulfil", count: 1 }]);
+    expect(await countOverdue(fromPrismaClient(prisma))).toMatchObject([
+      { machineId: "fulfil", count: 1 },
+    ]);
     const page = { cursor: undefined, limit: 10 };
     const { rows } = await listInstances(prisma, { attention: "overdue" }, page);
     expect(rows.map(({ subject, attention }) => [subject, attention?.kind])).toEqual([
@@ -61,6 +63,6 @@ describe("an instance older than the sum of its timeouts", () => {
     ]);
 
     expect(await register(50)).toBe(chartId);
-    expect(await countOverdue(prisma)).toEqual([]);
+    expect(await countOverdue(fromPrismaClient(prisma))).toEqual([]);
   });
 });

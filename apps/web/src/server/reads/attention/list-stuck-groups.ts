@@ -1,25 +1,17 @@
-import { stuckGroupsSql } from "@sagascope/core/internal";
+import { type StuckGroup as CountedGroup, countStuck } from "@sagascope/core/internal";
+import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { withStateLabels } from "../charts/chart-labels.ts";
-import { withTraits } from "../instances/status-sql.ts";
+import { FRESH_TOTALS, type Totals } from "../overview/share-totals.ts";
 
-/** Stuck instances in the same states of the same chart. */
-export interface StuckGroup {
-  readonly machineId: string;
-  readonly chartId: number;
-  readonly states: readonly string[];
+export interface StuckGroup extends CountedGroup {
   readonly stateLabels: readonly string[];
-  /** Whether a service call of these instances was dead-lettered. */
-  readonly gaveUp: boolean;
-  readonly count: number;
-  /** How many of them have no open dead letter, and so are in no incident. */
-  readonly unreported?: number;
-  readonly oldestAt: Date;
 }
 
 /** The stuck instances by state, the longest stuck first. */
-export async function listStuckGroups(prisma: PrismaClient): Promise<StuckGroup[]> {
-  const query = await withTraits(prisma, stuckGroupsSql);
-  const groups = await prisma.$queryRaw<Omit<StuckGroup, "stateLabels">[]>`${query}`;
-  return withStateLabels(prisma, groups);
+export async function listStuckGroups(
+  prisma: PrismaClient,
+  share: Totals["share"] = FRESH_TOTALS.share,
+): Promise<StuckGroup[]> {
+  return withStateLabels(prisma, await share("stuck", () => countStuck(fromPrismaClient(prisma))));
 }

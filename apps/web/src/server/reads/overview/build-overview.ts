@@ -5,10 +5,10 @@ import type {
   LetterBucket,
   OpenCause,
   OpenLetters,
+  OverdueCount,
   StalledWork,
 } from "@sagascope/core/internal";
 import type { WorkCounted } from "@sagascope/core/postgres";
-import type { OverdueCount } from "../attention/count-overdue.ts";
 import type { StuckGroup } from "../attention/list-stuck-groups.ts";
 import type { ActiveCount } from "./count-active-instances.ts";
 import type { EndedCount } from "./count-ended.ts";

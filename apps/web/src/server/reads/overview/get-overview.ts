@@ -1,4 +1,5 @@
 import {
+  countOverdue,
   listHeldInstances,
   listInputs,
   listStalledWork,
@@ -7,7 +8,6 @@ import {
 } from "@sagascope/core/internal";
 import { fromPrismaClient } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { countOverdue } from "../attention/count-overdue.ts";
 import { listStuckGroups } from "../attention/list-stuck-groups.ts";
 import { readRedaction } from "../redacted.ts";
 import { countWorkersAlive } from "../workers/count-workers-alive.ts";
@@ -56,8 +56,8 @@ export async function getOverview(
     share("active", () => countActiveInstances(prisma)),
     readCounts(sql, { grain: buckets.grain, since, bucketMs: buckets.bucketMs }),
     share(`durations ${range}`, () => measureDurations(prisma, since)),
-    share("stuck", () => listStuckGroups(prisma)),
-    share("overdue", () => countOverdue(prisma)),
+    listStuckGroups(prisma, share),
+    share("overdue", () => countOverdue(sql)),
     measureOpenLetters(
       sql,
       { since: new Date(letterSpans.sinceMs), bucketMs: letterSpans.bucketMs },

@@ -5,6 +5,7 @@ import {
   deleteRule,
   listUndelivered,
   notifyOfIncidents,
+  SEVERITIES,
   saveChannel,
   saveRule,
   testChannel,
@@ -78,12 +79,21 @@ export const alertsRouter = router({
         name,
         channel: channelSchema,
         notifiesOfIncidents: z.boolean().optional(),
+        /** Like `omitsErrors`, it keeps its stored value if it is omitted. */
+        minSeverity: z.enum(SEVERITIES).optional(),
+        omitsErrors: z.boolean().optional(),
       }),
     )
     .mutation(async ({ ctx, input }) => {
       const { SAGASCOPE_SEAL_KEYS } = env();
       const keys = SAGASCOPE_SEAL_KEYS ? parseSealKeys(SAGASCOPE_SEAL_KEYS) : undefined;
-      const draft = { id: input.id, name: input.name, channel: input.channel };
+      const { minSeverity, omitsErrors } = input;
+      const channel = {
+        ...input.channel,
+        ...(minSeverity && { minSeverity }),
+        ...(omitsErrors !== undefined && { omitsErrors }),
+      };
+      const draft = { id: input.id, name: input.name, channel };
       const saved = await saveChannel(fromPgPool(ctx.pool), keys, draft, ctx.actor.email);
       if (input.notifiesOfIncidents)
         await notifyOfIncidents(fromPgPool(ctx.pool), saved, ctx.actor.email);

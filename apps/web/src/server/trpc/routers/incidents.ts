@@ -1,23 +1,21 @@
 import {
+  isLateWork,
   listAncestors,
-  listHeldInstances,
-  listInputs,
-  listStalledWork,
+  listEngineProblems,
   listUndelivered,
+  readEngineFacts,
   readIncidentCoverage,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { listJobs } from "../../operations/replay-job.ts";
-import { countOverdue } from "../../reads/attention/count-overdue.ts";
 import { listHiddenProblems } from "../../reads/attention/list-hidden-problems.ts";
-import { listStuckGroups } from "../../reads/attention/list-stuck-groups.ts";
+import { withStateLabels } from "../../reads/charts/chart-labels.ts";
 import { listIncidents } from "../../reads/incidents/list-incidents.ts";
-import { shareLateWork } from "../../reads/overview/list-late-work.ts";
+import { shareDueWork } from "../../reads/overview/list-late-work.ts";
 import { measureQueue } from "../../reads/overview/measure-queue.ts";
 import { overviewRangeSchema } from "../../reads/overview/overview-range.ts";
 import { shareTotals } from "../../reads/overview/share-totals.ts";
-import { countWorkersAlive } from "../../reads/workers/count-workers-alive.ts";
 import { askForIncidents, summarizeIncidents } from "../../siblings/sibling-incidents.ts";
 import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
@@ -37,22 +35,22 @@ export const incidentsRouter = router({
       const isLimitedRole = ctx.actor.machines !== undefined;
       const { share } = await shareTotals(ctx);
       // In turn, because every page asks for this, and must leave connections for its own reads.
+      const dueWork = await shareDueWork(ctx);
+      const facts = await readEngineFacts(sql, { share, isPartial: isLimitedRole, dueWork });
+      const stuckGroups = await withStateLabels(prisma, facts.stuckGroups);
+      const { stalled, held, inputs, overdueByMachine } = facts;
       return {
-        at,
+        ...{ at, stalled, held, inputs, overdueByMachine, stuckGroups },
+        problems: listEngineProblems({ ...facts, stuckGroups }).filter((one) => !one.explainedBy),
         ...(await listIncidents(ctx, ended === "all" ? undefined : ended, at, share)),
         jobs: await listJobs(pool, { only: "unfinished", limit: JOBS_MAX }),
-        workersAlive: await countWorkersAlive(prisma),
+        workersAlive: facts.projects.reduce((total, { alive }) => total + alive, 0),
         queue: await share("queue", () => measureQueue(prisma)),
         ...(!isLimitedRole && { alertCoverage: await readIncidentCoverage(sql) }),
-        stalled: await listStalledWork(sql, { exceptHeld: true }),
-        held: await listHeldInstances(sql),
-        inputs: await listInputs(sql, { declaredOnly: isLimitedRole }),
-        stuckGroups: await share("stuck", () => listStuckGroups(prisma)),
         isLimitedRole,
         hiddenProblems: await share("hidden", () => listHiddenProblems(prisma, ctx.actor.machines)),
-        overdueByMachine: await share("overdue", () => countOverdue(prisma)),
         undelivered: isLimitedRole ? [] : await listUndelivered(sql),
-        lateWork: await shareLateWork(ctx),
+        lateWork: dueWork.filter(isLateWork),
         // The alert of an incident would only repeat its row.
         activeAlertCount: isLimitedRole
           ? 0

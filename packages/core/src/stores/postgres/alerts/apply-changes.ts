@@ -1,4 +1,10 @@
 import type { AlertMessage } from "../../../alerts/alert-channel.ts";
+import {
+  type ChannelSettings,
+  isSevereEnough,
+  withoutPersonalData,
+  withPagerKey,
+} from "../../../alerts/channel-message.ts";
 import type { IncidentFacts } from "../../../alerts/incident-facts.ts";
 import type { AlertChange, AlertContent } from "../../../alerts/plan-alerts.ts";
 import { quietForMs } from "../../../alerts/quiet-hours.ts";
@@ -25,16 +31,22 @@ const RECOVER = `
   UPDATE sagascope.alert SET recovered_at = clock_timestamp() WHERE id = $1 AND recovered_at IS NULL
   RETURNING ${FIELDS}, recovered_at AS "recoveredAt"`;
 
+/** The channels, each with what it has received of the alert. */
+const LIST_CHANNELS = `
+  SELECT c.id, c.settings,
+         (SELECT message FROM sagascope.alert_notice WHERE alert_id = $1 AND channel_id = c.id ORDER BY id DESC LIMIT 1) AS last,
+         (SELECT count(*)::int FROM sagascope.alert_notice WHERE alert_id = $1 AND channel_id = c.id AND attempts > 0) AS "sentCount"
+  FROM sagascope.alert_channel c WHERE c.id = ANY ($2::text[]) ORDER BY c.name`;
+
 /** A notification that is still waiting, for example for the end of quiet hours, gets the newer message instead. */
-const QUEUE_NOTICES = `
+const QUEUE_NOTICE = `
   WITH waiting AS (
     UPDATE sagascope.alert_notice SET message = $3::json
-    WHERE alert_id = $1 AND kind = $2 AND channel_id = ANY ($4::text[]) AND ended_at IS NULL AND attempts = 0
+    WHERE alert_id = $1 AND kind = $2 AND channel_id = $4 AND ended_at IS NULL AND attempts = 0
     RETURNING channel_id)
   INSERT INTO sagascope.alert_notice (channel_id, channel_name, alert_id, kind, message, due_at)
   SELECT c.id, c.name, $1, $2, $3::json, clock_timestamp() + $5::float8 * interval '1 ms'
-  FROM sagascope.alert_channel c WHERE c.id = ANY ($4::text[]) AND c.id NOT IN (SELECT channel_id FROM waiting)
-  ORDER BY c.name`;
+  FROM sagascope.alert_channel c WHERE c.id = $4 AND NOT EXISTS (SELECT FROM waiting)`;
 
 /** Cancels "raised" notifications that were never attempted. Those channels need no recovery notification either. */
 const CANCEL_UNSENT = `
@@ -51,6 +63,13 @@ type AlertRow = Required<
   readonly recoveredAt?: Date;
   readonly incident: IncidentFacts | null;
 };
+
+interface ChannelRow {
+  readonly id: string;
+  readonly settings: ChannelSettings;
+  readonly last: AlertMessage | null;
+  readonly sentCount: number;
+}
 
 /** Write one alert change and queue its notifications, in the caller's transaction. */
 export async function applyChange(sql: Sql, change: AlertChange, now: Date): Promise<void> {
@@ -81,12 +100,18 @@ async function raise(
 
 async function update(
   sql: Sql,
-  { id, notifies, ...content }: Extract<AlertChange, { readonly kind: "update" }>,
+  { id, notifies, isPage, ...content }: Extract<AlertChange, { readonly kind: "update" }>,
   now: Date,
 ): Promise<void> {
   const [alert] = await sql.query<AlertRow>("update alert", UPDATE, [id, ...columnsOf(content)]);
   if (alert === undefined || notifies === undefined) return;
-  await queueNotices(sql, messageOf(alert), notifies.channels, quietForMs(notifies.quiet, now));
+  await queueNotices(
+    sql,
+    messageOf(alert),
+    notifies.channels,
+    quietForMs(notifies.quiet, now),
+    isPage,
+  );
 }
 
 async function announce(
@@ -100,7 +125,7 @@ async function announce(
 
 async function recover(
   sql: Sql,
-  { id, rule }: Extract<AlertChange, { readonly kind: "recover" }>,
+  { id, rule, reason }: Extract<AlertChange, { readonly kind: "recover" }>,
   now: Date,
 ): Promise<void> {
   const [alert] = await sql.query<AlertRow>("recover alert", RECOVER, [id]);
@@ -113,7 +138,7 @@ async function recover(
   );
   await queueNotices(
     sql,
-    messageOf(alert),
+    { ...messageOf(alert), ...(reason && { reason }) },
     raisedChannels.map((channel) => channel.id),
     quietForMs(rule?.quiet, now),
   );
@@ -140,16 +165,27 @@ function messageOf({ raisedAt, recoveredAt, incident, ...fields }: AlertRow): Al
 async function queueNotices(
   sql: Sql,
   message: AlertMessage,
-  channels: readonly string[],
+  channelIds: readonly string[],
   delayMs: number,
+  isPage = false,
 ): Promise<void> {
-  if (channels.length === 0) return;
+  if (channelIds.length === 0) return;
   const { alertId, kind } = message;
-  await sql.query("queue notifications", QUEUE_NOTICES, [
+  const channels = await sql.query<ChannelRow>("list channels", LIST_CHANNELS, [
     alertId,
-    kind,
-    JSON.stringify(message),
-    channels,
-    delayMs,
+    channelIds,
   ]);
+  for (const { id, settings, last, sentCount } of channels) {
+    if (kind === "raised" && !isSevereEnough(message, settings)) continue;
+    const shown = withoutPersonalData(message, settings);
+    const isKeyed = kind === "raised" && settings.kind === "pagerduty";
+    const own = isKeyed ? withPagerKey(shown, isPage, last, sentCount) : shown;
+    await sql.query("queue notification", QUEUE_NOTICE, [
+      alertId,
+      kind,
+      JSON.stringify(own),
+      id,
+      delayMs,
+    ]);
+  }
 }

@@ -1,4 +1,8 @@
-import { type AlertChannel, CHANNEL_KINDS } from "../../../alerts/alert-channel.ts";
+import {
+  type AlertChannel,
+  CHANNEL_KINDS,
+  type ChannelFilter,
+} from "../../../alerts/alert-channel.ts";
 import { ALERT_SIGNALS, type AlertRule } from "../../../alerts/alert-rule.ts";
 import { checkQuietHours } from "../../../alerts/quiet-hours.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
@@ -49,7 +53,7 @@ const TEST = `
   SELECT id, name, 'test', $2::json FROM sagascope.alert_channel WHERE id = $1
   RETURNING id::text AS id`;
 
-/** A channel as entered in a form. An omitted secret keeps its stored value. */
+/** A channel as entered in a form. An omitted secret or filter keeps its stored value. */
 export interface ChannelDraft {
   /** Undefined for a new channel. */
   readonly id: string | undefined;
@@ -77,7 +81,7 @@ export function saveChannel(
     const [before] = await sql.query<{
       id: string;
       name: string;
-      settings: { readonly kind?: string };
+      settings: ChannelFilter;
       sealed: Uint8Array;
     }>("find channel", FIND_CHANNEL, [id]);
     if (draft.id !== undefined && before === undefined) {
@@ -85,7 +89,9 @@ export function saveChannel(
     }
     await requireFreeName(sql, "alert_channel", draft.name, id);
     const kept = before === undefined ? undefined : openChannel(keys, before).channel;
+    const { minSeverity, omitsErrors } = before?.settings ?? {};
     const channel = checkChannel({
+      ...withoutAbsent({ minSeverity, omitsErrors }),
       ...(kept?.kind === draft.channel.kind ? secretsOf(kept) : {}),
       ...withoutAbsent(draft.channel),
     } as AlertChannel);

@@ -146,7 +146,13 @@ it("a release that knows no incidents cannot end their alerts, and loses the lea
 it("a saga that stays stopped after its dead letter was resolved is announced as stuck", async () => {
   await rows("UPDATE sagascope.dead_letter SET resolved_at = now()");
   expect(await evaluate()).toMatchObject([
-    { kind: "raised", incident: { saga: "payment", impact: "1 instance stuck" } },
+    {
+      kind: "raised",
+      incident: {
+        saga: "payment",
+        impact: expect.stringMatching(/^1 instance of payment is stuck/),
+      },
+    },
     { kind: "recovered", incident: { step: "charge" } },
   ]);
 });
@@ -192,10 +198,41 @@ it("a channel that is added late is notified once of what is open", async () => 
   );
   expect((await evaluate()).map(({ rule }) => rule).sort()).toEqual([
     "Incidents",
-    "Incidents",
     "new-letter bank",
   ]);
   expect(await rows("SELECT FROM sagascope.alert_notice WHERE channel_name = 'late'")).toHaveLength(
-    3,
+    2,
   );
+});
+
+it("a missing worker reaches each channel once, although an older rule watches it too", async () => {
+  await addRule("no-worker", "shop");
+  await engine.stop(0);
+  await client.start("checkout", "order-4712", {});
+  await rows(`
+    UPDATE sagascope.worker SET stopped_at = now() - interval '1 minute';
+    UPDATE sagascope.alert_watch SET resumed_at = now() - interval '1 minute'`);
+  await evaluate();
+  expect(
+    await rows(`
+      SELECT channel_name AS channel, message ->> 'signal' AS signal FROM sagascope.alert_notice
+      WHERE message ->> 'summary' LIKE '%worker%' ORDER BY 1`),
+  ).toEqual([
+    { channel: "late", signal: "incident" },
+    { channel: "pager", signal: "no-worker" },
+  ]);
+});
+
+it("a channel keeps its filter when a client that does not know it saves the channel", async () => {
+  const draft = { id: channelId, name: "pager" };
+  await saveChannel(
+    sql,
+    keys,
+    { ...draft, channel: { kind: "slack", minSeverity: "error" } },
+    "mara",
+  );
+  await saveChannel(sql, keys, { ...draft, channel: { kind: "slack" } }, "mara");
+  expect(await rows("SELECT settings FROM sagascope.alert_channel WHERE name = 'pager'")).toEqual([
+    { settings: { kind: "slack", minSeverity: "error" } },
+  ]);
 });

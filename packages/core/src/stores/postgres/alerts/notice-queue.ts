@@ -1,4 +1,5 @@
 import type { AlertStore, ClaimedNotice, NoticeOutcome } from "../../../alerts/alert-store.ts";
+import { withoutPersonalData } from "../../../alerts/channel-message.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import type { Sql } from "../sql.ts";
 import { openChannel } from "./channel-secrets.ts";
@@ -61,7 +62,9 @@ export function createNoticeQueue(
     return notices.map((notice) => {
       const row = channels.find(({ id }) => id === notice.channelId);
       const { channel, problem } = row === undefined ? {} : openChannel(keys, row);
-      return { ...notice, message: withDeployment(notice.message, deployment), channel, problem };
+      // The channel may have been edited since the notification was stored.
+      const message = channel ? withoutPersonalData(notice.message, channel) : notice.message;
+      return { ...notice, message: withDeployment(message, deployment), channel, problem };
     });
   }
 

@@ -1,5 +1,6 @@
 import type { AlertRule, OpenAlert } from "../../../alerts/alert-rule.ts";
 import type { AlertStore } from "../../../alerts/alert-store.ts";
+import { SEVERITIES } from "../../../alerts/incident-facts.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import type { SqlPool } from "../sql.ts";
 import { applyChange } from "./apply-changes.ts";
@@ -8,12 +9,17 @@ import { createIncidentReader } from "./read-incident-signal.ts";
 import { createOwnerReader } from "./read-owners.ts";
 import { createSignalReader, NEW_LETTER_MS } from "./read-signals.ts";
 
-/** If a rule watches incidents, takes the lease at once from a release up to 0.7, which cannot evaluate it. */
+/**
+ * If a rule watches incidents, takes the lease at once from a release up to 0.8, which would end the alerts of the engine's
+ * problems. `resumed_at` marks the end of the last gap in the evaluations.
+ */
 const LEAD = `
   UPDATE sagascope.alert_watch
-  SET owner = $1, incident_owner = $1, leased_until = clock_timestamp() + $2::float8 * interval '1 ms', evaluated_at = clock_timestamp()
+  SET owner = $1, incident_owner = $1, place_owner = $1, leased_until = clock_timestamp() + $2::float8 * interval '1 ms',
+      evaluated_at = clock_timestamp(),
+      resumed_at = CASE WHEN evaluated_at > clock_timestamp() - $2::float8 * interval '1 ms' THEN resumed_at ELSE clock_timestamp() END
   WHERE owner = $1 OR leased_until IS NULL OR leased_until < clock_timestamp()
-     OR (owner IS DISTINCT FROM incident_owner AND EXISTS (SELECT FROM sagascope.alert_rule WHERE signal = 'incident' AND enabled))
+     OR (owner IS DISTINCT FROM place_owner AND EXISTS (SELECT FROM sagascope.alert_rule WHERE signal = 'incident' AND enabled))
   RETURNING owner`;
 const RESIGN = "UPDATE sagascope.alert_watch SET leased_until = NULL WHERE owner = $1";
 /**
@@ -25,10 +31,15 @@ const STILL_LEADS = "SELECT owner FROM sagascope.alert_watch WHERE owner = $1 FO
 const LIST_RULES = `
   SELECT id, name, signal, threshold, machine_id AS "machineId", channels, quiet, enabled FROM sagascope.alert_rule`;
 
+const rankOf = (severity: string): string =>
+  `array_position(ARRAY['${SEVERITIES.join("', '")}'], ${severity})`;
+
 const LIST_OPEN = `
   SELECT id, rule_id AS "ruleId", subject, value, incident, announced,
          ARRAY(SELECT c.id FROM sagascope.alert_rule r JOIN sagascope.alert_channel c ON c.id = ANY (r.channels)
-               WHERE r.id = a.rule_id AND NOT EXISTS (
+               WHERE r.id = a.rule_id
+                 AND ${rankOf("coalesce(c.settings ->> 'minSeverity', 'warning')")} <= ${rankOf("coalesce(a.incident ->> 'severity', 'error')")}
+                 AND NOT EXISTS (
                  SELECT FROM sagascope.alert_notice n WHERE n.alert_id = a.id AND n.channel_id = c.id)) AS "lateChannels",
          (extract(epoch FROM clock_timestamp() - silent_since) * 1000)::float8 AS "silentMs",
          signal = 'new-letter' AND EXISTS (
@@ -37,9 +48,11 @@ const LIST_OPEN = `
              AND l.last_seen_at > a.raised_at - ${NEW_LETTER_MS} * interval '1 ms') AS "hasOpenLetters"
   FROM sagascope.alert a WHERE recovered_at IS NULL ORDER BY raised_at`;
 
+/** The notifications of an open alert are kept. They say which channels know it, and under which keys. */
 const DELETE_EXPIRED = `
   WITH notices AS (
-    DELETE FROM sagascope.alert_notice WHERE ended_at < clock_timestamp() - $1::float8 * interval '1 ms'
+    DELETE FROM sagascope.alert_notice n WHERE ended_at < clock_timestamp() - $1::float8 * interval '1 ms'
+      AND NOT EXISTS (SELECT FROM sagascope.alert a WHERE a.id = n.alert_id AND a.recovered_at IS NULL)
   ), gone AS (
     DELETE FROM sagascope.alert WHERE recovered_at < clock_timestamp() - $1::float8 * interval '1 ms' RETURNING 1
   )

@@ -1,14 +1,13 @@
+import { listEngineProblems } from "../../../alerts/engine-problems.ts";
 import {
   type IncidentReading,
   incidentReading,
-  stuckReading,
+  problemReadings,
 } from "../../../alerts/incident-reading.ts";
-import { groupBy } from "../../../kernel/group-by.ts";
 import type { ShareRead } from "../../../operations/incidents/incident.ts";
 import { RECENT_MS } from "../incidents/find-failure-groups.ts";
+import { readEngineFacts } from "../incidents/read-engine-facts.ts";
 import { readIncidents } from "../incidents/read-incidents.ts";
-import { readChartTraits } from "../instances/chart-traits.ts";
-import { stuckGroupsSql } from "../instances/stuck-sql.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { ENABLE_BULK_PLANS } from "./read-signals.ts";
 
@@ -17,11 +16,7 @@ const REUSE = { slowMs: 500, times: 10, maxMs: 45_000 };
 /** Far more groups of dead letters than the console lists, so that a small one is neither missed nor taken for ended. */
 const GROUPS_MAX = 5_000;
 
-interface StuckGroup {
-  readonly machineId: string;
-  readonly states: readonly string[];
-  readonly unreported: number;
-}
+const WATCHED = `SELECT extract(epoch FROM statement_timestamp() - resumed_at)::float8 AS seconds FROM sagascope.alert_watch`;
 
 /** Reads the rows of the console's incident list that need a person, on one connection. */
 export function createIncidentReader(pool: SqlPool): () => Promise<readonly IncidentReading[]> {
@@ -33,21 +28,14 @@ export function createIncidentReader(pool: SqlPool): () => Promise<readonly Inci
       const now = new Date();
       const ended = { name: "7d", sinceMs: now.getTime() - RECENT_MS } as const;
       const { incidents } = await readIncidents(sql, ended, now, share, GROUPS_MAX);
-      return [...incidents.map(incidentReading), ...(await share("stuck", () => readStuck(sql)))];
+      const facts = await readEngineFacts(sql, { share });
+      const [watched] = await sql.query<{ seconds: number | null }>("read time watched", WATCHED);
+      const problems = listEngineProblems({
+        ...facts,
+        watchedSeconds: watched?.seconds ?? Infinity,
+      });
+      return [...incidents.map(incidentReading), ...problems.flatMap(problemReadings)];
     });
-}
-
-async function readStuck(sql: Sql): Promise<readonly IncidentReading[]> {
-  const groups = await sql.query<StuckGroup>("count stuck instances", stuckGroupsSql("$1::jsonb"), [
-    await readChartTraits(sql),
-  ]);
-  const byState = groupBy(groups, ({ machineId, states }) => `${machineId} ${states[0]}`);
-  return [...byState.values()].flatMap((alike) => {
-    const count = alike.reduce((total, { unreported }) => total + unreported, 0);
-    return alike[0] && count > 0
-      ? stuckReading(alike[0].machineId, alike[0].states[0] ?? "", count)
-      : [];
-  });
 }
 
 /** Queues concurrent queries. After a failure it sends no more, because the connection is then released. */

@@ -1,8 +1,7 @@
 import type { AlertReading } from "../../../alerts/alert-rule.ts";
 import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
 import { dueWorkReading } from "../../../alerts/due-work.ts";
-import { HARMS, type Harm } from "../../../alerts/incident-facts.ts";
-import { HARM_WORDS } from "../../../alerts/incident-reading.ts";
+import { type HarmCounts, harmsOf, impactOf } from "../../../alerts/harm-words.ts";
 import { SETTLE_MS } from "../../../alerts/raised-within.ts";
 import { HAS_NO_PENDING_WORK, lateWorkSql } from "../instances/display-status-sql.ts";
 import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
@@ -99,15 +98,10 @@ async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
 }
 
 async function readNewLetters(sql: Sql): Promise<readonly AlertReading[]> {
-  const rows = await sql.query<AlertReading & { counts: Partial<Record<Harm, number>> }>(
-    "read signals",
-    NEW_LETTERS,
-  );
+  const rows = await sql.query<AlertReading & { counts: HarmCounts }>("read signals", NEW_LETTERS);
   return rows.map(({ counts, ...reading }) => {
-    const harms = HARMS.filter((harm) => counts[harm]);
-    if (harms.length === 0) return reading;
-    const named = harms.map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0));
-    return { ...reading, harms, impact: named.join(", ") };
+    const harms = harmsOf(counts);
+    return harms.length === 0 ? reading : { ...reading, harms, impact: impactOf(counts) };
   });
 }
 

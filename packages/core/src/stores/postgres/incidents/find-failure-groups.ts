@@ -1,19 +1,24 @@
 import { groupBy } from "../../../kernel/group-by.ts";
 import { foldCauses, NAMED_CAUSES_MAX } from "../../../operations/failures/fold-causes.ts";
+import { ERRORS_MIN } from "../../../operations/incidents/failing-step.ts";
 import type { Finding, SagaFilter } from "../../../operations/incidents/incident.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
-import { readChartTraits } from "../instances/chart-traits.ts";
+import { readChartTraits, readWaits } from "../instances/chart-traits.ts";
 import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "../instances/display-status-sql.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { listEffectRemains } from "../instances/read-remains.ts";
 import type { FailureGroup } from "../saga-failures/list-failure-groups.ts";
 import { rankFailureGroups } from "../saga-failures/rank-failure-groups.ts";
 import type { Sql } from "../sql.ts";
+import { type FailedStep, findStepOutage, type StepOutage } from "./find-step-outage.ts";
 
 /** The fewest sagas of a large group. A long outage becomes its own baseline, so it is not a rise. */
 const LARGE_MIN = 20;
 /** Beyond this many causes, the smallest are not counted. */
 const CAUSES_MAX = 5_000;
+
+/** The most steps that are judged for an outage, of those that have failed most recently. */
+const STEPS_MAX = 50;
 
 /** How long a large group needs a person after its last failure. */
 export const RECENT_MS = 7 * 86_400_000;
@@ -79,15 +84,38 @@ export async function findFailureGroups(
   const callOf = ({ fingerprint }: FailureGroup) =>
     calls.find((one) => one.fingerprint === fingerprint);
   const weekAgoMs = now.getTime() - RECENT_MS;
+  const isWait = await readWaits(sql);
+  const stepOf = (group: FailureGroup): FailedStep => {
+    const { machineId, subject } = callOf(group) ?? {};
+    if (machineId && subject) return { machineId, subject, step: group.step, kind: "call" };
+    return { ...group, kind: isWait(group.machineId, group.step) ? "wait" : "request" };
+  };
+  const outages = await findOutages(
+    sql,
+    parts.flatMap(({ kind, count, named }) => {
+      const [last] = named.toSorted((one, other) => Number(other.lastAt) - Number(one.lastAt));
+      const isRecent = last !== undefined && last.lastAt.getTime() >= weekAgoMs;
+      return isRecent && kind === "compensated"
+        ? { ...stepOf(last), count, lastAt: last.lastAt }
+        : [];
+    }),
+  );
   return parts.flatMap(({ kind, id, count, causes, named, isFold }): Finding[] => {
     if (named[0] === undefined) return [];
     const { machineId, subject, step, reason, hasRisen } = named[0];
     const call = callOf(named[0]);
     const firstAt = new Date(Math.min(...causes.map((one) => one.firstAt.getTime())));
     const lastAt = new Date(Math.max(...causes.map((one) => one.lastAt.getTime())));
-    const isOutage = reason === "timeout" || call?.isUnknown || call?.refusal === "inconclusive";
+    const failedStep = stepOf(named[0]);
+    const isTimeout = reason === "timeout";
+    const isError =
+      (isTimeout && failedStep.kind !== "wait") ||
+      call?.isUnknown ||
+      call?.refusal === "inconclusive";
     // A request has no call: its service has replied that it failed.
-    const isRefusal = !isOutage && (!call?.machineId || call.refusal === "definite");
+    const isRefusal = !isError && !isTimeout && (!call?.machineId || call.refusal === "definite");
+    const outage = kind === "compensated" ? outages.get(keyOf(failedStep)) : undefined;
+    const isOutage = outage && lastAt >= outage.since && (outage.of === "all" || isError);
     const isLarge = count >= LARGE_MIN && lastAt.getTime() >= weekAgoMs;
     return [
       {
@@ -95,9 +123,12 @@ export async function findFailureGroups(
         isCompensation: reason === "compensation",
         samples: named.map((one) => ({ ...one, subject: callOf(one)?.subject ?? one.subject })),
         varies: count > 1 && call?.varies,
-        isUrgent: kind === "failed" || (hasRisen && !isRefusal) || (isLarge && isOutage),
+        isUrgent: Boolean(
+          kind === "failed" || isOutage || (hasRisen && !isRefusal) || (isLarge && isError),
+        ),
         part: {
           ...{ kind, id: `${kind} ${machineId} ${isFold ? reason : id}`, count, subject },
+          isOutage: isOutage || undefined,
           isLowerBound: isFold && groupCount > CAUSES_MAX,
           filter: { machine: machineId, failure: id, is: kind, ended: ended?.name },
           fold: isFold ? { causeCount: causes.length, causes: named } : undefined,
@@ -105,6 +136,25 @@ export async function findFailureGroups(
       },
     ];
   });
+}
+
+function keyOf({ machineId, step }: FailedStep): string {
+  return JSON.stringify([machineId, step]);
+}
+
+/** @param groups - each with its latest saga */
+async function findOutages(
+  sql: Sql,
+  groups: readonly (FailedStep & Pick<FailureGroup, "count" | "lastAt">)[],
+): Promise<ReadonlyMap<string, StepOutage | undefined>> {
+  const newestFirst = groups.toSorted((one, other) => Number(other.lastAt) - Number(one.lastAt));
+  const steps = [...groupBy(newestFirst, keyOf)].filter(
+    ([, alike]) => alike.reduce((total, { count }) => total + count, 0) >= ERRORS_MIN.lasting,
+  );
+  const outages = new Map<string, StepOutage | undefined>();
+  for (const [key, [last]] of steps.slice(0, STEPS_MAX))
+    outages.set(key, last && (await findStepOutage(sql, last)));
+  return outages;
 }
 
 /** The sagas of each group whose status is not Compensated. They are rare, so they are found by their keys. */

@@ -3,6 +3,7 @@ import { mergeFindings } from "../../../operations/incidents/merge-findings.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import { readCallErrors } from "../effects/read-call-errors.ts";
 import { listAncestors } from "../instances/list-ancestors.ts";
+import { listLastingRetries, type RetriedStep } from "../retries/list-lasting-retries.ts";
 import { type FoldedRetries, listFoldedRetries } from "../retries/list-retry-groups.ts";
 import type { Sql } from "../sql.ts";
 import { type EndedRange, findFailureGroups } from "./find-failure-groups.ts";
@@ -42,7 +43,12 @@ export async function readIncidents(
   const isReported = ({ name, part }: Finding): boolean =>
     part.kind === "failed" &&
     letters.findings.some((one) => one.isCompensation && one.name === name);
-  const others = [...retryFindings(retries, now), ...failures.filter((one) => !isReported(one))];
+  const lasting =
+    retries.length > 0 ? await share("lasting retries", () => listLastingRetries(sql)) : [];
+  const others = [
+    ...retryFindings(retries, now, lasting),
+    ...failures.filter((one) => !isReported(one)),
+  ];
   const findings = [
     ...(await withSharedTopics(sql, letters.findings)),
     ...(await share("lookups", () => findLookupGroups(sql))),
@@ -56,7 +62,11 @@ export async function readIncidents(
   };
 }
 
-export function retryFindings(groups: readonly FoldedRetries[], now: Date): readonly Finding[] {
+export function retryFindings(
+  groups: readonly FoldedRetries[],
+  now: Date,
+  lasting: readonly RetriedStep[] = [],
+): readonly Finding[] {
   return groups.flatMap(({ id, count, causes, causeCount, isFold, isTruncated }): Finding[] => {
     if (causes[0] === undefined) return [];
     const { machineId, subject, step, isCompensation } = causes[0];
@@ -64,13 +74,16 @@ export function retryFindings(groups: readonly FoldedRetries[], now: Date): read
       ({ attempt, nextAt = now }) =>
         attempt >= RETRYING_MIN.attempt || nextAt.getTime() - now.getTime() >= RETRYING_MIN.waitMs,
     );
+    const call = (isCompensation ? COMPENSATION_PREFIX : "") + step;
+    const isOutage = lasting.some((one) => one.machineId === machineId && one.name === call);
     return [
       {
         ...{ consumer: machineId, name: step, isCompensation, samples: causes },
         varies: causes.some(({ varies }) => varies),
-        isUrgent: count >= RETRYING_MIN.count || isSlow,
+        isUrgent: count >= RETRYING_MIN.count || isSlow || isOutage,
         part: {
           ...{ kind: "retrying", count, subject, isLowerBound: isTruncated },
+          isOutage: isOutage || undefined,
           id: `retrying ${isFold ? "fold" : id}`,
           filter: { machine: machineId, retrying: id },
           fold: isFold ? { causeCount, causes } : undefined,

@@ -10,7 +10,7 @@ import type { Sql } from "../sql.ts";
  * `instance_list_idx` per version.
  */
 const VERSIONS_IN_USE = `
-  SELECT v.id, v.content_hash AS hash, used.status FROM sagascope.machine_version v
+  SELECT v.id, v.machine_id AS "machineId", v.content_hash AS hash, used.status FROM sagascope.machine_version v
   CROSS JOIN LATERAL (
     SELECT i.status FROM sagascope.instance i WHERE i.chart_id = v.id ORDER BY i.status LIMIT 1) AS used`;
 
@@ -21,6 +21,8 @@ interface Traits {
   readonly isSaga: boolean;
   /** Whether it runs child sagas. */
   readonly isParent: boolean;
+  /** The names of its steps that wait for an event. */
+  readonly waits: readonly string[];
   /**
    * The states in which no event has a transition. Undefined if the root state has an event transition, which applies
    * in every state.
@@ -31,12 +33,15 @@ interface Traits {
 const CACHED_MAX = 5_000;
 const traitsByHash = new Map<string, Traits>();
 
-/** The chart traits that `displayStatusSql` needs, as JSON text. */
-export async function readChartTraits(sql: Sql): Promise<string> {
-  const versions = await sql.query<{ id: number; hash: string; status: string }>(
-    "list charts in use",
-    VERSIONS_IN_USE,
-  );
+interface Version {
+  readonly id: number;
+  readonly machineId: string;
+  readonly hash: string;
+  readonly status: string;
+}
+
+async function readVersions(sql: Sql): Promise<(Version & Partial<Traits>)[]> {
+  const versions = await sql.query<Version>("list charts in use", VERSIONS_IN_USE);
   const known = new Map(versions.map(({ hash }) => [hash, traitsByHash.get(hash)]));
   const missing = versions.filter(({ hash }) => !known.get(hash)).map(({ id }) => id);
   if (missing.length > 0) {
@@ -50,12 +55,28 @@ export async function readChartTraits(sql: Sql): Promise<string> {
       known.set(hash, traits);
     }
   }
+  return versions.map((version) => ({ ...version, ...known.get(version.hash) }));
+}
+
+/** The chart traits that `displayStatusSql` needs, as JSON text. */
+export async function readChartTraits(sql: Sql): Promise<string> {
+  const versions = await readVersions(sql);
   const live = versions.filter(({ status }) => status !== "done");
   return JSON.stringify({
-    sagas: live.filter(({ hash }) => known.get(hash)?.isSaga).map(({ id }) => id),
-    parents: versions.filter(({ hash }) => known.get(hash)?.isParent).map(({ id }) => id),
-    deadEnds: Object.fromEntries(live.map(({ id, hash }) => [id, known.get(hash)?.deadEnds])),
+    sagas: live.filter(({ isSaga }) => isSaga).map(({ id }) => id),
+    parents: versions.filter(({ isParent }) => isParent).map(({ id }) => id),
+    deadEnds: Object.fromEntries(live.map(({ id, deadEnds }) => [id, deadEnds])),
   });
+}
+
+/** Returns a check of whether a step waits for an event. A parent's failure may name the step of any child. */
+export async function readWaits(sql: Sql): Promise<(machineId: string, step: string) => boolean> {
+  const versions = await readVersions(sql);
+  return (machineId, step) => {
+    const own = versions.filter((version) => version.machineId === machineId);
+    const searched = own.some(({ isParent }) => isParent) ? versions : own;
+    return searched.some(({ waits }) => waits?.includes(step));
+  };
 }
 
 /** Derive a chart's traits. Wildcard transitions count as event transitions, and guards are assumed to pass. */
@@ -67,8 +88,10 @@ function traitsOf(chart: Chart): Traits {
   );
   const takesEvents = (path: string | undefined): boolean =>
     path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
+  const saga = sagaModelOf(chart);
   return {
-    isSaga: sagaModelOf(chart) !== undefined,
+    isSaga: saga !== undefined,
+    waits: saga?.steps.flatMap(({ kind, name }) => (kind === "wait" ? name : [])) ?? [],
     isParent: childSagasOf(chart).length > 0,
     deadEnds: sources.has("")
       ? undefined

@@ -1,3 +1,4 @@
+import type { HeldInstances } from "../../../alerts/engine-facts.ts";
 import type { Sql } from "../sql.ts";
 
 /** Maximum instances counted per version, which bounds the cost when very many are held. */
@@ -6,7 +7,7 @@ const COUNTED_MAX = 10_000;
 /**
  * Applies the same rule as `heldBecause`, but starts from the workers' reports of missing versions, so no instance is
  * read unless a version is missing. Instances are read in the order of `instance_list_idx`, which prevents a sequential
- * scan and keeps `example` stable.
+ * scan and keeps `example` stable. An instance that has ended is held while it has a pending call.
  */
 const LIST = `
   WITH missing AS (
@@ -17,28 +18,21 @@ const LIST = `
     WHERE w.stopped_at IS NULL
     GROUP BY 1, 2, 3
   )
-  SELECT held.machine_id AS "machineId", m.chart_id AS "chartId", m.why, min(held.subject) AS example,
+  SELECT m.project, held.machine_id AS "machineId", m.chart_id AS "chartId", m.why, min(held.subject) AS example,
          least(count(*), $1::int)::int AS count, count(*) > $1::int AS "isLowerBound"
   FROM missing m CROSS JOIN LATERAL (
-    SELECT i.machine_id, i.subject FROM sagascope.instance i
+    (SELECT i.machine_id, i.subject FROM sagascope.instance i
     WHERE i.chart_id = m.chart_id AND i.status = 'active'
       AND i.project = m.project AND sagascope.shard_of(i.subject) = ANY (m.shards)
-    ORDER BY i.phase, i.started_at LIMIT $1::int + 1
+    ORDER BY i.phase, i.started_at LIMIT $1::int + 1)
+    UNION ALL
+    (SELECT DISTINCT i.machine_id, i.subject FROM sagascope.effect e CROSS JOIN LATERAL (
+       SELECT machine_id, subject, chart_id, status FROM sagascope.instance
+       WHERE machine_id = e.machine_id AND subject = e.subject LIMIT 1) i
+     WHERE e.project = m.project AND e.status = 'pending' AND e.shard = ANY (m.shards)
+       AND i.chart_id = m.chart_id AND i.status <> 'active' LIMIT $1::int + 1)
   ) held
-  GROUP BY 1, 2, 3 ORDER BY count DESC, 1, 2, 3`;
-
-/** The active instances of one chart version that their worker cannot run. */
-export interface HeldInstances {
-  readonly machineId: string;
-  readonly chartId: number;
-  /** The worker's explanation, a clause that follows "because". */
-  readonly why: string;
-  /** The subject of one of the held instances. */
-  readonly example: string;
-  readonly count: number;
-  /** Whether counting stopped at the limit, so that there may be more instances than `count`. */
-  readonly isLowerBound: boolean;
-}
+  GROUP BY 1, 2, 3, 4 ORDER BY count DESC, 2, 3, 4`;
 
 /**
  * List the instances that their worker cannot run, by chart version, the largest group first. A worker reports a

@@ -1,3 +1,4 @@
+import type { StalledWork } from "../../../alerts/engine-facts.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import type { Sql } from "../sql.ts";
 import { waitsForDelivery } from "../timers/timer-order.ts";
@@ -54,14 +55,6 @@ const LIST = `
     SELECT ${heldBecause("own")} FROM sagascope.instance own
     WHERE own.machine_id = due.consumer AND own.subject = due.subject) IS NULL)
   GROUP BY i.project ORDER BY i.project`;
-
-/** A project's due work that is making no progress. */
-export interface StalledWork {
-  readonly project: string;
-  /** Subjects affected; a lower bound when the backlog is very large. */
-  readonly subjects: number;
-  readonly oldestSeconds: number;
-}
 
 /**
  * Deliveries, timers and service calls that have been due for a minute in a shard that has no owner, or whose owner has committed

@@ -1,0 +1,46 @@
+import { formatCount } from "@/lib/format-number.ts";
+import { groupBy } from "@/lib/group-by.ts";
+import { paths } from "@/lib/paths.ts";
+import type { AttentionItem } from "./attention-item.ts";
+import type { Situation } from "./overview.ts";
+
+type Problem = Situation["problems"][number];
+
+/** More inputs or queues with one problem share a line, because a broker's outage breaks them all at once. */
+const LINES_MAX = 3;
+
+/** The lines for the engine's problems. */
+export function problemItems({ problems, at }: Situation): AttentionItem[] {
+  const alike = groupBy(problems, ({ kind, key, label, detail }) =>
+    kind === "input" || kind === "late" ? `${label} ${detail}` : key,
+  );
+  const lines = [...alike.values()].flatMap((all) =>
+    all.length > LINES_MAX ? [all] : all.map((one) => [one]),
+  );
+  return lines.flatMap((line) => {
+    const [first] = line;
+    if (first === undefined) return [];
+    const { key, kind, label, detail, link } = first;
+    const names = line.slice(0, LINES_MAX).map(({ name }) => name);
+    const more = line.length > LINES_MAX ? ` and ${formatCount(line.length - LINES_MAX)} more` : "";
+    const ages = line.flatMap(({ ageMs }) => ageMs ?? []);
+    return {
+      key,
+      state: stateOf(first),
+      ...(kind === "held" && { isBlocking: true }),
+      what: `${label} ${names.join(", ")}${more}`.trim(),
+      detail: first.error && line.length === 1 ? `${detail}: ${first.error}` : detail,
+      since: ages.length > 0 ? new Date(at.getTime() - Math.max(...ages)) : undefined,
+      action:
+        first.kind === "held"
+          ? { label: "View cause and fix", href: paths.instance(first.name, first.held.example) }
+          : { label: link.label, href: link.path },
+    };
+  });
+}
+
+function stateOf(problem: Problem): AttentionItem["state"] {
+  if (problem.kind === "input") return problem.isUnread ? "failed" : "stuck";
+  if (problem.kind === "held" || problem.kind === "stuck") return "stuck";
+  return problem.kind === "late" || problem.kind === "overdue" ? "overdue" : "failed";
+}

@@ -1,0 +1,74 @@
+import {
+  type DueWork,
+  describeDueWork,
+  type EngineProblem,
+  listEngineProblems,
+  readEngineFacts,
+} from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
+import { plural } from "../plural.ts";
+import { type Finding, ok, problem, warning } from "./finding.ts";
+
+const CHECK_WORKERS = "check that the project's workers run and keep up: 'sagascope workers list'";
+const CHECK_LANE = `look for held or retrying instances, and ${CHECK_WORKERS}`;
+
+const ADVICE: Readonly<Record<DueWork["kind"], string>> = {
+  delivery: CHECK_LANE,
+  relay: "check the relay's destination, and the worker's log",
+  timer: CHECK_LANE,
+  call: CHECK_WORKERS,
+  "limited-call": "look for calls of this service that do not end, or raise its limits",
+  "scheduled-event": CHECK_WORKERS,
+  schedule: "check whether its last run is still active: 'sagascope schedules list'",
+  feed: "check its last error: 'sagascope feeds list'",
+  command: CHECK_WORKERS,
+  job: CHECK_WORKERS,
+  outbox: "check that a table relay or queue consumes this topic",
+};
+
+/** The engine's problems, including those that another one explains. Only stalled work and held instances fail the check. */
+export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
+  const facts = await readEngineFacts(sql);
+  const found = listEngineProblems(facts).map(findingOf);
+  const alive = facts.projects.reduce((total, project) => total + project.alive, 0);
+  const healthy = [
+    ok("workers", `${alive} alive`),
+    ok("progress", "no shard is stalled"),
+    ok("due work", "nothing has waited for a minute"),
+    ok("held instances", "none reported by a running worker"),
+  ];
+  return [...healthy.filter(({ what }) => !found.some((one) => one.what === what)), ...found];
+}
+
+function findingOf(found: EngineProblem): Finding {
+  const { label, name, detail, error } = found;
+  const text = [`${label} ${name} ${detail}`, error].filter(Boolean).join(": ");
+  switch (found.kind) {
+    case "no-worker":
+      return warning(
+        "workers",
+        `no worker is running${name && ` for project '${name}'`}: events are not being processed`,
+        "start one: 'sagascope worker' or 'sagascope up'",
+      );
+    case "stalled":
+      return problem(
+        "progress",
+        `project '${name}': work for ${plural(found.count, "subject")} has been due for up to ${found.stalled.oldestSeconds} s and is not moving`,
+        found.explainedBy === "held"
+          ? "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again"
+          : "check that a worker of the project runs, then its log and pg_locks",
+      );
+    case "held":
+      return problem(
+        "held instances",
+        `${found.count} in project '${found.held.project}', including '${found.held.example}', because ${found.held.why}`,
+        "run 'sagascope project check' on the corrected code before you deploy it",
+      );
+    case "late":
+      return warning("due work", describeDueWork(found.work), ADVICE[found.work.kind]);
+    case "input":
+      return warning("inputs", text, "check its broker: 'sagascope workers list'");
+    default:
+      return warning(`${found.kind} instances`, text, "run 'sagascope diagnose' on one of them");
+  }
+}

@@ -1,0 +1,53 @@
+import { defineProject, type Project } from "../../projects/define-project.ts";
+import { recommendedOptions } from "../../sagas/recommended-options.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
+import { sagaBuilder } from "../../sagas/saga-builder.ts";
+
+export interface Bank {
+  /** The error for an attempt of the order with this number, if any. */
+  answer: (n: number, attempt: number) => Error | undefined;
+}
+
+interface Call {
+  readonly context: { readonly input: unknown };
+  readonly attempt: number;
+}
+
+export const BANK_USERS = ["order", "rental", "ticket", "gift"] as const;
+
+const BRIEF = new RetryPolicy({ maxAttempts: 4, baseMs: 1 });
+const PATIENT = new RetryPolicy({
+  maxAttempts: 100,
+  baseMs: 60_000,
+  maxMs: 60_000,
+  jitter: "none",
+});
+const nothing = async (): Promise<void> => {};
+
+/** @param version - `2` adds a step to `renewal`, which a worker of the first version cannot run */
+export function shopProject(bank: Bank, version?: "2"): Project {
+  const charge = async ({ context, attempt }: Call): Promise<void> => {
+    const error = bank.answer((context.input as { n: number }).n, attempt);
+    if (error) throw error;
+  };
+  const paying = (id: string, retry = BRIEF, own = "1") =>
+    sagaBuilder(id, { ...recommendedOptions, version: own })
+      .step("reserve", { invoke: nothing, compensate: nothing })
+      .step("charge", { invoke: charge, compensate: nothing, retry });
+  const renewal = paying("renewal", PATIENT).machine();
+  const next = paying("renewal", PATIENT, "2").step("thank", { invoke: nothing }).machine();
+  return defineProject({
+    name: "shop",
+    machines: [
+      ...BANK_USERS.map((id) => paying(id).machine()),
+      version ? { ...next, previous: [renewal] } : renewal,
+      sagaBuilder("checkout", recommendedOptions)
+        .step("reserve", { invoke: nothing, compensate: nothing })
+        .waitFor("payment", { event: "PAID", timeoutMs: 30 * 60_000 })
+        .machine(),
+      sagaBuilder("mailing", recommendedOptions)
+        .step("send", { invoke: nothing, limit: { rate: { limit: 1, perMs: 3_600_000 } } })
+        .machine(),
+    ],
+  });
+}

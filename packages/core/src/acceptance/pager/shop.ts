@@ -1,0 +1,115 @@
+// A shop with real sagas, a worker, and a PagerDuty channel with the console's defaults.
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { createAlertSender } from "../../alerts/sending/create-sender.ts";
+import { evaluateAlerts } from "../../alerts/watch-alerts.ts";
+import { silentLogger } from "../../kernel/logger.ts";
+import { saveChannel } from "../../stores/postgres/alerts/edit-alerts.ts";
+import { notifyOfIncidents } from "../../stores/postgres/alerts/incident-rule.ts";
+import { postgresAlertStore } from "../../stores/postgres/alerts/postgres-alert-store.ts";
+import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
+import { groupFailures } from "../../stores/postgres/saga-failures/group-failures.ts";
+import { fromPgPool } from "../../stores/postgres/sql.ts";
+import { listHeldInstances } from "../../stores/postgres/workers/list-held-instances.ts";
+import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  startTestEngine,
+  TEST_SEAL_KEYS,
+} from "../../testing/fixtures/postgres/test-engine.ts";
+import { passTime } from "./pass-time.ts";
+import { type Bank, shopProject } from "./shop-project.ts";
+
+const HOST = "127.0.0.1";
+
+/** Work that a worker is about to do. Limited calls wait by design, and held ones for a deploy. */
+const COUNT_BUSY = `
+  SELECT count(*)::int AS count FROM (
+    SELECT sink, subject FROM sagascope.delivery WHERE due_at < now() + interval '2 seconds'
+    UNION ALL SELECT machine_id, subject FROM sagascope.timer WHERE due_at < now() + interval '2 seconds'
+    UNION ALL SELECT machine_id, subject FROM sagascope.effect
+    WHERE status = 'pending' AND due_at < now() + interval '2 seconds' AND machine_id <> 'mailing') work
+  WHERE sink <> $1`;
+
+interface PagerEvent {
+  readonly event_action: "trigger" | "resolve";
+  readonly dedup_key: string;
+  readonly payload?: { readonly summary: string };
+}
+
+export type Shop = Awaited<ReturnType<typeof openShop>>;
+
+export async function openShop() {
+  const database = await createTestDatabase();
+  const { pool } = database;
+  const sql = fromPgPool(pool);
+  const bank: Bank = { answer: () => undefined };
+  /** The summaries of the triggers that woke someone: those whose key was not open. */
+  const pages: string[] = [];
+  const openKeys = new Set<string>();
+  const pager = createServer(async (request, response) => {
+    const { event_action, dedup_key, payload } = (await json(request)) as PagerEvent;
+    if (event_action === "resolve") openKeys.delete(dedup_key);
+    else if (openKeys.size < openKeys.add(dedup_key).size) pages.push(payload?.summary ?? "");
+    response.end();
+  });
+  await once(pager.listen(0, HOST), "listening");
+  const url = `http://${HOST}:${(pager.address() as AddressInfo).port}`;
+  const channel = { kind: "pagerduty", routingKey: "key", url, minSeverity: "error" } as const;
+  const draft = { id: undefined, name: "pager", channel };
+  await notifyOfIncidents(sql, await saveChannel(sql, TEST_SEAL_KEYS, draft, "admin"), "admin");
+  const failures: unknown[] = [];
+  const watch = {
+    store: postgresAlertStore(sql, TEST_SEAL_KEYS),
+    owner: "console",
+    send: createAlertSender([HOST]),
+    logger: { ...silentLogger, error: (_text: string, fields?: unknown) => failures.push(fields) },
+  };
+  const engines = [await startTestEngine(database, shopProject(bank))];
+  const client = createPostgresClient({ databaseUrl: database.url });
+  let passedMs = 0;
+  let orders = 0;
+
+  const shop = {
+    ...{ bank, pages, openKeys, pool, client },
+    /** A machine whose work is not waited for. */
+    held: "",
+    async place(count: number, machineId = "order", input: object = {}): Promise<string[]> {
+      const numbers = Array.from({ length: count }, () => ++orders);
+      await Promise.all(numbers.map((n) => client.start(machineId, `s-${n}`, { n, ...input })));
+      return numbers.map((n) => `s-${n}`);
+    },
+    /** Let the workers finish what is due, and evaluate the alerts. */
+    async settle(): Promise<void> {
+      const isIdle = async () => (await pool.query(COUNT_BUSY, [shop.held])).rows[0].count === 0;
+      if (engines.length > 0) await eventually("idle workers", isIdle, 120_000);
+      while (await groupFailures(sql));
+      await evaluateAlerts(watch, new Date(Date.now() + passedMs));
+      if (failures.length > 0)
+        throw new Error("the alerts were not evaluated", { cause: failures });
+    },
+    async pass(minutes: number): Promise<void> {
+      await shop.settle();
+      await passTime(pool, minutes);
+      passedMs += minutes * 60_000;
+      await shop.settle();
+    },
+    async awaitHeld(): Promise<void> {
+      await eventually("held instances", async () => (await listHeldInstances(sql)).length > 0);
+    },
+    async startWorker(version?: "2"): Promise<void> {
+      engines.push(await startTestEngine(database, shopProject(bank, version)));
+    },
+    async stopOldestWorker(): Promise<void> {
+      await engines.shift()?.stop(0);
+    },
+    async close(): Promise<void> {
+      await Promise.all([...engines.map((engine) => engine.stop(0)), client.close()]);
+      pager.close().closeAllConnections();
+      await database.drop();
+    },
+  };
+  return shop;
+}

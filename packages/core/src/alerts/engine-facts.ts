@@ -1,0 +1,78 @@
+import type { InputStatus } from "../dead-letters/input-status.ts";
+import type { DueWork } from "./due-work.ts";
+
+/** What the engine's problems are derived from. */
+export interface EngineFacts {
+  /** The projects that have had a worker. */
+  readonly projects: readonly ProjectWorkers[];
+  readonly dueWork: readonly DueWork[];
+  /** The late relays and feeds whose destinations fail. */
+  readonly failingOutputs: readonly Omit<DueWork, "oldestSeconds">[];
+  /** Without the work of held instances. */
+  readonly stalled: readonly StalledWork[];
+  /** The projects in which only the work of held instances is stalled. */
+  readonly stalledByHeld: readonly StalledWork[];
+  readonly held: readonly HeldInstances[];
+  readonly inputs: readonly InputStatus[];
+  readonly stuckGroups: readonly StuckGroup[];
+  readonly overdueByMachine: readonly OverdueCount[];
+  /** For how long alerts have been evaluated without a gap. After an outage of the database, heartbeats are old through no fault of the workers. */
+  readonly watchedSeconds?: number;
+}
+
+export interface ProjectWorkers {
+  readonly project: string;
+  readonly alive: number;
+  /** Since the last heartbeat or stop of any of its workers. */
+  readonly silentSeconds: number;
+  /** Since it last got a worker after having none. */
+  readonly servedSeconds: number;
+}
+
+/** A project's due work that is making no progress. */
+export interface StalledWork {
+  readonly project: string;
+  /** Subjects affected; a lower bound when the backlog is very large. */
+  readonly subjects: number;
+  readonly oldestSeconds: number;
+}
+
+/** The instances of one chart version that their worker cannot run. */
+export interface HeldInstances {
+  readonly project?: string;
+  readonly machineId: string;
+  readonly chartId: number;
+  /** The worker's explanation, a clause that follows "because". */
+  readonly why: string;
+  /** The subject of one of the held instances. */
+  readonly example: string;
+  readonly count: number;
+  /** Whether counting stopped at the limit, so that there may be more instances than `count`. */
+  readonly isLowerBound: boolean;
+}
+
+/** Stuck instances in the same states of the same chart. */
+export interface StuckGroup {
+  readonly machineId: string;
+  readonly chartId: number;
+  readonly states: readonly string[];
+  /** The names of `states` in the console. */
+  readonly stateLabels?: readonly string[];
+  /** Whether a service call of these instances was dead-lettered. */
+  readonly gaveUp: boolean;
+  readonly count: number;
+  /** How many of them have no open dead letter, and so are in no incident. */
+  readonly unreported?: number;
+  readonly oldestAt: Date;
+}
+
+/** A machine's active instances that should already have progressed. */
+export interface OverdueCount {
+  readonly machineId: string;
+  readonly count: number;
+  /** How late the most overdue instance is. */
+  readonly byMs: number;
+}
+
+/** A project has lost its workers once it has had none for this long, which a restart rarely takes. */
+export const NO_WORKER_SECONDS = 20;

@@ -1,0 +1,124 @@
+import { expect, it } from "vitest";
+import type { DueWork } from "./due-work.ts";
+import type { EngineFacts } from "./engine-facts.ts";
+import { listEngineProblems } from "./engine-problems.ts";
+
+const SERVED = { project: "shop", alive: 1, silentSeconds: 0, servedSeconds: 9_000 };
+const HEALTHY = {
+  ...{ projects: [SERVED], dueWork: [], failingOutputs: [], stalled: [], stalledByHeld: [] },
+  ...{ held: [], inputs: [], stuckGroups: [], overdueByMachine: [] },
+};
+const down = (silentSeconds: number) => ({ projects: [{ ...SERVED, alive: 0, silentSeconds }] });
+const due = (kind: DueWork["kind"], oldestSeconds: number, name = "order") => ({
+  dueWork: [{ project: "shop", kind, name, oldestSeconds }],
+});
+const STALLED = { stalled: [{ project: "shop", subjects: 2, oldestSeconds: 90 }] };
+const HELD = { held: [{ machineId: "order", chartId: 1, why: "its logic is missing", count: 7 }] };
+const OVERDUE = { overdueByMachine: [{ machineId: "order", count: 1, byMs: 3_600_000 }] };
+const FAILING = { failingOutputs: [{ project: "shop", kind: "relay", name: "bus" }] };
+const source = (more: object) => ({
+  inputs: [
+    {
+      project: "shop",
+      kind: "source",
+      name: "billing",
+      state: "reading",
+      failingMs: null,
+      workers: { reading: 1, failing: 0 },
+      ...more,
+    },
+  ],
+});
+const stuck = (count: number, more: object = {}) => ({
+  ...{ machineId: "payment", states: ["capturing"], gaveUp: true, oldestAt: new Date() },
+  ...{ count, unreported: count, ...more },
+});
+
+it.each<[string, object[], string[]]>([
+  ["nothing is wrong", [source({}), source({ state: "paused" }), due("timer", 59)], []],
+  [
+    "a restart",
+    [down(19), due("delivery", 19)],
+    ["none: Project shop has no live worker: its work is waiting"],
+  ],
+  [
+    "no worker, with all that follows from it",
+    [down(90), due("timer", 90), STALLED, OVERDUE, source({ state: "no-worker" })],
+    ["no-worker: Project shop has no live worker: its work is waiting"],
+  ],
+  [
+    "no worker just after the database has returned",
+    [down(90), due("timer", 90), { watchedSeconds: 5 }],
+    ["none: Project shop has no live worker: its work is waiting"],
+  ],
+  [
+    "no worker and no work",
+    [down(90)],
+    ["delayed: No live worker: events and timers are not processed"],
+  ],
+  ["a retired project", [{ projects: [SERVED, { ...SERVED, project: "old", alive: 0 }] }], []],
+  [
+    "stalled work",
+    [STALLED, due("call", 90)],
+    ["stalled: Project shop is stalled: no worker is processing 2 subjects"],
+  ],
+  [
+    "the backlog of a worker that has just returned",
+    [{ projects: [{ ...SERVED, servedSeconds: 5 }] }, due("delivery", 3_600)],
+    ["none: Envelopes for order are late"],
+  ],
+  ["a backlog", [due("delivery", 600)], ["delayed: Envelopes for order are late"]],
+  ["an old backlog", [due("delivery", 900)], ["stalled: Envelopes for order are late"]],
+  [
+    "a limited call",
+    [due("limited-call", 8_000, "pay/charge")],
+    ["delayed: Calls behind the limit of pay/charge are late"],
+  ],
+  ["a slow relay", [due("relay", 300, "bus")], ["delayed: Events of relay bus are late"]],
+  [
+    "a failing relay",
+    [due("relay", 300, "bus"), FAILING],
+    ["stalled: Events of relay bus are late, because the destination fails"],
+  ],
+  [
+    "a deploy",
+    [HELD, due("delivery", 120)],
+    ["delayed: 7 instances of order are held because its logic is missing"],
+  ],
+  [
+    "a failed deploy",
+    [HELD, due("delivery", 300)],
+    ["held: 7 instances of order are held because its logic is missing"],
+  ],
+  ["an exceeded time budget", [OVERDUE], ["delayed: 1 instance of order is overdue"]],
+  ["old timers", [OVERDUE, due("timer", 900)], ["stalled: 1 instance of order is overdue"]],
+  ["a broker's restart", [source({ failingMs: 59_000 })], ["none: Source billing cannot be read"]],
+  [
+    "a broker's outage",
+    [source({ failingMs: 300_000 })],
+    ["unreadable: Source billing cannot be read"],
+  ],
+  [
+    "one failing worker",
+    [source({ workers: { reading: 1, failing: 1 } })],
+    ["none: Source billing fails on some workers"],
+  ],
+  [
+    "stuck instances that have dead letters",
+    [{ stuckGroups: [stuck(200, { unreported: 0 })] }],
+    [],
+  ],
+  [
+    "stuck instances of two versions",
+    [{ stuckGroups: [stuck(2), stuck(3)] }],
+    ["stopped: 5 instances of payment are stuck in capturing: a call is no longer retried"],
+  ],
+])("lists %s", (_name, parts, expected) => {
+  const problems = listEngineProblems(Object.assign({}, HEALTHY, ...parts) as EngineFacts);
+  const listed = problems.filter(({ explainedBy }) => !explainedBy);
+  expect(
+    listed.map(({ harm = "none", label, name, detail }) =>
+      [`${harm}:`, label, name, detail].filter(Boolean).join(" "),
+    ),
+  ).toEqual(expected);
+});

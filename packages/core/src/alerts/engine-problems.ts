@@ -1,0 +1,287 @@
+// The one list of the engine's own problems, for the console, the alerts and `doctor`.
+import { groupBy } from "../kernel/group-by.ts";
+import { PAUSED_REQUEST_STATE } from "../sagas/saga-state.ts";
+import { type DueWork, isLateWork, LATE_SECONDS } from "./due-work.ts";
+import {
+  type EngineFacts,
+  type HeldInstances,
+  NO_WORKER_SECONDS,
+  type StalledWork,
+  type StuckGroup,
+} from "./engine-facts.ts";
+import type { Harm } from "./incident-facts.ts";
+
+/** A deploy, or the restart of a broker, is over by then. */
+const LASTING_SECONDS = 5 * 60;
+/** A backlog that is being processed needs a person only if it is this old. */
+const BACKLOG_SECONDS = 15 * 60;
+
+interface Described {
+  readonly key: string;
+  /** Problems with the same place share an alert. */
+  readonly place: string;
+  /** `label`, `name` and `detail` make a sentence: "Source" "billing" "cannot be read". */
+  readonly label: string;
+  readonly name: string;
+  readonly detail: string;
+  /** A masked error. */
+  readonly error?: string | undefined;
+  readonly count: number;
+  readonly ageMs?: number | undefined;
+  readonly link: { readonly label: string; readonly path: string };
+  /** The names to which a rule can be limited. */
+  readonly owners: readonly string[];
+  /** What an alert reports. Unset while the problem is too recent or too slight for one. */
+  readonly harm?: Harm | undefined;
+  /** The kind of the problem that causes this one. Only that one is listed and sent. */
+  readonly explainedBy?: EngineProblem["kind"] | undefined;
+}
+
+export type EngineProblem = Described &
+  (
+    | { readonly kind: "no-worker" | "overdue" }
+    | { readonly kind: "input"; readonly isUnread: boolean }
+    | { readonly kind: "stuck"; readonly state: string }
+    | { readonly kind: "stalled"; readonly stalled: StalledWork }
+    | { readonly kind: "held"; readonly held: HeldInstances }
+    | { readonly kind: "late"; readonly work: DueWork }
+  );
+
+const LATE_WORK: Readonly<Record<DueWork["kind"], readonly [label: string, path: string]>> = {
+  delivery: ["Envelopes for", "/pipes#outbox"],
+  relay: ["Events of relay", "/pipes#outbox"],
+  timer: ["Timers of", "/pipes#timers"],
+  call: ["Service calls of", "/pipes#workers"],
+  "limited-call": ["Calls behind the limit of", "/pipes#limits"],
+  "scheduled-event": ["Scheduled events on", "/pipes"],
+  schedule: ["Runs of schedule", "/pipes#schedules"],
+  feed: ["Events of feed", "/pipes#feeds"],
+  command: ["Operator commands of type", "/pipes#workers"],
+  job: ["Bulk jobs of type", "/replay-jobs"],
+  outbox: ["Outbox messages on", "/pipes#outbox"],
+};
+const MACHINE_WORK: readonly DueWork["kind"][] = ["delivery", "timer", "call"];
+/** These wait by design: for a limit, an earlier run, or a feed's reader after its cursor was moved back. */
+const PATIENT_WORK: readonly DueWork["kind"][] = ["limited-call", "schedule", "feed", "job"];
+
+const WORKERS = { label: "Workers", path: "/pipes#workers" };
+
+/** Those that stop all work come first. */
+export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[] {
+  return [
+    ...missingWorkers(facts),
+    ...stalledWork(facts),
+    ...unreadInputs(facts),
+    ...heldInstances(facts),
+    ...stuckInstances(facts),
+    ...lateWork(facts),
+    ...overdueInstances(facts),
+  ];
+}
+
+/** A project without a worker is listed only if it has work or inputs, because it may have been retired. */
+function missingWorkers(facts: EngineFacts): EngineProblem[] {
+  const { projects, dueWork, stalled, inputs, watchedSeconds = Infinity } = facts;
+  const hasLasted = (project: string): boolean =>
+    Math.min(watchedSeconds, findWorkers(facts, project)?.silentSeconds ?? Infinity) >=
+    NO_WORKER_SECONDS;
+  const common = { kind: "no-worker", place: "workers", count: 1, link: WORKERS } as const;
+  const inNeed = new Set([...dueWork, ...stalled, ...inputs].map(({ project }) => project));
+  const problems = [...inNeed]
+    .filter((project) => isUnserved(facts, project))
+    .map((project): EngineProblem => {
+      const [oldest] = dueWork.filter((work) => work.project === project);
+      return {
+        ...{ ...common, key: `workers ${project}`, label: "Project", name: project },
+        detail: `has no live worker: ${oldest ? "its work is waiting" : "its sources and intakes are not read"}`,
+        ageMs: oldest && oldest.oldestSeconds * 1_000,
+        owners: [
+          project,
+          ...dueWork.flatMap((work) => (work.project === project ? work.name : [])),
+        ],
+        harm: hasLasted(project) ? "no-worker" : undefined,
+      };
+    });
+  if (problems.length > 0 || projects.some(({ alive }) => alive > 0)) return problems;
+  const owners = projects.map(({ project }) => project);
+  return [
+    {
+      ...{ ...common, key: "workers", label: "No live worker:", name: "", owners },
+      detail: "events and timers are not processed",
+      harm: owners.length > 0 && owners.every(hasLasted) ? "delayed" : undefined,
+    },
+  ];
+}
+
+function stalledWork(facts: EngineFacts): EngineProblem[] {
+  return [...facts.stalled, ...facts.stalledByHeld].map((stalled) => {
+    const { project, subjects, oldestSeconds } = stalled;
+    const seconds = Math.min(facts.watchedSeconds ?? Infinity, servedFor(facts, stalled));
+    const ofHeld = facts.stalledByHeld.includes(stalled) ? "held" : undefined;
+    return {
+      ...{ kind: "stalled", key: `stalled ${project}`, place: "workers", stalled },
+      ...{ label: "Project", name: project, count: subjects, link: WORKERS, owners: [project] },
+      detail: `is stalled: no worker is processing ${counted(subjects, "subject")}`,
+      ageMs: oldestSeconds * 1_000,
+      harm: seconds >= LATE_SECONDS ? "stalled" : undefined,
+      explainedBy: isUnserved(facts, project) ? "no-worker" : ofHeld,
+    };
+  });
+}
+
+function unreadInputs(facts: EngineFacts): EngineProblem[] {
+  return facts.inputs.flatMap((input): EngineProblem[] => {
+    const { project, kind, name, state, failingMs, workers, lastError } = input;
+    const problem = (detail: string, isUnread: boolean, harm?: Harm): EngineProblem[] => [
+      {
+        ...{ kind: "input", key: `${kind} ${project} ${name}`, place: `${kind} ${name}`, isUnread },
+        ...{ label: kind === "source" ? "Source" : "Intake", name, detail, harm, count: 1 },
+        error: state === "no-worker" ? undefined : lastError?.message,
+        ageMs: failingMs ?? undefined,
+        link: { label: "Status", path: "/pipes#sources" },
+        owners: [project, name],
+        explainedBy: isUnserved(facts, project) ? "no-worker" : undefined,
+      },
+    ];
+    if (failingMs !== null)
+      return problem("cannot be read", true, harmAfter(failingMs / 1_000, "unreadable"));
+    if (state === "no-worker") {
+      const isSettled = (findWorkers(facts, project)?.servedSeconds ?? 0) >= LATE_SECONDS;
+      return problem("has no live worker", true, isSettled ? "delayed" : undefined);
+    }
+    if (state === "missing") return problem("is waiting for an optional queue", false);
+    return state === "reading" && workers.failing > 0
+      ? problem("fails on some workers", false)
+      : [];
+  });
+}
+
+function heldInstances(facts: EngineFacts): EngineProblem[] {
+  return facts.held.map((held) => {
+    const { machineId, chartId, why, count, isLowerBound } = held;
+    return {
+      ...{ kind: "held", key: `held ${chartId} ${why}`, place: `${machineId} › held`, held, count },
+      label: `${isLowerBound ? "At least " : ""}${counted(count, "instance")} of`,
+      name: machineId,
+      detail: `${count === 1 ? "is" : "are"} held because ${why}`,
+      link: listOf({ is: "held", machine: machineId }),
+      owners: [machineId],
+      harm: harmAfter(machineWaitOf(facts, machineId), "held"),
+    };
+  });
+}
+
+/** Stuck instances by state, unless each of them has an open dead letter and so is in an incident. */
+function stuckInstances({ stuckGroups }: EngineFacts): EngineProblem[] {
+  const byState = groupBy(stuckGroups, ({ machineId, states }) => `${machineId} ${states[0]}`);
+  return [...byState].flatMap(([key, groups]): EngineProblem[] => {
+    const [first] = groups;
+    if (first === undefined || groups.every(({ unreported }) => !unreported)) return [];
+    const { machineId: machine, states, stateLabels = states, oldestAt } = first;
+    const [state = ""] = states;
+    // The list matches the state in any version, and in any region of a parallel state.
+    const count = stuckGroups
+      .filter((group) => group.machineId === machine && group.states.includes(state))
+      .reduce((total, group) => total + group.count, 0);
+    return [
+      {
+        ...{ kind: "stuck", key: `stuck ${key}`, place: `${machine} › ${state}`, state, count },
+        ...{ label: `${counted(count, "instance")} of`, name: machine, owners: [machine] },
+        detail: `${count === 1 ? "is" : "are"} stuck in ${stateLabels[0]}: ${whyStuck(first)}`,
+        ageMs: Date.now() - oldestAt.getTime(),
+        link: listOf({ is: "stuck", machine, state }),
+        harm: "stopped",
+      },
+    ];
+  });
+}
+
+function whyStuck({ gaveUp, states }: StuckGroup): string {
+  if (gaveUp) return "a call is no longer retried";
+  const isRequest = states.some((state) => new RegExp(PAUSED_REQUEST_STATE).test(state));
+  return isRequest ? "its request got no successful reply" : "no timer or event can advance it";
+}
+
+function lateWork(facts: EngineFacts): EngineProblem[] {
+  return facts.dueWork.filter(isLateWork).map((work) => {
+    const { project, kind, name, oldestSeconds } = work;
+    const [label, path] = LATE_WORK[kind];
+    const isFailing = facts.failingOutputs.some(
+      (one) => one.project === project && one.kind === kind && one.name === name,
+    );
+    const secondsMax = PATIENT_WORK.includes(kind) ? Infinity : BACKLOG_SECONDS;
+    const isOverdue =
+      kind !== "delivery" &&
+      MACHINE_WORK.includes(kind) &&
+      facts.overdueByMachine.some(({ machineId }) => machineId === name);
+    return {
+      ...{ kind: "late", key: `late ${project} ${kind} ${name}`, place: `${kind} ${name}`, work },
+      ...{ label, name, count: 1, ageMs: oldestSeconds * 1_000, link: { label: "Status", path } },
+      detail: isFailing ? "are late, because the destination fails" : "are late",
+      owners: [project, name, ...(kind === "limited-call" ? name.split("/", 1) : [])],
+      harm: harmAfter(servedFor(facts, work), "stalled", isFailing ? LASTING_SECONDS : secondsMax),
+      explainedBy: findCause(facts, work) ?? (isOverdue ? "overdue" : undefined),
+    };
+  });
+}
+
+/** An instance may exceed its time budget for business reasons, so only late work makes this more than a warning. */
+function overdueInstances(facts: EngineFacts): EngineProblem[] {
+  return facts.overdueByMachine.map(({ machineId: machine, count, byMs }) => {
+    const [oldest] = workOf(facts, machine);
+    const seconds = Math.max(Math.min(byMs / 1_000, LATE_SECONDS), machineWaitOf(facts, machine));
+    return {
+      ...{ kind: "overdue", key: `overdue ${machine}`, place: `${machine} › overdue`, count },
+      ...{ label: `${counted(count, "instance")} of`, name: machine, owners: [machine] },
+      detail: `${count === 1 ? "is" : "are"} overdue`,
+      ageMs: byMs,
+      link: listOf({ is: "overdue", machine }),
+      harm: harmAfter(seconds, "stalled", BACKLOG_SECONDS),
+      explainedBy: oldest && findCause(facts, oldest),
+    };
+  });
+}
+
+function findCause(facts: EngineFacts, { project, kind, name }: DueWork): Described["explainedBy"] {
+  if (isUnserved(facts, project)) return "no-worker";
+  if (!MACHINE_WORK.includes(kind)) return undefined;
+  if (facts.stalled.some((one) => one.project === project)) return "stalled";
+  return facts.held.some(({ machineId }) => machineId === name) ? "held" : undefined;
+}
+
+/** Nothing during the first minute, then a warning, and `harm` once the problem has lasted. */
+function harmAfter(seconds: number, harm: Harm, secondsMax = LASTING_SECONDS): Harm | undefined {
+  if (seconds >= secondsMax) return harm;
+  return seconds >= LATE_SECONDS ? "delayed" : undefined;
+}
+
+function findWorkers({ projects }: EngineFacts, project: string) {
+  return projects.find((one) => one.project === project);
+}
+
+/** Work without a project, such as an outbox message, needs no worker. */
+function isUnserved(facts: EngineFacts, project: string): boolean {
+  return project !== "" && !findWorkers(facts, project)?.alive;
+}
+
+/** How long work has waited since its project has had workers. The time before that was reported as a missing worker. */
+function servedFor(facts: EngineFacts, work: StalledWork | DueWork): number {
+  return Math.min(work.oldestSeconds, findWorkers(facts, work.project)?.servedSeconds ?? Infinity);
+}
+
+/** Oldest first. */
+function workOf({ dueWork }: EngineFacts, machineId: string): DueWork[] {
+  return dueWork.filter(({ kind, name }) => name === machineId && MACHINE_WORK.includes(kind));
+}
+
+function machineWaitOf(facts: EngineFacts, machineId: string): number {
+  return Math.max(0, ...workOf(facts, machineId).map((work) => servedFor(facts, work)));
+}
+
+function listOf(filter: Readonly<Record<string, string>>): Described["link"] {
+  return { label: "List", path: `/instances?${new URLSearchParams(filter)}` };
+}
+
+function counted(count: number, noun: string): string {
+  return `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
+}

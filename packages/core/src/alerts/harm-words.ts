@@ -1,0 +1,117 @@
+import { plural } from "../kernel/plural.ts";
+import { HARMS, type Harm, type IncidentFacts } from "./incident-facts.ts";
+
+/** How many sagas or messages have come to each harm. */
+export type HarmCounts = Readonly<Partial<Record<Harm, number>>>;
+
+interface HarmWords extends Pick<IncidentFacts, "severity" | "action"> {
+  counted(count: number): string;
+  /** Set if it comes and goes with a provider or a broker, without anyone's action. */
+  readonly mayFlap?: true;
+}
+
+export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
+  "unknown-outcome": {
+    severity: "critical",
+    counted: (count) => plural(count, "unknown outcome"),
+    action: "Ask the provider whether each call took effect, then undo it or record the answer.",
+  },
+  "effect-remains": {
+    severity: "critical",
+    counted: (count) => `${plural(count, "call")} found in effect`,
+    action: "Undo each call, or record that it is kept.",
+  },
+  "failed-compensation": {
+    severity: "critical",
+    counted: (count) => plural(count, "failed compensation"),
+    action: "Fix the cause, then retry the compensation.",
+  },
+  "paused-in-doubt": {
+    severity: "critical",
+    counted: (count) => `${count} paused (may have taken effect)`,
+    action:
+      "An earlier attempt may have taken effect. Check with the provider, fix the cause, then retry the step.",
+  },
+  "no-worker": {
+    severity: "error",
+    counted: (count) => `${plural(count, "project")} without a worker`,
+    action: "Start a worker.",
+  },
+  stalled: {
+    severity: "error",
+    counted: (count) => `${count} stalled`,
+    action: "Check the workers' logs, and the destination of a relay or feed.",
+    mayFlap: true,
+  },
+  held: {
+    severity: "error",
+    counted: (count) => `${count} held`,
+    action: "Deploy the code of their version, or migrate them.",
+  },
+  unreadable: {
+    severity: "error",
+    counted: (count) => `${count} unreadable`,
+    action: "Check the broker, its queue and the credentials.",
+    mayFlap: true,
+  },
+  stopped: {
+    severity: "error",
+    counted: (count) => `${count} paused`,
+    action: "Fix the cause, then retry the step.",
+  },
+  "failing-step": {
+    severity: "error",
+    counted: (count) => `nearly every saga fails, ${count} compensated`,
+    action: "Check the provider and the last deploy, then restart the sagas that are still wanted.",
+    mayFlap: true,
+  },
+  lookups: {
+    severity: "error",
+    counted: (count) => plural(count, "pending call"),
+    action: "Check the step's lookup and its credentials. The calls continue once it finds them.",
+  },
+  "dead-letter": {
+    severity: "error",
+    counted: (count) => plural(count, "dead letter"),
+    action: "Fix the cause, then replay the dead letters, or resolve them.",
+  },
+  "lasting-retries": {
+    severity: "error",
+    counted: (count) => `${count} retrying, with no success in 5 minutes`,
+    action: "Fix the cause before the attempts run out.",
+    mayFlap: true,
+  },
+  compensated: {
+    severity: "warning",
+    counted: (count) => `${plural(count, "saga")} compensated`,
+    action: "Fix the cause, then restart the sagas that are still wanted.",
+  },
+  retrying: {
+    severity: "warning",
+    counted: (count) => `${count} retrying`,
+    action: "Fix the cause before the attempts run out.",
+  },
+  delayed: {
+    severity: "warning",
+    counted: (count) => `${count} delayed`,
+    action: "Check that it catches up.",
+  },
+  "unused-event": {
+    severity: "warning",
+    counted: (count) => plural(count, "unused event"),
+    action:
+      "Their instances can no longer take these events. Handle them another way, then resolve them.",
+  },
+};
+
+/** Worst first. */
+export function harmsOf(counts: HarmCounts): Harm[] {
+  return HARMS.filter((harm) => counts[harm]);
+}
+
+/** `2 unknown outcomes, 40 retrying` */
+export function impactOf(counts: HarmCounts): string {
+  return harmsOf(counts)
+    .map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0))
+    .join(", ");
+}

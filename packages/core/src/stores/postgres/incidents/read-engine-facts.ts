@@ -1,0 +1,104 @@
+import { type DueWork, isLateWork } from "../../../alerts/due-work.ts";
+import {
+  type EngineFacts,
+  NO_WORKER_SECONDS,
+  type OverdueCount,
+  type ProjectWorkers,
+  type StuckGroup,
+} from "../../../alerts/engine-facts.ts";
+import type { ShareRead } from "../../../operations/incidents/incident.ts";
+import { listDueWork } from "../alerts/list-due-work.ts";
+import { readChartTraits } from "../instances/chart-traits.ts";
+import { displayStatusSql } from "../instances/display-status-sql.ts";
+import { stopSql } from "../instances/stop-sql.ts";
+import { OVERDUE_CANDIDATES, stuckGroupsSql } from "../instances/stuck-sql.ts";
+import type { Sql } from "../sql.ts";
+import { listHeldInstances } from "../workers/list-held-instances.ts";
+import { listInputs } from "../workers/list-inputs.ts";
+import { listStalledWork } from "../workers/list-stalled-work.ts";
+import { workerIsAlive } from "../workers/worker-is-alive.ts";
+
+/** The other kinds belong to a project, and a role that is limited to machines may not read them. */
+const MACHINE_KINDS: readonly DueWork["kind"][] = ["delivery", "timer", "call", "limited-call"];
+
+const secondsSince = (time: string): string =>
+  `extract(epoch FROM statement_timestamp() - ${time})::float8`;
+
+/** A worker that starts soon after another has ended continues its service, so workers that keep crashing do not look new. */
+const LIST_PROJECTS = `
+  SELECT project, (count(*) FILTER (WHERE is_alive))::int AS alive, ${secondsSince("max(ended_at)")} AS "silentSeconds",
+         ${secondsSince(`max(started_at) FILTER (WHERE (started_at - last_end < interval '${NO_WORKER_SECONDS} seconds') IS NOT TRUE)`)} AS "servedSeconds"
+  FROM (
+    SELECT project, started_at, ${workerIsAlive("statement_timestamp()")} AS is_alive, coalesce(stopped_at, heartbeat_at) AS ended_at,
+           max(coalesce(stopped_at, heartbeat_at)) OVER (
+             PARTITION BY project ORDER BY started_at ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS last_end
+    FROM sagascope.worker w) workers
+  GROUP BY project ORDER BY project`;
+
+/** An unavailable destination postpones a relay's delivery without using an attempt. */
+const LIST_FAILING_OUTPUTS = `
+  SELECT DISTINCT project, 'relay' AS kind, sink AS name FROM sagascope.delivery
+  WHERE kind = 'relay' AND (attempts > 0 OR due_at > statement_timestamp())
+  UNION ALL
+  SELECT DISTINCT f.project, 'feed', f.name FROM sagascope.feed f JOIN sagascope.feed_cursor c ON c.feed_id = f.id
+  WHERE c.failing_since IS NOT NULL`;
+
+const COUNT_OVERDUE = `
+  SELECT i.machine_id AS "machineId", count(*)::int AS count,
+         (extract(epoch FROM clock_timestamp() - min(due_at)) * 1000)::float8 AS "byMs"
+  FROM (${OVERDUE_CANDIDATES}) AS k CROSS JOIN LATERAL (
+    SELECT machine_id, subject, project, chart_id, revision, status, phase, states, started_at, resumed_at, updated_at
+    FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS i
+  WHERE CASE WHEN ${stopSql("$1::jsonb")} IS NULL THEN ${displayStatusSql("$1::jsonb")} END = 'overdue'
+  GROUP BY 1 ORDER BY 3 DESC`;
+
+interface EngineReadOptions {
+  readonly share?: ShareRead;
+  /** Whether `sql` can read only some machines. */
+  readonly isPartial?: boolean;
+  /** The result of `listVisibleWork`, if the caller has it. */
+  readonly dueWork?: readonly DueWork[];
+}
+
+/** Read what `listEngineProblems` needs, one query at a time. */
+export async function readEngineFacts(
+  sql: Sql,
+  { share = (_name, read) => read(), isPartial = false, dueWork: known }: EngineReadOptions = {},
+): Promise<EngineFacts> {
+  const dueWork = known ?? (await share("due work", () => listVisibleWork(sql, isPartial)));
+  const hasLateOutput = dueWork.some(
+    (work) => isLateWork(work) && ["relay", "feed"].includes(work.kind),
+  );
+  const held = await listHeldInstances(sql);
+  const stalled = await listStalledWork(sql, { exceptHeld: true });
+  return {
+    ...{ dueWork, held, stalled },
+    projects: await sql.query<ProjectWorkers>("list workers by project", LIST_PROJECTS),
+    failingOutputs: hasLateOutput
+      ? await sql.query("list failing outputs", LIST_FAILING_OUTPUTS)
+      : [],
+    stalledByHeld: (held.length > 0 ? await listStalledWork(sql) : []).filter(
+      ({ project }) => !stalled.some((one) => one.project === project),
+    ),
+    inputs: await listInputs(sql, { declaredOnly: isPartial }),
+    stuckGroups: await share("stuck", () => countStuck(sql)),
+    overdueByMachine: await share("overdue", () => countOverdue(sql)),
+  };
+}
+
+/** The due work that a role may read, oldest first. */
+export function listVisibleWork(sql: Sql, isPartial: boolean): Promise<readonly DueWork[]> {
+  return listDueWork(sql, isPartial ? MACHINE_KINDS : undefined);
+}
+
+/** The stuck instances by state, the longest stuck first. */
+export async function countStuck(sql: Sql): Promise<StuckGroup[]> {
+  return sql.query("count stuck instances", stuckGroupsSql("$1::jsonb"), [
+    await readChartTraits(sql),
+  ]);
+}
+
+/** The overdue instances of each machine, most overdue first. Those that a stopped saga explains count as stuck instead. */
+export async function countOverdue(sql: Sql): Promise<OverdueCount[]> {
+  return sql.query("count overdue instances", COUNT_OVERDUE, [await readChartTraits(sql)]);
+}
