@@ -17,6 +17,13 @@ const EVENTS_MAX = 500;
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
+/**
+ * The planner expects 10 elements of an array that it cannot see, and a tenth of the rows under a limit that it cannot see.
+ * Otherwise its estimate grows with the story, and a session with JIT on spends seconds on compilation.
+ */
+const hiddenArray = (texts: string): string => `(SELECT ${texts})::text[]`;
+const underestimated = (query: string): string => `(${query}) LIMIT (SELECT NULL::int)`;
+
 const OF_SERVICE = "p.machine_id = l.machine_id AND p.src = l.src";
 const OF_KEY = "p.queue = e.queue";
 
@@ -127,6 +134,17 @@ const VERSIONS = `
 const COLUMNS =
   "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
 
+const INVOLVED = `
+  SELECT * FROM own
+  UNION
+  (SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $7::text LIMIT ${INSTANCES_MAX})
+  UNION
+  SELECT other.* FROM unnest(${hiddenArray("$2::text[]")}, ${hiddenArray("$3::text[]")}) AS k (machine_id, subject) CROSS JOIN LATERAL (
+    SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) other`;
+
+const SUBJECTS = `
+  SELECT $1::text AS subject UNION SELECT subject FROM involved UNION SELECT unnest(${hiddenArray("$3::text[] || $4::text[]")})`;
+
 /**
  * Reads everything about subject $1, and about the instances with machines $2 and subjects $3, in one statement and
  * therefore from one snapshot. Otherwise an event that is processed between two reads would look lost.
@@ -139,16 +157,8 @@ export const READ_SUBJECT = `
     WHERE s.kind = 'queue' AND s.type <> '*' ORDER BY s.type, s.topic
   ), own AS MATERIALIZED (
     SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 LIMIT ${INSTANCES_MAX}
-  ), involved AS MATERIALIZED (
-    SELECT * FROM own
-    UNION
-    (SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $7::text LIMIT ${INSTANCES_MAX})
-    UNION
-    SELECT other.* FROM unnest($2::text[], $3::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
-      SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) other
-  ), subjects AS MATERIALIZED (
-    SELECT $1::text AS subject UNION SELECT subject FROM involved UNION SELECT unnest($3::text[] || $4::text[])
-  )
+  ), involved AS MATERIALIZED (${underestimated(INVOLVED)}
+  ), subjects AS MATERIALIZED (${underestimated(SUBJECTS)})
   SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
          ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,
          ${list("SELECT name, topic, types FROM sagascope.observer")} AS observers, ${list(VERSIONS)} AS versions`;
