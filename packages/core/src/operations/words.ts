@@ -14,6 +14,7 @@ export {
   headlineOf,
   hiddenText,
   namesItsMachine,
+  storySentences,
 } from "./diagnosis/diagnosis-text.ts";
 export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
@@ -356,7 +357,7 @@ export function choicesText(
   choices: readonly { readonly machineId: string }[],
 ): string {
   const names = choices.map(({ machineId }) => `${machineId} ${subject}`);
-  return `${subject} names ${choices.length} unrelated things: ${names.join(", ")}.`;
+  return `Unrelated instances have the number ${subject}: ${names.join(", ")}.`;
 }
 
 /** Says that retention has cut a story. */

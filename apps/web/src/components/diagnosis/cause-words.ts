@@ -5,6 +5,7 @@ import {
   headlineOf as causeText,
   endClause,
   stepText,
+  storySentences,
   withFailedItem,
 } from "@sagascope/core/internal/words";
 import { formatAge } from "@/lib/format-duration.ts";
@@ -51,7 +52,7 @@ export function headlineOf(
   const { links, at, problem, isElsewhere } = cause;
   const isOwnEnd = problem.kind === "ended" && links.length === 0 && !isElsewhere;
   if (isOwnEnd && isInSaga(cause) && at.ending?.kind === "cancelled")
-    return cancelledText(at.machineId, cancellation);
+    return [cancelledText(at.machineId, cancellation), ...storySentences(cause)].join(" ");
   const when = (time: Date): string => {
     const leftMs = time.getTime() - now.getTime();
     return leftMs < 1_000 ? "now" : `in ${formatAge(leftMs)}`;

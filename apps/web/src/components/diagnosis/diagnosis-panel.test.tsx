@@ -287,7 +287,7 @@ describe("when the facts change under an open form", () => {
   it("keeps the choice and the reason through a colleague's failed retry, and confirms only after that is read", async () => {
     const { change, applied } = await openForm(BY_HAND);
     const field = reason();
-    change({ ...unknownItem(0), problem: { kind: "call", step: "pay" }, actions: [] });
+    change({ ...unknownItem(0), problem: { kind: "call", src: "pay", step: "pay" }, actions: [] });
     screen.getByText(/There is nothing to repair for pay now/);
     change(failedUndo("hold", "second"), failedUndo("pay", "second"));
     await screen.findByText(/the last action was 'resume', by mara/);

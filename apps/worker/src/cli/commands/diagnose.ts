@@ -18,7 +18,7 @@ export const diagnose = defineCommand({
   arguments: ["SUBJECT"],
   options: {
     ...CLIENT_OPTIONS,
-    machine: text("which is meant, if unrelated things have the same number"),
+    machine: text("the machine that you mean, if unrelated instances have the same number"),
   },
   run: async (invocation) => {
     const { SUBJECT: subject } = invocation.args;
@@ -43,7 +43,7 @@ export const diagnose = defineCommand({
   },
 });
 
-/** The things that have one number. None of their repairs is offered, because the user has not said which they mean. */
+/** The unrelated instances that have one number. None of their repairs is offered, because the user has not said which they mean. */
 function listChoices(subject: string, choices: readonly SubjectChoice[]): string {
   return [
     `${choicesText(subject, choices)} Choose one:`,

@@ -1,4 +1,5 @@
 import type { Erasure } from "@sagascope/core/internal";
+import { isSerial } from "@sagascope/core/internal/words";
 import { plural } from "../../services/plural.ts";
 import { confirmedReason, REASON } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -75,6 +76,7 @@ function print({ output }: Invocation, erasure: Erasure): void {
       ? `erasure ${id} is done`
       : `dry run: ${plural(plan.subjects.length, "subject")} would be erased${plan.subjects.map((subject) => `\n  ${subject}${machinesText(plan, subject)}`).join("")}`,
     tableText(["DATA", "ROWS"], rows, "no data was found"),
+    ...(plan === null ? [] : namesakeWarnings(plan)),
     ...warnings.map((warning) => `warning: ${warning}`),
     ...remains.map((remain) => `remains: ${remain}`),
     ...(plan === null
@@ -84,7 +86,17 @@ function print({ output }: Invocation, erasure: Erasure): void {
   output.result(erasure, status === "expired" ? `dry run ${id} has expired` : lines.join("\n"));
 }
 
-/** The machines whose instances of a subject would be erased, because a number can name unrelated things. */
+function namesakeWarnings({ subjects, instances }: NonNullable<Erasure["plan"]>): string[] {
+  const numbers = subjects.filter(
+    (subject) => isSerial(subject) && instances.filter((one) => one.subject === subject).length > 1,
+  );
+  if (numbers.length === 0) return [];
+  return [
+    `warning: Instances with the same number may be unrelated, and belong to different customers. All of them would be erased, so check first: sagascope diagnose ${numbers[0]}`,
+  ];
+}
+
+/** The machines whose instances of a subject would be erased, because unrelated instances can have one number. */
 function machinesText({ instances }: NonNullable<Erasure["plan"]>, subject: string): string {
   const machines = instances
     .filter((one) => one.subject === subject)

@@ -5,7 +5,7 @@ import type { DiagnosedCause, Diagnosis, SuggestedAction } from "@sagascope/core
 export interface Operator {
   /**
    * Why a subject is in its state, and what can be done. Undefined if it has no instance and no open dead letter.
-   * If unrelated things can have the same number, such as order 42 and payment 42, pass the `machineId` of the one that you mean.
+   * If unrelated instances can have the same number, such as order 42 and payment 42, pass the `machineId` of the one that you mean.
    *
    * @throws {SagascopeError} with the code `FOREIGN_SUBJECT` if another share owns the subject
    */
@@ -44,8 +44,8 @@ export interface OperatorDiagnosis
     readonly actions: readonly RepairAction[];
   })[];
   /**
-   * Set if the subject is the number of several unrelated things, and no `machineId` was given. The other fields then describe
-   * the first, which is the most urgent, so diagnose again with a `machineId` before you apply an action.
+   * Set if unrelated instances have the subject as their number, and no `machineId` was given. The other fields then describe
+   * the first, which is the most urgent, and offer no actions. To get those, diagnose again with a `machineId`.
    */
   readonly choices?: readonly (Pick<Diagnosis, "status" | "summary"> & {
     readonly machineId: string;

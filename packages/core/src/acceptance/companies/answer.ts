@@ -20,6 +20,8 @@ export interface Answer {
   readonly letterIds: readonly string[];
   /** If the subject was also asked for without its machine: the choices that came back. */
   readonly choices?: readonly (Place & { readonly diagnosis: Diagnosis | undefined })[];
+  /** With `choices`: the diagnosis that a program gets if it does not read them. */
+  readonly unchosen?: Diagnosis | undefined;
 }
 
 /**
@@ -43,6 +45,6 @@ export async function ask(
     diagnosis: report.diagnosis,
     instances: [...story.instances, ...report.instances, ...(report.story?.instances ?? [])],
     letterIds: [...report.letters, ...(report.story?.letters ?? [])].map(({ id }) => id),
-    ...(how !== "machine" && { choices: bare.choices ?? [] }),
+    ...(how !== "machine" && { choices: bare.choices ?? [], unchosen: bare.diagnosis }),
   };
 }

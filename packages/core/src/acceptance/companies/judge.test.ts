@@ -214,6 +214,8 @@ it("requires choices exactly for a subject that another order has too", () => {
   expect(rulesFor([other])).toContain("not one of the choices");
   expect(rulesFor([{ ...other, ...order }, other])).toContain("a choice differs");
   expect(rulesFor(choices, { ...truth(withheld), foreign: [] })).toContain("unambiguous");
+  const unchosen = answer(stopped(namesake, "foreign")).diagnosis;
+  expect(rulesOf(truth(withheld), { ...said, choices, unchosen })).toContain("offers an action");
 });
 
 it("rejects two answers about one obstacle whose chains differ", () => {

@@ -165,7 +165,7 @@ function judgeStory({ own, foreign, letters }: Truth, { instances, letterIds }: 
  * A subject has choices if another order's instance has it too, and none if only this order's do. One of the choices is
  * the order, under any of its machines that has the subject.
  */
-function judgeChoices(truth: Truth, { choices, diagnosis }: Answer): Finding[] {
+function judgeChoices(truth: Truth, { choices, diagnosis, unchosen }: Answer): Finding[] {
   if (choices === undefined) return [];
   const { order, own, carts, common, foreign, instances } = truth;
   const rivals = [...foreign, ...common].filter(({ subject }) => subject === order.subject);
@@ -175,6 +175,8 @@ function judgeChoices(truth: Truth, { choices, diagnosis }: Answer): Finding[] {
     return isAmbiguous ? [{ rule: "an ambiguous subject has no choices", detail }] : [];
   }
   if (rivals.length === 0) return [{ rule: "an unambiguous subject has choices", detail }];
+  if (unchosen?.causes.some(({ actions }) => actions.length > 0))
+    return [{ rule: "an ambiguous subject offers an action", detail }];
   const chosen = choices.filter((choice) => among([...own, ...carts], choice));
   if (chosen.length !== 1) return [{ rule: "the order is not one of the choices", detail }];
   const [one, other] = [chosen[0]?.diagnosis, diagnosis].map(gistOf);

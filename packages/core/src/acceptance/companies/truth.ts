@@ -24,7 +24,7 @@ export interface Obstacle {
   readonly kind: Fault["kind"];
   readonly at: Place;
   readonly step: string;
-  /** The partner's events that end the step. */
+  /** The partner's events of which the answer must name one. */
   readonly events: readonly string[];
   readonly letterIds: readonly string[];
   /** The instances that lead to it, from the order down. */
@@ -106,9 +106,11 @@ function ownObstacles(run: Run, rows: Rows, order: Order): Obstacle[] {
   const isSaga = styleOf(company, variant, machine) === "saga";
   if (fault.kind === "early" && (machine.defers || isSaga)) return [];
   const at = ids.placeOf(machine, order);
+  // Only a chart that computes its events hides which of a loop's two answers leads on.
+  const isHidden = machine.loops && styleOf(company, variant, machine) === "computed";
   const events = [
     partnerEvent(machine, step),
-    ...(machine.loops ? [partnerEvent(machine, step, true)] : []),
+    ...(isHidden ? [partnerEvent(machine, step, true)] : []),
   ];
   const isTied =
     !isSaga && step === machine.steps.at(-1) && findCancellation(company, machine) === CANCELLED;

@@ -3,6 +3,8 @@ import { parseChart } from "../../charts/parse-chart.ts";
 import { createRedactor } from "../../kernel/redaction/redactor.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { diagnose } from "./diagnose.ts";
+import { headlineOf } from "./diagnosis-text.ts";
+import { overallStatusOf } from "./overall-status.ts";
 import { letterDetailsOf } from "./saga-facts.ts";
 import type { CallFacts, InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -524,4 +526,148 @@ describe("a wait for a client's event", () => {
     const { diagnosis } = diagnosed([at("payment", "idle")], { routes, observers });
     expect(diagnosis?.causes[0]?.actions).toEqual([]);
   });
+});
+
+const chartOf = (id: string, step: string) =>
+  parseChart(
+    sagaBuilder(id)
+      .step(step, { invoke: async () => null })
+      .build(),
+  );
+
+describe("a story that spans subjects", () => {
+  const ENDED = { status: "done", phase: "completed" };
+  const order = at("order", "over", {
+    ...ENDED,
+    revision: 3,
+    endedBy: { kind: "event", event: "cancel" },
+  });
+  const payment = { machineId: "payment", subject: "9" };
+  const storyWith = (arrivals: NonNullable<SubjectFacts["story"]>["arrivals"] = []) => ({
+    subject: SUBJECT,
+    subjects: [SUBJECT, payment.subject],
+    letterIds: new Set<string>(),
+    namesakes: [],
+    shared: [],
+    arrivals,
+    exchanges: [],
+    consequences: { started: [payment], letterIds: new Set<string>() },
+  });
+
+  it("says both that a subject has ended, and that what it started has not", () => {
+    const observers = [{ name: "bank", topic: "events", types: ["pay"] }];
+    const { diagnosis, instances } = diagnosed([order, at("payment", "idle", payment)], {
+      story: storyWith(),
+      observers,
+    });
+    expect(diagnosis).toMatchObject({
+      status: "waiting",
+      summary:
+        "payment (9) is waiting for bank to send pay. order itself ended in the state over on cancel.",
+    });
+    expect(instances[0]?.diagnosis).toMatchObject({
+      status: "finished",
+      summary:
+        "order ended in the state over on cancel. Its story has not ended: payment (9) is still open.",
+    });
+  });
+
+  it.each([
+    [3, " That event came from payment (9), which failed at step send (account closed)."],
+    [2, ""],
+  ])("names a failed saga only if its event, at revision %i, was the last", (revision, why) => {
+    const failed = at("payment", "failed", {
+      ...payment,
+      chart: chartOf("payment", "send"),
+      status: "done",
+      phase: "compensated",
+      failure: {
+        step: "send",
+        error: "account closed",
+        ...{ compensated: [], outstanding: [], irreversible: [], unknown: [], resolved: [] },
+        repeatable: [],
+      },
+    });
+    const event = { seq: "1", id: "e-1", topic: "events", type: "cancel", sender: payment };
+    const story = storyWith([{ machineId: "order", subject: SUBJECT, ...event, revision }]);
+    expect(diagnosed([order, failed], { story }).diagnosis?.summary).toBe(
+      `order ended in the state over on cancel.${why}`,
+    );
+  });
+});
+
+describe("an event that found no instance", () => {
+  const letters = [
+    { ...LETTER, source: "envelope", reason: "no_instance", eventType: "pay", attempts: 1 },
+  ];
+
+  it("was early if the instance exists by now, and makes the subject stuck", () => {
+    const { diagnosis, instances } = diagnosed([PAYING, at("payment", "idle")], { letters });
+    expect(diagnosis?.summary).toBe(
+      `payment has stopped in idle: pay arrived before the instance had started. Its dead letter can be replayed now. ${WAITS}`,
+    );
+    const active = instances.map((one) => ({ ...one, displayStatus: "active" as const }));
+    expect(overallStatusOf(active, diagnosis)).toEqual({
+      displayStatus: "active",
+      shownAs: "stuck",
+    });
+  });
+
+  it("is not said to be replayable while the instance would not take it", () => {
+    const calls = [{ ...DEAD, isDead: false, error: undefined }];
+    const { diagnosis, instances } = diagnosed([at("payment", "capturing", { calls })], {
+      letters,
+    });
+    expect(diagnosis?.summary).toBe(
+      "payment has an open dead letter: pay arrived before the instance had started.",
+    );
+    const active = instances.map((one) => ({ ...one, displayStatus: "active" as const }));
+    expect(overallStatusOf(active, diagnosis)).toEqual({ displayStatus: "active" });
+  });
+
+  it("keeps its error while there is no instance", () => {
+    expect(diagnosed([PAYING], { letters }).diagnosis?.summary).toBe(
+      `payment has not started: processing pay failed (503). ${WAITS}`,
+    );
+  });
+});
+
+it("says under which name a route delivers a type that the chart uses as its event", () => {
+  const type = "xsm.payout.transition.completed";
+  const chart = parseChart({
+    id: "order",
+    initial: "a",
+    states: { a: { on: { [type]: "b" } }, b: {} },
+  });
+  const routes = [
+    { machineId: "order", type, event: "transition.completed", topic: "events", isKeyed: true },
+  ];
+  expect(diagnosed([at("order", "a", { chart })], { routes }).diagnosis?.summary).toBe(
+    `order is waiting for ${type}. Its route delivers it as transition.completed. Use that name in the chart, or set the route's option 'event'.`,
+  );
+});
+
+it("leads with a paused child and its doubt, in the summary as in the headline", () => {
+  const child = { machineId: "payment", subject: "order/42/pay/1" };
+  const parent = at("order", "steps.pay", {
+    chart: chartOf("order", "pay"),
+    calls: [
+      { id: "2", ref: "pay", src: "pay", isDead: false, attempts: 0, error: undefined, child },
+    ],
+  });
+  const paused = at("payment", "steps.send", {
+    ...child,
+    chart: chartOf("payment", "send"),
+    calls: [{ ...DEAD, ref: "send", src: "send", isInDoubt: true }],
+  });
+  const { diagnosis } = diagnosed([parent, paused], {
+    letters: [{ ...LETTER, ...child, reason: "paused" }],
+    children: [{ parent, ref: "pay", child }],
+  });
+  const answer =
+    "payment has stopped at step send: send failed 4 times (503), which paused the saga. The step may have taken effect.";
+  expect(diagnosis?.causes.map((cause) => headlineOf(cause))).toEqual([answer]);
+  expect(diagnosis?.summary).toBe(
+    `${answer} order has stopped at step pay: it waits for its child saga payment (order/42/pay/1).`,
+  );
 });

@@ -57,14 +57,6 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       found: causesOf(inquiry, instance),
       below: lettersBelow(inquiry, instance),
     }));
-  const instances = own.map(({ instance, found, below }) => ({
-    ...omit(instance, UNSHOWN),
-    diagnosis: toDiagnosis(
-      facts,
-      [...found, ...lateHarmOf(inquiry, instance), ...below],
-      effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
-    ),
-  }));
   const causes = own.flatMap(({ found }) => found);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
@@ -80,7 +72,21 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     facts.story?.coincident?.some(isAt(instance)) ? [...found, ...below] : [],
   );
   const certain = direct.filter((cause) => !byChance.includes(cause));
-  const all = [...certain, ...causesElsewhere(inquiry, certain), ...byChance];
+  const elsewhere = causesElsewhere(inquiry, certain);
+  const all = [...certain, ...elsewhere, ...byChance];
+  const continuesIn = findContinuation(facts, elsewhere);
+  const withContinuation = (cause: FoundCause): FoundCause =>
+    continuesIn && cause.status === "finished" && certain.includes(cause)
+      ? { ...cause, continuesIn }
+      : cause;
+  const instances = own.map(({ instance, found, below }) => ({
+    ...omit(instance, UNSHOWN),
+    diagnosis: toDiagnosis(
+      facts,
+      [...found.map(withContinuation), ...lateHarmOf(inquiry, instance), ...below],
+      effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
+    ),
+  }));
   return {
     diagnosis:
       all.length === 0
@@ -89,6 +95,17 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     instances,
     letters,
   };
+}
+
+/** The active instance at which the most urgent of a subject's consequences begins, unless it serves other stories too. */
+function findContinuation(
+  { story }: SubjectFacts,
+  elsewhere: readonly FoundCause[],
+): Position | undefined {
+  const [cause] = mostUrgent(elsewhere);
+  const at = cause?.links[0]?.at ?? cause?.at;
+  if (!at?.isStarted || at.ending !== undefined || story?.shared.some(isAt(at))) return undefined;
+  return { machineId: at.machineId, subject: at.subject };
 }
 
 /** Whether a machine, or its dead letter, has one of the story's subjects only by chance. */
@@ -141,10 +158,11 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
     .slice(0, 1)
     .map((letter) => aside(facts, letter));
   const isOver = own.every(({ status }) => status === "finished");
+  const subjectEnd = isOver ? mostUrgent(own)[0]?.at : undefined;
   return [
     ...(failures.length > 0 ? failures : unreported),
     ...(isOver ? found.filter(isUnfinishedWork) : []),
-  ].map((cause) => ({ ...cause, isElsewhere: true }));
+  ].map((cause) => ({ ...cause, isElsewhere: true, ...(subjectEnd && { subjectEnd }) }));
 }
 
 /** Whether an instance has handled an event, and is back where it only waits to be started again. */

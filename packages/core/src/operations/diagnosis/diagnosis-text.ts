@@ -11,6 +11,7 @@ import {
   endClause,
   endedSentences,
   endingSentences,
+  failedClause,
 } from "./failure-text.ts";
 import type { Position } from "./place.ts";
 import {
@@ -64,25 +65,45 @@ export function namesItsMachine({ machineId, subject }: Position): boolean {
   return subject.startsWith(machineId) && /^[-_:]/.test(subject.slice(machineId.length));
 }
 
+/** `shipment-3`, or `shipment (3)` if the subject does not name its machine. */
+function fullNameOf(at: Position): string {
+  return namesItsMachine(at) ? at.subject : `${at.machineId} (${at.subject})`;
+}
+
 /** The answer first, then each instance that waits for the one before it, and last the other ways out of that wait. */
 function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   const { links, deadEnd } = cause;
-  // A family is told from the top down, so the chain is reversed only between families.
+  // A parent that has ended is itself the answer, so its family is told from the top down.
   const families: string[][] = [[]];
   for (const [index, link] of links.entries()) {
     if (link.kind === "awaits-event") {
       const from = `${link.event} from ${situationAt(cause, index + 1).machineId}`;
       families[0]?.push(`${nameAt(cause, index)} ${waitText(link.at)} for ${from}.`);
       families.unshift([]);
-    } else if (!wording.isBrief && links[index - 1]?.kind !== "child")
+    } else if (!wording.isBrief && links[index - 1]?.kind !== "child") {
       families[0]?.push(...parentSentences(cause, link, index));
+      if (link.at.ending === undefined && !isLeftInChild(cause)) families.unshift([]);
+    }
   }
   families[0]?.push(...problemSentences(cause, wording));
   return [
     ...(deadEnd ? sentencesOf(deadEnd, wording) : []),
     ...families.flat(),
     exitsSentence(cause, wording),
+    ...storySentences(cause),
   ].filter(Boolean);
+}
+
+/** What the rest of the story adds to an ending, and the ending of a subject whose story goes on. */
+export function storySentences({ at, problem, subjectEnd, continuesIn }: Explanation): string[] {
+  const ended = subjectEnd ?? (problem.kind === "ended" ? at : undefined);
+  const sender = ended?.ending?.failedSender;
+  return [
+    subjectEnd?.ending &&
+      `${subjectEnd.machineId} itself ${endClause(subjectEnd, subjectEnd.ending, true)}.`,
+    sender && `That event came from ${fullNameOf(sender)}, which ${failedClause(sender)}.`,
+    continuesIn && `Its story has not ended: ${fullNameOf(continuesIn)} is still open.`,
+  ].flatMap((sentence) => sentence || []);
 }
 
 function situationAt({ links, at }: Explanation, index: number): Situation {
@@ -95,7 +116,7 @@ function nameAt(cause: Explanation, index: number): string {
   const known = cause.links.slice(0, index).findLastIndex(({ kind }) => kind === "child") + 1;
   if (at.subject === situationAt(cause, known).subject && !(cause.isElsewhere && index === 0))
     return at.machineId;
-  return namesItsMachine(at) ? at.subject : `${at.machineId} (${at.subject})`;
+  return fullNameOf(at);
 }
 
 /** The line of descendants that starts at a link, with the subject of the last: `shipment › customs (subject)`. */
@@ -169,6 +190,7 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
   return [
     `${lead}: ${items}${clauseOf(problem, wording)}.`,
+    problem.kind === "dead-letter" && problem.isEarly ? "Its dead letter can be replayed now." : "",
     isBrief ? "" : cancellationNote(at, last),
   ];
 }
@@ -212,7 +234,7 @@ function timerText(
 }
 
 /** What else would move the instance that is waiting. A parent only passes its child's exits on. */
-function exitsSentence(cause: Explanation, { when }: Wording): string {
+function exitsSentence(cause: Explanation, { when, isBrief }: Wording): string {
   const { links, exits, problem } = cause;
   const index = links.findLastIndex(({ kind }) => kind === "child") + 1;
   if (exits === undefined || links.slice(0, index).some(({ kind }) => kind !== "child")) return "";
@@ -228,10 +250,14 @@ function exitsSentence(cause: Explanation, { when }: Wording): string {
     deadline && `when its timer fires ${when?.(new Date(deadline)) ?? `at ${deadline}`}`,
   ].filter(Boolean);
   if (ways.length === 0) return "";
-  return `${isOwn ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}.`;
+  const wasJustNamed = isOwn && (isBrief || index === 0);
+  return `${wasJustNamed ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}.`;
 }
 
-function producerSentence({ producer, machines, clientEvent }: ProblemOf<"awaits-event">): string {
+function producerSentence(problem: ProblemOf<"awaits-event">): string {
+  const { producer, machines, clientEvent, routedAs } = problem;
+  if (routedAs !== undefined)
+    return `Its route delivers it as ${routedAs}. Use that name in the chart, or set the route's option 'event'.`;
   if (machines !== undefined)
     return `It comes from ${machines.join(" or ")}, but no recorded event shows which instance will publish it.`;
   if (producer === "unrouted") return "No route delivers it, so only an operator can send it.";

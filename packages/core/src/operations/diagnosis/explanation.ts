@@ -30,6 +30,8 @@ export interface Ending {
   readonly tolerated?: readonly ToleratedStep[] | undefined;
   /** What took a machine that is not a saga to its final state, unless that has expired. */
   readonly endedBy?: EndedBy | undefined;
+  /** If that was an event from a saga that has failed: the saga's failure. */
+  readonly failedSender?: (Position & Pick<Ending, "failedAt" | "error">) | undefined;
 }
 
 /** Where an instance is. */
@@ -162,6 +164,8 @@ interface OpenLetter {
   readonly attempts: number;
   /** Set if the instance has left its dead-letter state, or already has the reply to this request. A retry is then refused. */
   readonly hasMovedOn?: true;
+  /** Set for an event that found no instance, if the instance has started since. */
+  readonly isEarly?: true;
 }
 
 interface AwaitedReply {
@@ -232,6 +236,8 @@ export type Problem = ProblemBase &
         readonly services: readonly string[];
         /** With `none`: the machines that publish it, but have no known instance in the story. */
         readonly machines?: readonly string[] | undefined;
+        /** With `unrouted`: the name under which a route delivers the type that the chart uses as its event. */
+        readonly routedAs?: string | undefined;
       }
     | (AwaitedReply & {
         readonly kind: "awaits-reply";
@@ -260,6 +266,10 @@ export interface Explanation {
   readonly isAside?: true | undefined;
   /** Set if the chain begins under another subject of the story. */
   readonly isElsewhere?: true | undefined;
+  /** With `isElsewhere`, if all instances of the diagnosed subject have ended: the one that best says how. */
+  readonly subjectEnd?: Situation | undefined;
+  /** For an instance that has ended: the active instance under another subject that keeps its story open. */
+  readonly continuesIn?: Position | undefined;
   /** Why another event that the instance waits for can no longer be published. */
   readonly deadEnd?: Explanation | undefined;
   /** For a wait: what else would move the first instance of the chain. */

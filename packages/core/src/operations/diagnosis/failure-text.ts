@@ -20,7 +20,7 @@ export function endClause(
   isBrief = false,
   compensationError?: string,
 ): string {
-  const { kind, failedAt, error, failedCompensation } = ending;
+  const { kind, failedCompensation } = ending;
   const states = at.states.join(" and ") || "its root state";
   const why = endedByText(ending);
   if (failedCompensation !== undefined) {
@@ -32,9 +32,7 @@ export function endClause(
   }
   switch (kind) {
     case "failed":
-      return failedAt.length === 0
-        ? "failed"
-        : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
+      return failedClause(ending);
     case "terminated":
       return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
     case "cancelled":
@@ -46,6 +44,13 @@ export function endClause(
     case "completed":
       return states === "completed" ? "completed" : `ended in the state ${states}${why}`;
   }
+}
+
+/** `failed at step pay › send (account closed)`. */
+export function failedClause({ failedAt, error }: Pick<Ending, "failedAt" | "error">): string {
+  return failedAt.length === 0
+    ? "failed"
+    : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
 }
 
 function endedByText({ endedBy }: Ending): string {

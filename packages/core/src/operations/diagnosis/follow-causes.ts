@@ -103,7 +103,9 @@ function examine(facts: Inquiry, visit: Visit): Examined {
   const found = events.flatMap((event) => {
     const routes = routesOf(event);
     if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, at, route));
-    const cause = causeOf(visit, at, "unknown", awaitsEvent(at, event, "unrouted"));
+    const renaming = facts.routes.find((one) => one.machineId === machineId && one.type === event);
+    const problem = { ...awaitsEvent(at, event, "unrouted"), routedAs: renaming?.event };
+    const cause = causeOf(visit, at, "unknown", problem);
     return { causes: [{ ...cause, isDeadEnd: true as const }], producers: [] };
   });
   const timer = instance && awaitsTimer(instance, at);

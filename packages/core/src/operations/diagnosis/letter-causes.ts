@@ -65,6 +65,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     attempts,
     error: isTitle ? undefined : (thrown ?? error),
     ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply) && { hasMovedOn: true }),
+    ...(reason === "no_instance" && instance !== undefined && { isEarly: true }),
     ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
 }

@@ -7,7 +7,8 @@ import { isAt } from "./place.ts";
 
 /**
  * The status that every interface shows for a subject: the most urgent among its own instances and those of its story that
- * its diagnosis leads to. A shared instance counts only while it has a problem.
+ * its diagnosis leads to. A shared instance counts only while it has a problem. A subject that waits for an event
+ * which was dead-lettered is stuck, even if each of its instances is active.
  */
 export function overallStatusOf(
   instances: readonly (DiagnosedInstance & StatusFacts)[],
@@ -16,12 +17,19 @@ export function overallStatusOf(
 ): StatusFacts | undefined {
   const own = withoutListeners(instances);
   const listeners = instances.filter((one) => !own.includes(one));
-  const named = (diagnosis?.causes ?? [])
-    .map(({ links, at }) => [...links.map((link) => link.at), at])
-    .filter(([first]) => first === undefined || !listeners.some(isAt(first)))
-    .flat();
+  const causes = (diagnosis?.causes ?? []).filter(
+    ({ links, at }) => !listeners.some(isAt(links[0]?.at ?? at)),
+  );
+  const named = causes.flatMap(({ links, at }) => [...links.map((link) => link.at), at]);
   const others = story
     .filter((one) => named.some(isAt(one)) && !instances.some(isAt(one)))
     .filter((one) => one.relation !== "shared" || shownStatusOf(one) !== "active");
-  return own.length === 0 ? undefined : mostUrgentStatus([...own, ...others]);
+  const status = own.length === 0 ? undefined : mostUrgentStatus([...own, ...others]);
+  const isStuck = causes.some(
+    ({ status, problem, isAside }) =>
+      status === "blocked" && problem.kind === "dead-letter" && !isAside,
+  );
+  return status && isStuck && shownStatusOf(status) === "active"
+    ? { ...status, shownAs: "stuck" }
+    : status;
 }

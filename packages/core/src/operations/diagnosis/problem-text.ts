@@ -268,7 +268,8 @@ function doubtNote(
   { isBrief, pivot: name = "pivot" }: Wording,
 ): string {
   const { pivot, isInDoubt, afterSuccess, request } = problem;
-  const doubt = isBrief && isInDoubt && !afterSuccess ? ". The step may have taken effect" : "";
+  const isStepInDoubt = (isBrief || problem.step !== undefined) && isInDoubt && !afterSuccess;
+  const doubt = isStepInDoubt ? ". The step may have taken effect" : "";
   if (pivot === undefined) return doubt;
   if (pivot === "after" || afterSuccess)
     return `${doubt}. The saga has passed its ${name}, so it cannot compensate`;
@@ -283,6 +284,7 @@ function doubtNote(
 function letterClause(problem: ProblemOf<"dead-letter">): string {
   const { source, reason = "", work, attempts, error } = problem;
   if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
+  if (problem.isEarly) return `${work || "an event"} arrived before the instance had started`;
   if (reason === "foreign_subject")
     return `${work || "an event"} was not processed (${error}). Its Kafka key is probably not the subject, or its producer has another partitioner than Java's. A replay forwards it to its owner, if its topic has a Kafka intake`;
   if (source !== "state")

@@ -78,6 +78,7 @@ function cancellationOf(instance: InstanceFacts): Situation["cancellation"] {
 function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
   const { failure, cancellation, tolerated } = instance;
   const known = failure ?? cancellation;
+  const endedBy = sagaModelOf(instance.chart) ? undefined : instance.endedBy;
   return {
     kind: endingKindOf(instance),
     ...originOf(facts, instance),
@@ -93,8 +94,20 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
         "repeatable",
       ]),
     tolerated,
-    endedBy: sagaModelOf(instance.chart) ? undefined : instance.endedBy,
+    endedBy,
+    failedSender: endedBy?.kind === "event" ? failedSenderOf(facts, instance) : undefined,
   };
+}
+
+/** The saga that sent an instance its last event, if that saga has failed at a step. */
+function failedSenderOf(facts: SubjectFacts, instance: InstanceFacts): Ending["failedSender"] {
+  const sender = facts.story?.arrivals.find(
+    (one) => isAt(instance)(one) && one.revision === instance.revision,
+  )?.sender;
+  const saga = sender && facts.instances.find(isAt(sender));
+  if (sender === undefined || saga?.failure?.step === undefined) return undefined;
+  const { failedAt, error } = originOf(facts, saga);
+  return { ...sender, failedAt, error };
 }
 
 function endingKindOf(instance: InstanceFacts): Ending["kind"] {

@@ -8,7 +8,12 @@ export interface Exchange {
 }
 
 /** An event that has reached an instance, whether or not that took it. */
-export interface Arrival extends Position, Pick<StoryEnvelope, "seq" | "id" | "topic" | "type"> {}
+export interface Arrival extends Position, Pick<StoryEnvelope, "seq" | "id" | "topic" | "type"> {
+  /** The instance that published it. */
+  readonly sender?: Position | undefined;
+  /** The revision that it gave the instance which it reached. */
+  readonly revision?: number | undefined;
+}
 
 /** What has happened because of one subject of a story. */
 export interface Consequences {
@@ -34,11 +39,18 @@ export function exchangesOf({ envelopes }: Story): readonly Exchange[] {
 }
 
 export function arrivalsOf({ envelopes }: Story): readonly Arrival[] {
-  return envelopes.flatMap(({ seq, id, topic, type, consumers }) =>
-    consumers
+  return envelopes.flatMap(({ seq, id, topic, type, consumers, machineId, subject }) => {
+    const sender = machineId === null ? undefined : { machineId, subject };
+    const event = { seq, id, topic, type, sender };
+    return consumers
       .filter(({ isMachine, outcome }) => isMachine && outcome === "handled")
-      .map(({ name, subject }) => ({ machineId: name, subject, seq, id, topic, type })),
-  );
+      .map((one) => ({
+        ...event,
+        machineId: one.name,
+        subject: one.subject,
+        revision: one.revision ?? undefined,
+      }));
+  });
 }
 
 /** Follow a story's envelopes forward from a subject. From the subject that began it, that is the whole story. */

@@ -5,6 +5,7 @@ import {
   type ShownAs,
   type StatusFacts,
 } from "../../../kernel/display-status.ts";
+import { omit } from "../../../kernel/omit.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { DIAGNOSIS_STATUSES, type Diagnosis } from "../../../operations/diagnosis/diagnosis.ts";
 import { overallStatusOf } from "../../../operations/diagnosis/overall-status.ts";
@@ -46,8 +47,8 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly hasExpired?: boolean;
   };
   /**
-   * Set if the subject is the number of several unrelated things, and no machine was given. The most urgent comes first, and
-   * `diagnosis` and `story` are then its own.
+   * Set if unrelated instances have the subject as their number, and no machine was given. The most urgent comes first.
+   * `diagnosis` and `story` are then its own, but `diagnosis` offers no actions.
    */
   readonly choices?: readonly SubjectChoice[];
 }
@@ -115,6 +116,7 @@ function withChoices(
     .sort((one, other) => one.startedAt.getTime() - other.startedAt.getTime());
   return {
     ...found[0].report,
+    diagnosis: withoutActions(found[0].choice.diagnosis),
     instances,
     letters: [
       ...new Map(
@@ -125,6 +127,12 @@ function withChoices(
     overall: undefined,
     choices: found.map(({ choice }) => choice),
   };
+}
+
+/** A program that does not read `choices` would otherwise repair whichever of them is the most urgent. */
+function withoutActions(diagnosis: Diagnosis): Diagnosis {
+  const causes = diagnosis.causes.map((one) => ({ ...omit(one, ["canRetryNow"]), actions: [] }));
+  return { ...diagnosis, causes };
 }
 
 function urgencyOf({ diagnosis }: SubjectChoice): number {
