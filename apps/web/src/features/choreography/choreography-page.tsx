@@ -64,7 +64,7 @@ export function ChoreographyPage() {
                   consequence="Its instances may still be running."
                   rows={1}
                 >
-                  {(found) => <PathSummary path={found} />}
+                  {(found) => <PathSummary path={found} machineId={machineId} />}
                 </QueryView>
               )}
               <MapContent
@@ -90,7 +90,11 @@ function isInFlight({ envelopes }: SubjectPath): boolean {
   return envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"));
 }
 
-function PathSummary({ path }: { readonly path: SubjectPath }) {
+function PathSummary(props: {
+  readonly path: SubjectPath;
+  readonly machineId: string | undefined;
+}) {
+  const { path, machineId } = props;
   if (path.choices) return <PathChoices choices={path.choices} />;
   if (!isEmpty(path)) {
     return (
@@ -98,6 +102,21 @@ function PathSummary({ path }: { readonly path: SubjectPath }) {
         {path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />}
         {path.hasExpired && <Note kind="info">{EXPIRED_STORY_TEXT}</Note>}
       </>
+    );
+  }
+  if (machineId !== undefined) {
+    return (
+      <Note
+        kind="info"
+        title={`Nothing is recorded for this subject in the machine ${machineId}.`}
+        action={
+          <ButtonLink size="sm" href={paths.choreography({ subject: path.subject })}>
+            Show all machines
+          </ButtonLink>
+        }
+      >
+        Another machine may have an instance with this subject.
+      </Note>
     );
   }
   return (

@@ -32,6 +32,11 @@ describe("answersOf, the instance page's summary,", () => {
     expect(blocker).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
+  it.each(["PAID", null])("does not name the last event's type if it is %s", (causeType) => {
+    const [, why] = read(makeMoment({}, [makeStep(1, { event: "PAID", causeType })]));
+    expect(why).toMatch(/^PAID \| received \d/);
+  });
+
   it("says that an instance whose code no worker has is waiting for that code, not for an event or call", () => {
     const blocker = read(makeMoment({ calls: [makeCall()], heldBecause: "no code" })).at(-1);
     expect(blocker).toMatch(/^a worker with its code \| Held: the worker cannot run version/);

@@ -109,16 +109,11 @@ function causeOf(moment: Moment, step: Step): ReactNode {
         result of <span className="mono">{callNameOf(call)}</span>, {at}
       </>
     );
+  // The type adds nothing if it is the event's name, and a limited role may not see it.
+  if (!step.causeType || step.causeType === step.event) return <>received {at}</>;
   return (
     <>
-      {step.causeType ? (
-        <>
-          from <span className="mono">{step.causeType}</span>
-        </>
-      ) : (
-        "an envelope"
-      )}
-      , {at}
+      from <span className="mono">{step.causeType}</span>, {at}
     </>
   );
 }

@@ -3,12 +3,12 @@ import { Card } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 import type { SubjectPath } from "../choreography.ts";
 
-/** Asks which is meant, if several unrelated things have the same number. */
+/** Asks which is meant, if unrelated instances have the same number. */
 export function PathChoices(props: { readonly choices: NonNullable<SubjectPath["choices"]> }) {
   return (
     <Card label="Choices" className="flex-none px-3.5 py-2">
       <h2 className="font-strong">
-        {props.choices.length} unrelated things have this number. Choose one to see its path.
+        Unrelated instances have this number. Choose one to see its path.
       </h2>
       <ul className="max-h-40 overflow-y-auto">
         {props.choices.map(({ machineId, subject, diagnosis }) => (

@@ -10,8 +10,8 @@ const CLEARANCE = 4;
 const STEP = 6;
 /** Thinner than a lit line, so that a stem does not look like one. */
 const STEM_WIDTH = 1;
-/** The least distance between a stem and a corner of its node or callout. */
-const STEM_INSET = 10;
+/** The least distance between a stem and a corner of its node or callout. Their left and right sides are short. */
+const STEM_INSET = { vertical: 10, horizontal: 6 } as const;
 /** What each flaw of a place costs, in pixels of distance from the node. */
 const COSTS = { offCentre: 0.1, paleLine: 12, stemOverLine: 30, stemOverBox: 300 } as const;
 
@@ -85,9 +85,15 @@ function cheapest(node: Box, width: number, costOf: (one: PlacedCallout) => numb
 
 /** The places below, above, right and left of a node that a straight stem of this length can reach. */
 function placesAt(node: Box, width: number, distance: number): PlacedCallout[] {
-  const beside = placesBelowAndAbove(flipped(node), CALLOUT.height, width, distance);
+  const beside = placesBelowAndAbove(
+    flipped(node),
+    CALLOUT.height,
+    width,
+    distance,
+    STEM_INSET.horizontal,
+  );
   return [
-    ...placesBelowAndAbove(node, width, CALLOUT.height, distance),
+    ...placesBelowAndAbove(node, width, CALLOUT.height, distance, STEM_INSET.vertical),
     ...beside.map(({ box, stem }) => ({ box: flipped(box), stem: flipped(stem) })),
   ];
 }
@@ -97,8 +103,9 @@ function placesBelowAndAbove(
   width: number,
   height: number,
   distance: number,
+  inset: number,
 ): PlacedCallout[] {
-  const steps = Math.floor(((node.width + width) / 2 - 2 * STEM_INSET) / STEP);
+  const steps = Math.floor(((node.width + width) / 2 - 2 * inset) / STEP);
   return Array.from({ length: 2 * steps + 1 }, (_, at) => (at - steps) * STEP).flatMap((shift) => {
     const x = centreOf(node).x - width / 2 + shift;
     const middle = (Math.max(x, node.x) + Math.min(x + width, node.x + node.width)) / 2;

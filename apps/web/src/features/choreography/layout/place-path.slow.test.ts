@@ -14,7 +14,7 @@ import type { NodeMark, PathMarks } from "../path/path-marks.ts";
 import { type MapScene, sceneOf } from "../scene/map-scene.ts";
 import { link, mapGraph, SHOP } from "../testing/map-graph.ts";
 import { layoutInput, layoutMap } from "./layout-map.ts";
-import { frameTitleOf } from "./place-callouts.ts";
+import { frameTitleOf, placeCallouts } from "./place-callouts.ts";
 import { fillingViewport, PATH_ZOOM_MAX, placePath } from "./place-path.ts";
 
 const elk = new Elk();
@@ -119,6 +119,20 @@ describe("placePath", () => {
     const node = layout.boxes.get("machine:a") as Box;
     expect(callouts.get("machine:a")?.box.y).toBe(node.y + node.height + 6);
     expect(overlap(bounds as Box, layout.boxes.get("machine:b") as Box)).toBe(false);
+  });
+
+  it("keeps a callout next to a node that has neighbours on every side", () => {
+    const places = { a: [0, 0], b: [0, -52], c: [0, 52], d: [-180, 0], e: [190, 21] } as const;
+    const scene = sceneOf(mapGraph({ one: Object.keys(places) }, []), {});
+    const boxes = new Map(
+      Object.entries(places).map(([id, [x, y]]) => [
+        `machine:${id}`,
+        { x, y, width: 126, height: 32 },
+      ]),
+    );
+    const layout = { width: 500, height: 140, boxes, routes: new Map() };
+    const texts = new Map([["machine:a", "order-42 is blocked"]]);
+    expect(placeCallouts(scene, layout, texts, new Set()).get("machine:a")?.box.x).toBe(126 + 6);
   });
 
   it("has no bounds for a path that is not drawn", async () => {

@@ -4,7 +4,7 @@ import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 
-/** The unrelated things that have the same number. It offers no repair, because the user has not said which they mean. */
+/** The unrelated instances that have the same number. It offers no repair, because the user has not said which they mean. */
 export function SubjectChoices(props: {
   readonly choices: readonly SubjectChoice[];
   readonly section: string | undefined;
@@ -12,7 +12,7 @@ export function SubjectChoices(props: {
   const { choices, section } = props;
   return (
     <Card label="Choices" className="overflow-hidden">
-      <CardHeader title={`${choices.length} unrelated things have this number`} sub="choose one" />
+      <CardHeader title="Unrelated instances have this number" sub="choose one" />
       <ul>
         {choices.map(({ machineId, subject, overall, diagnosis }) => (
           <li key={machineId} className="border-line not-last:border-b">

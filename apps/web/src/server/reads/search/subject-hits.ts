@@ -1,5 +1,6 @@
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
+import { isSerial } from "@sagascope/core/internal/words";
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -9,32 +10,49 @@ import type { FoundSubject } from "./find-subjects.ts";
 import type { SearchHit } from "./search-hit.ts";
 
 /** A subject as a search result, with every machine's state. */
-export function subjectHit({
-  subject,
-  exact,
-  field,
-  instances,
-  openLetters: own,
-}: FoundSubject): SearchHit {
-  const openLetters = instances.reduce((sum, { childLetters = 0 }) => sum + childLetters, own);
-  const [first] = instances;
-  const parts = [
-    field && `${field.field}: ${field.value}`,
-    openLetters > 0 && formatPlural(openLetters, "open dead letter"),
-    ...instances.map((row) => `${row.machineId} ${positionOf(row)}`),
-  ];
+export function subjectHit(found: FoundSubject): SearchHit {
+  const { subject, exact, field, instances } = found;
+  const mayBeUnrelated = isSerial(subject) && instances.length > 1;
+  const { parts, ...status } = mayBeUnrelated ? describeEach(found) : describeTogether(found);
+  const all = [field && `${field.field}: ${field.value}`, ...parts];
   return {
     kind: "subject",
     id: subject,
     title: subject,
-    subtitle: parts.filter(Boolean).join(" · ") || "resolved dead letters only",
+    subtitle: all.filter(Boolean).join(" · ") || "resolved dead letters only",
     href: paths.subject(subject),
     exact,
-    at: first?.startedAt,
+    at: instances[0]?.startedAt,
+    ...status,
+  };
+}
+
+function describeTogether({ instances, openLetters: own }: FoundSubject) {
+  const openLetters = instances.reduce((sum, { childLetters = 0 }) => sum + childLetters, own);
+  const [first] = instances;
+  return {
+    parts: [
+      lettersText(openLetters),
+      ...instances.map((row) => `${row.machineId} ${positionOf(row)}`),
+    ],
     ...mostUrgentStatus(withoutListeners(instances)),
     phase: first?.phaseDetail ?? first?.phase,
-    attention: openLetters > 0 ? "letters" : first?.attention?.kind,
+    attention: openLetters > 0 ? ("letters" as const) : first?.attention?.kind,
   };
+}
+
+/** Only their stories show whether instances with one number belong together, so the hit has no status. Their own hits do. */
+function describeEach({ instances, openLetters }: FoundSubject) {
+  const parts = instances.map((row) => {
+    const letters = lettersText(row.openLetters + (row.childLetters ?? 0));
+    return `${row.machineId} ${positionOf(row)}${letters && ` (${letters})`}`;
+  });
+  const withoutInstance = instances.reduce((rest, row) => rest - row.openLetters, openLetters);
+  return { parts: [...parts, lettersText(withoutInstance)] };
+}
+
+function lettersText(count: number): string {
+  return count > 0 ? formatPlural(count, "open dead letter") : "";
 }
 
 export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {

@@ -1,3 +1,4 @@
+import { namesItsMachine } from "@sagascope/core/internal/words";
 import type { Metadata } from "next";
 import { Page } from "@/features/shell/page.tsx";
 import { decodeSegment, paths } from "@/lib/paths.ts";
@@ -6,7 +7,9 @@ import { InstanceView } from "./instance-view.tsx";
 type Props = PageProps<"/instances/[machine]/[subject]">;
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  return { title: decodeSegment((await params).subject) };
+  const { machine, subject } = await params;
+  const at = { machineId: decodeSegment(machine), subject: decodeSegment(subject) };
+  return { title: namesItsMachine(at) ? at.subject : `${at.machineId} ${at.subject}` };
 }
 
 /** `/instances/{machine}/{subject}?step=&view=&rev=&tab=` */
