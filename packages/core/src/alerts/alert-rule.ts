@@ -107,8 +107,6 @@ export interface PlaceTrace {
   readonly grewAtMs?: number;
   /** What release 0.8 stored instead: the time of the last failure. */
   readonly lastAtMs?: number;
-  /** Release 0.8 fails without this list, after a rollback. */
-  readonly partIds: readonly string[];
 }
 
 /** An alert that has not recovered. */

@@ -16,6 +16,9 @@ const GROWTH_FACTOR = 10;
 /** After this long, more of the same harm is reported again: if it is critical, or if it had stopped. */
 const REPEAT_MS = 3_600_000;
 
+/** After a rollback, release 0.8 reads a trace with these fields as a row that has all causes of its place, and continues the alert. */
+const AS_FOLD = { partIds: [], isFold: true, lastAtMs: Number.MAX_SAFE_INTEGER };
+
 /** An open alert, and the current places that it stands for. */
 interface Cover {
   readonly alert: OpenAlert;
@@ -206,7 +209,7 @@ function traceOf(
   const hasGrown = !old || severity !== severityOf(old) || count > (old.count ?? count);
   return [
     {
-      ...{ place: name, harms, count, partIds: [] },
+      ...{ place: name, harms, count, ...AS_FOLD },
       ...(isBelow ? { peak: peakOf(old), fellAtMs } : { peak: severity }),
       grewAtMs: hasGrown ? nowMs : (old.grewAtMs ?? old.lastAtMs ?? nowMs),
     },
