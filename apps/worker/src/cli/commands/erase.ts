@@ -86,7 +86,14 @@ function print({ output }: Invocation, erasure: Erasure): void {
   output.result(erasure, status === "expired" ? `dry run ${id} has expired` : lines.join("\n"));
 }
 
-function namesakeWarnings({ subjects, instances }: NonNullable<Erasure["plan"]>): string[] {
+/** A number is erased in every machine, whether or not its instances belong together. */
+export function namesakeWarnings({
+  subjects,
+  instances,
+}: {
+  readonly subjects: readonly string[];
+  readonly instances: readonly { readonly subject: string }[];
+}): string[] {
   const numbers = subjects.filter(
     (subject) => isSerial(subject) && instances.filter((one) => one.subject === subject).length > 1,
   );

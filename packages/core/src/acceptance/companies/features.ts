@@ -1,4 +1,4 @@
-import { type Company, findAwaitingStep, getMachine, type Machine } from "./company.ts";
+import { type Company, findAwaitingStep, getMachine, type Machine, ORDER } from "./company.ts";
 import { styleOf, variantsOf } from "./styles.ts";
 import { findCancellation, needsData, wiresOf } from "./wiring.ts";
 
@@ -24,17 +24,29 @@ export function featuresOf(company: Company): string[] {
       [isOpenedOutside ? "shared opened outside" : "shared started by an order"]: isShared,
       [findAwaitingStep(company, machine) ? "shared that answers" : "shared that listens"]:
         isShared,
+      "shared that an order starts and that can end": isShared && canEnd && !isOpenedOutside,
       loop: machine.loops,
       deadline: steps.some((step) => "hasDeadline" in step && step.hasDeadline),
       cancellation: findCancellation(company, machine),
     };
-    return Object.entries(flags).flatMap(([name, isSet]) => (isSet ? name : []));
+    return namesOf(flags);
   };
-  const faults = company.orders.flatMap(({ fault }) => {
+  const hasCart = company.machines.some(({ role }) => role === "cart");
+  const faults = company.orders.flatMap(({ fault, isDirect }) => {
     if (fault === undefined) return "no fault";
-    const { role, loops } = getMachine(company, fault.machineId);
-    const isLoopWait = loops && fault.kind === "withheld";
-    return [fault.kind, `fault in ${role}`, ...(isLoopWait ? ["wait in a loop"] : [])];
+    const { role, loops, isKeyed } = getMachine(company, fault.machineId);
+    const isFromCart = hasCart && !isDirect && getMachine(company, ORDER).isKeyed;
+    return namesOf({
+      [fault.kind]: true,
+      [`fault in ${role}`]: true,
+      "wait in a loop": loops && fault.kind === "withheld",
+      "failed follower of a cart's order":
+        isFromCart && role === "follower" && isKeyed && fault.kind === "failing",
+    });
   });
   return [...new Set([...company.machines.flatMap(ofMachine), ...faults])];
+}
+
+function namesOf(flags: Readonly<Record<string, unknown>>): string[] {
+  return Object.entries(flags).flatMap(([name, isSet]) => (isSet ? name : []));
 }

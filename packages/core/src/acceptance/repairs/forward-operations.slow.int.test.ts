@@ -129,7 +129,7 @@ it("a parent is not stuck, but leads to its paused descendant, and counts tolera
   shop.errors.set("refused", refusal).set("lost", lostAnswer);
   await client.start(order, "o-1", ["refused", "lost"]);
   await summaryOf("o-1").toMatch(
-    /^shipment .* paused the saga. This step is the pivot.* 1 failed, and it waits for its child saga shipment /,
+    /^parcel .* paused the saga. This step is the pivot.* 1 failed, and it waits for its child saga shipment /,
   );
   const subject = "shipment/order/o-1/ship/1/1/pack/1";
   expect(await diagnoseSubject(sql, "o-1")).toMatchObject({
