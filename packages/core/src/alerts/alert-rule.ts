@@ -99,14 +99,17 @@ export interface PlaceTrace {
   readonly place: string;
   /** Worst first. Empty for a while after the place has recovered. */
   readonly harms: readonly Harm[];
-  /** Its highest recent severity, and since when it has been below that. */
-  readonly peak?: Severity;
-  readonly fellAtMs?: number | undefined;
-  /** The sagas or messages at its current severity, and when their number last grew. */
-  readonly count?: number;
-  readonly grewAtMs?: number;
+  /** For `error` and `critical`, while it has or recently had that severity. */
+  readonly levels?: Partial<Record<Severity, LevelTrace>>;
   /** What release 0.8 stored instead: the time of the last failure. */
   readonly lastAtMs?: number;
+}
+
+interface LevelTrace {
+  /** Its sagas and messages at this severity. */
+  readonly count: number;
+  /** When their number last grew, or the outage was last seen. */
+  readonly activeAtMs: number;
 }
 
 /** An alert that has not recovered. */

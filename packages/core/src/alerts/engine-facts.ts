@@ -6,7 +6,7 @@ export interface EngineFacts {
   /** The projects that have had a worker. */
   readonly projects: readonly ProjectWorkers[];
   readonly dueWork: readonly DueWork[];
-  /** The late relays and feeds whose destinations fail. */
+  /** The late feeds whose sinks fail. A relay's outage leaves no such record. */
   readonly failingOutputs: readonly Omit<DueWork, "oldestSeconds">[];
   /** Without the work of held instances. */
   readonly stalled: readonly StalledWork[];

@@ -15,7 +15,7 @@ const due = (kind: DueWork["kind"], oldestSeconds: number, name = "order") => ({
 const STALLED = { stalled: [{ project: "shop", subjects: 2, oldestSeconds: 90 }] };
 const HELD = { held: [{ machineId: "order", chartId: 1, why: "its logic is missing", count: 7 }] };
 const OVERDUE = { overdueByMachine: [{ machineId: "order", count: 1, byMs: 3_600_000 }] };
-const FAILING = { failingOutputs: [{ project: "shop", kind: "relay", name: "bus" }] };
+const FAILING = { failingOutputs: [{ project: "shop", kind: "feed", name: "bus" }] };
 const source = (more: object) => ({
   inputs: [
     {
@@ -74,11 +74,21 @@ it.each<[string, object[], string[]]>([
     [due("limited-call", 8_000, "pay/charge")],
     ["delayed: Calls behind the limit of pay/charge are late"],
   ],
-  ["a slow relay", [due("relay", 300, "bus")], ["delayed: Events of relay bus are late"]],
+  ["a feed that catches up", [due("feed", 900, "bus")], ["delayed: Events of feed bus are late"]],
   [
-    "a failing relay",
-    [due("relay", 300, "bus"), FAILING],
-    ["stalled: Events of relay bus are late, because the destination fails"],
+    "a failing feed",
+    [due("feed", 300, "bus"), FAILING],
+    ["stalled: Events of feed bus are late, because the destination fails"],
+  ],
+  [
+    "a relay's brief outage on an idle worker",
+    [due("relay", 90, "bus"), STALLED],
+    ["delayed: Events of relay bus are late"],
+  ],
+  [
+    "a relay's long outage",
+    [due("relay", 300, "bus"), STALLED],
+    ["stalled: Events of relay bus are late"],
   ],
   [
     "a deploy",

@@ -64,6 +64,9 @@ const MACHINE_WORK: readonly DueWork["kind"][] = ["delivery", "timer", "call"];
 /** These wait by design: for a limit, an earlier run, or a feed's reader after its cursor was moved back. */
 const PATIENT_WORK: readonly DueWork["kind"][] = ["limited-call", "schedule", "feed", "job"];
 
+/** The place of all projects that have no worker, or whose workers make no progress. */
+export const WORKERS_PLACE = "workers";
+
 const WORKERS = { label: "Workers", path: "/pipes#workers" };
 
 /** Those that stop all work come first. */
@@ -85,7 +88,7 @@ function missingWorkers(facts: EngineFacts): EngineProblem[] {
   const hasLasted = (project: string): boolean =>
     Math.min(watchedSeconds, findWorkers(facts, project)?.silentSeconds ?? Infinity) >=
     NO_WORKER_SECONDS;
-  const common = { kind: "no-worker", place: "workers", count: 1, link: WORKERS } as const;
+  const common = { kind: "no-worker", place: WORKERS_PLACE, count: 1, link: WORKERS } as const;
   const inNeed = new Set([...dueWork, ...stalled, ...inputs].map(({ project }) => project));
   const problems = [...inNeed]
     .filter((project) => isUnserved(facts, project))
@@ -118,15 +121,24 @@ function stalledWork(facts: EngineFacts): EngineProblem[] {
     const { project, subjects, oldestSeconds } = stalled;
     const seconds = Math.min(facts.watchedSeconds ?? Infinity, servedFor(facts, stalled));
     const ofHeld = facts.stalledByHeld.includes(stalled) ? "held" : undefined;
+    const ofRelay = waitsOnlyForRelays(facts, project) ? "late" : undefined;
     return {
-      ...{ kind: "stalled", key: `stalled ${project}`, place: "workers", stalled },
-      ...{ label: "Project", name: project, count: subjects, link: WORKERS, owners: [project] },
+      ...{ kind: "stalled", key: `stalled ${project}`, place: WORKERS_PLACE, stalled },
+      ...{ label: "Project", name: project, count: 1, link: WORKERS, owners: [project] },
       detail: `is stalled: no worker is processing ${counted(subjects, "subject")}`,
       ageMs: oldestSeconds * 1_000,
       harm: seconds >= LATE_SECONDS ? "stalled" : undefined,
-      explainedBy: isUnserved(facts, project) ? "no-worker" : ofHeld,
+      explainedBy: isUnserved(facts, project) ? "no-worker" : (ofHeld ?? ofRelay),
     };
   });
+}
+
+/** While a relay's destination is down, its events stay due, and an otherwise idle worker commits nothing. */
+function waitsOnlyForRelays({ dueWork }: EngineFacts, project: string): boolean {
+  const kinds = dueWork.flatMap((work) =>
+    work.project === project && work.oldestSeconds >= LATE_SECONDS / 2 ? work.kind : [],
+  );
+  return kinds.includes("relay") && !kinds.some((kind) => MACHINE_WORK.includes(kind));
 }
 
 function unreadInputs(facts: EngineFacts): EngineProblem[] {
@@ -219,7 +231,11 @@ function lateWork(facts: EngineFacts): EngineProblem[] {
       ...{ label, name, count: 1, ageMs: oldestSeconds * 1_000, link: { label: "Status", path } },
       detail: isFailing ? "are late, because the destination fails" : "are late",
       owners: [project, name, ...(kind === "limited-call" ? name.split("/", 1) : [])],
-      harm: harmAfter(servedFor(facts, work), "stalled", isFailing ? LASTING_SECONDS : secondsMax),
+      harm: harmAfter(
+        servedFor(facts, work),
+        "stalled",
+        isFailing || kind === "relay" ? LASTING_SECONDS : secondsMax,
+      ),
       explainedBy: findCause(facts, work) ?? (isOverdue ? "overdue" : undefined),
     };
   });

@@ -1,7 +1,7 @@
 // The rows of the incident list by place, and what an alert says about them.
 import { groupBy } from "../kernel/group-by.ts";
 import { plural } from "../kernel/plural.ts";
-import { HARM_WORDS, type HarmCounts, harmsOf, impactOf } from "./harm-words.ts";
+import { type HarmCounts, harmsOf, impactOf } from "./harm-words.ts";
 import { HARMS, type Harm, type Severity } from "./incident-facts.ts";
 import type { IncidentReading } from "./incident-reading.ts";
 import type { AlertContent } from "./plan-alerts.ts";
@@ -19,8 +19,6 @@ export interface Place {
   /** Worst first. */
   readonly harms: readonly Harm[];
   readonly severity: Severity;
-  /** Its sagas and messages at that severity. */
-  readonly count: number;
   /** Its sagas and messages, whatever their harm. */
   readonly size: number;
 }
@@ -36,11 +34,8 @@ export function placesOf(readings: readonly IncidentReading[]): Place[] {
     if (lead === undefined) return [];
     const counts = sumCounts(rows);
     const harms = harmsOf(counts);
-    const { severity } = lead.facts;
-    const sum = (some: readonly Harm[]): number =>
-      some.reduce((total, harm) => total + (counts[harm] ?? 0), 0);
-    const count = sum(harms.filter((harm) => HARM_WORDS[harm].severity === severity));
-    return { name, rows, lead, counts, harms, severity, count, size: sum(harms) };
+    const size = harms.reduce((total, harm) => total + (counts[harm] ?? 0), 0);
+    return { name, rows, lead, counts, harms, severity: lead.facts.severity, size };
   });
 }
 

@@ -27,7 +27,7 @@ export interface IncidentReading {
 
 /** The older signals that measure each kind of problem. */
 const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> = {
-  "no-worker": ["no-worker"],
+  "no-worker": ["no-worker", "oldest-waiting"],
   stalled: ["oldest-waiting"],
   input: ["source-failing"],
   held: ["oldest-waiting", "overdue"],

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Incident } from "../operations/incidents/incident.ts";
 import type { AlertRule, OpenAlert } from "./alert-rule.ts";
-import { type IncidentReading, incidentReading } from "./incident-reading.ts";
+import { type IncidentReading, incidentReading, problemReadings } from "./incident-reading.ts";
 import { planIncidentAlerts } from "./plan-incident-alerts.ts";
 
 const MINUTE_MS = 60_000;
@@ -136,14 +136,66 @@ it("names each step at which an outage that shares one alert leaves an unknown o
 
 it("lets no old place of a shared alert mute a new outage at another", () => {
   const at = watch();
-  const others = [..."abc"].map((step) => row("lost", { unknown_outcome: 1 }, { step }));
+  const others = [..."abcd"].map((step) => row("lost", { unknown_outcome: 1 }, { step }));
   expect(at(0, ...others, row("503", { retrying: 5 }))).toHaveLength(1);
-  expect(at(599, ...others, row("503", { retrying: 9 }))).toEqual([
-    expect.stringMatching(/^again/),
-  ]);
+  expect(at(599, ...others, row("503", { retrying: 9 }))).toEqual([]);
   expect(at(600, ...others, row("503", { paused: 9 }))).toEqual([
     expect.stringMatching(/^page order › charge: 9 paused/),
   ]);
+});
+
+it("lets no old unknown outcome mute a new outage at its step", () => {
+  const at = watch();
+  const old = row("lost", { unknown_outcome: 1 });
+  expect(at(0, old)).toHaveLength(1);
+  expect(at(20, old, row("503", { lasting: 9 }))).toEqual([
+    expect.stringMatching(/^page .*9 retrying/),
+  ]);
+  for (const minute of [30, 40, 50])
+    expect([at(minute, old, row("503", { lasting: minute })), at(minute + 5, old)]).toEqual([
+      [],
+      [],
+    ]);
+});
+
+it("gives an error its own alert beside many warnings, and reports a rise inside a shared alert", () => {
+  const at = watch();
+  const steps = (reasons: string[]) =>
+    reasons.map((one, n) => row("503", { [one]: 5 }, { step: `s${n}` }));
+  const warnings = ["retrying", "retrying"];
+  expect(at(0, ...steps(["paused", "retrying", ...warnings]))).toHaveLength(2);
+  expect(at(1, ...steps(["paused", "paused", ...warnings]))).toEqual([
+    expect.stringMatching(/^page order › s1/),
+  ]);
+  expect(at(2, ...steps(["paused", "paused", "paused", "retrying"]))).toEqual([
+    expect.stringMatching(/^again order › s2/),
+  ]);
+});
+
+it("pages for a missing worker during a wide outage, and reports each further project", () => {
+  const at = watch();
+  const outage = [..."abcde"].map((step) => row("503", { paused: 1 }, { step }));
+  const down = (...names: string[]) =>
+    names.flatMap((name) =>
+      problemReadings({
+        kind: "no-worker",
+        key: name,
+        place: "workers",
+        label: "Project",
+        name,
+        detail: "is down",
+        count: 1,
+        harm: "no-worker",
+        owners: [],
+        link: { label: "", path: "/" },
+      }),
+    );
+  expect(at(0, ...outage)).toHaveLength(1);
+  expect(at(0.1, ...outage, ...down("a"))).toEqual(["Project a is down"]);
+  expect(at(1, ...outage, ...down("a", "b"))).toEqual([
+    "again Project a is down; Project b is down",
+  ]);
+  expect(at(16, ...outage, ...down("a", "b", "c"))).toEqual([expect.stringMatching(/^page /)]);
 });
 
 it("keeps the alert of a flapping provider open until it has been well for 15 minutes", () => {

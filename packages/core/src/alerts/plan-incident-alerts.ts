@@ -1,23 +1,18 @@
 // An alert stands for one place or, during a wide outage, for all places beyond the first few.
 import type { AlertRule, Announced, OpenAlert, PlaceTrace } from "./alert-rule.ts";
+import { WORKERS_PLACE } from "./engine-problems.ts";
 import { HARM_WORDS } from "./harm-words.ts";
 import { HARMS, type Harm, isAbove, type Severity } from "./incident-facts.ts";
 import { describePlaces, type Place, placesOf } from "./incident-places.ts";
 import type { IncidentReading } from "./incident-reading.ts";
+import { hasNewOutage, mayFlap, OUTAGE_MS, peakOf, REPEAT_MS, traceAll } from "./place-traces.ts";
 import { type AlertChange, planLateChannels, planRecovery } from "./plan-alerts.ts";
 
-/** Failures and notifications that are less than this apart belong to one outage. */
-const OUTAGE_MS = 15 * 60_000;
 /** How many places of an outage get their own alerts. */
 const OWN_ALERTS_MAX = 3;
 /** The shared alert reports further places this often, unless they are critical or raise its severity. */
 const JOIN_MS = 60_000;
 const GROWTH_FACTOR = 10;
-/** After this long, more of the same harm is reported again: if it is critical, or if it had stopped. */
-const REPEAT_MS = 3_600_000;
-
-/** After a rollback, release 0.8 reads a trace with these fields as a row that has all causes of its place, and continues the alert. */
-const AS_FOLD = { partIds: [], isFold: true, lastAtMs: Number.MAX_SAFE_INTEGER };
 
 /** An open alert, and the current places that it stands for. */
 interface Cover {
@@ -47,7 +42,7 @@ export function planIncidentAlerts(
   const fresh: Place[] = [];
   for (const place of places) {
     const cover = covers.find((one) => standsFor(one, place));
-    const isExempt = place.severity === "critical" || place.name === "workers";
+    const isExempt = place.severity === "critical" || place.name === WORKERS_PLACE;
     if (cover) cover.places.push(place);
     else if (place.size >= rule.threshold || isExempt) fresh.push(place);
   }
@@ -62,7 +57,8 @@ export function planIncidentAlerts(
     // Release 0.8 opened several alerts for one place. All stay open with it.
     if (places.some((place) => standsFor(cover, place) && isOpenAt(place))) return [];
     // Warnings that are left get an alert of their own afterwards, so that this one is resolved at the pager.
-    return planRecovery(alert, rule, known.rows.some(mayFlap) ? OUTAGE_MS : undefined);
+    const isFlapping = known.rows.some(({ harms }) => harms.some(mayFlap));
+    return planRecovery(alert, rule, isFlapping ? OUTAGE_MS : undefined);
   });
   return [...raised, ...changed];
 }
@@ -71,38 +67,44 @@ function coverOf(alert: OpenAlert): Cover {
   const { atMs = 0 } = alert.announced ?? {};
   const blank = { harms: [], atMs, count: 0, rows: [], pagedAtMs: atMs, isShared: false };
   const known = { ...blank, ...alert.announced };
-  return { alert, known, peak: highest(known.rows.map(peakOf)), places: [] };
+  return { alert, known, peak: peakOf(known.rows), places: [] };
 }
 
 function standsFor({ alert, known }: Cover, { name }: Place): boolean {
   return alert.subject === name || known.rows.some(({ place }) => place === name);
 }
 
-/** Open alerts for new places, or add them to the outage's shared alert. */
+/** Open alerts for new places, or add them to the outage's shared alert. A missing worker is not part of an outage. */
 function raise(
   rule: AlertRule,
   fresh: readonly Place[],
   covers: readonly Cover[],
   nowMs: number,
 ): AlertChange[] {
-  const recent = covers.filter(({ known }) => nowMs - known.atMs < OUTAGE_MS);
-  const shared = recent.find(({ known }) => known.isShared);
-  if (shared !== undefined) {
-    const isDue = ({ severity }: Place): boolean =>
-      severity === "critical" ||
-      isAbove(severity, shared.peak) ||
-      nowMs - shared.known.atMs >= JOIN_MS;
-    if (fresh.some(isDue)) shared.places.push(...fresh);
-    return [];
-  }
-  const isShared = recent.length + fresh.length > OWN_ALERTS_MAX;
-  return (isShared ? [fresh] : fresh.map((place) => [place])).flatMap((group) => {
+  const open = (group: readonly Place[], isShared = false): AlertChange[] => {
     const [first] = group;
     if (first === undefined) return [];
     const announced = { ...announce(group, [], nowMs), pagedAtMs: nowMs, isShared };
     const content = { ...describePlaces(first, group), announced };
-    return { kind: "raise", rule: servedBy(rule, group), subject: first.name, ...content };
-  });
+    return [{ kind: "raise", rule: servedBy(rule, group), subject: first.name, ...content }];
+  };
+  const recent = covers.filter(
+    ({ alert, known }) => nowMs - known.atMs < OUTAGE_MS && alert.subject !== WORKERS_PLACE,
+  );
+  const free = OWN_ALERTS_MAX - recent.filter(({ known }) => !known.isShared).length;
+  const capped = fresh.filter(({ name }) => name !== WORKERS_PLACE);
+  const urgent = capped.filter(({ severity }) => severity !== "warning");
+  const fitting = [capped, urgent].find(({ length }) => length <= free) ?? [];
+  const rest = capped.filter((place) => !fitting.includes(place));
+  const own = fresh.flatMap((place) => (rest.includes(place) ? [] : open([place])));
+  const shared = recent.find(({ known }) => known.isShared);
+  if (shared === undefined) return [...own, ...open(rest, true)];
+  const isDue = ({ severity }: Place): boolean =>
+    severity === "critical" ||
+    isAbove(severity, shared.peak) ||
+    nowMs - shared.known.atMs >= JOIN_MS;
+  if (rest.some(isDue)) shared.places.push(...rest);
+  return own;
 }
 
 function updateOf(cover: Cover, rule: AlertRule, nowMs: number): readonly AlertChange[] {
@@ -110,13 +112,22 @@ function updateOf(cover: Cover, rule: AlertRule, nowMs: number): readonly AlertC
   const places = placesOf(cover.places.flatMap(({ rows }) => rows));
   const [worst] = places;
   if (worst === undefined) return [];
-  const page = findPage(cover, places, nowMs);
-  const news = page ?? findRepeat(cover, places, worst, nowMs);
-  const content = describePlaces(news ?? worst, places);
+  const outage = places.find((place) =>
+    hasNewOutage(
+      place,
+      known.rows.find((trace) => trace.place === place.name),
+      nowMs,
+    ),
+  );
+  const isWorse = isAbove(worst.severity, cover.peak);
+  const isPage = isWorse || (outage !== undefined && nowMs - known.pagedAtMs >= OUTAGE_MS);
+  const news = isWorse ? worst : (outage ?? findRepeat(cover, places, worst, nowMs));
+  // A repeat leads with the worst place, so that the alert does not seem to have improved.
+  const first = news && (isPage || news.severity === worst.severity) ? news : worst;
+  const content = describePlaces(first, [...new Set([news ?? worst, ...places])]);
   const update = { kind: "update", id: alert.id, ...content } as const;
   const current = announce(places, known.rows, nowMs);
   if (news) {
-    const isPage = page !== undefined && page.severity !== "warning";
     const announced = { ...known, ...current, pagedAtMs: isPage ? nowMs : known.pagedAtMs };
     return [{ ...update, announced, notifies: rule, isPage }];
   }
@@ -132,24 +143,6 @@ function updateOf(cover: Cover, rule: AlertRule, nowMs: number): readonly AlertC
     JSON.stringify([announced, content.incident, content.value]) ===
     JSON.stringify([known, alert.incident, alert.value]);
   return isSame && alert.silentMs === undefined ? [] : [{ ...update, announced }];
-}
-
-/** The place whose severity has risen, or whose failures have resumed after a quiet period. */
-function findPage(
-  { known, peak }: Cover,
-  places: readonly Place[],
-  nowMs: number,
-): Place | undefined {
-  return places.find(({ name, severity, count }) => {
-    if (isAbove(severity, peak)) return true;
-    if (nowMs - known.pagedAtMs < OUTAGE_MS) return false;
-    const traces = known.rows.filter(({ place }) => place === name);
-    const [trace] = traces;
-    if (trace === undefined || isAbove(severity, highest(traces.map(peakOf)))) return true;
-    if (severity !== severityOf(trace) || count <= (trace.count ?? count)) return false;
-    const quietMs = nowMs - (trace.grewAtMs ?? nowMs);
-    return severity === "critical" ? quietMs >= OUTAGE_MS : quietMs >= REPEAT_MS && !mayFlap(trace);
-  });
 }
 
 /** The place with news that needs no page: it has joined, has a worse or another critical harm, or has grown. */
@@ -182,38 +175,8 @@ function announce(
   nowMs: number,
 ): Required<Pick<Announced, "harms" | "atMs" | "count" | "rows">> {
   const harms = HARMS.filter((harm) => places.some((place) => place.harms[0] === harm));
-  const names = new Set([...places.map(({ name }) => name), ...before.map(({ place }) => place)]);
-  const rows = [...names].flatMap((name) =>
-    traceOf(
-      name,
-      places.find((place) => place.name === name),
-      before.find(({ place }) => place === name),
-      nowMs,
-    ),
-  );
+  const rows = traceAll(places, before, nowMs);
   return { harms, atMs: nowMs, count: harms[0] ? countOf(places, harms[0]) : 0, rows };
-}
-
-/** A place keeps its peak, and its trace, until it has been below that for the length of an outage. */
-function traceOf(
-  name: string,
-  place: Place | undefined,
-  old: PlaceTrace | undefined,
-  nowMs: number,
-): PlaceTrace[] {
-  const { harms = [], severity = "warning", count = 0 } = place ?? {};
-  const fellAtMs = old?.fellAtMs ?? nowMs;
-  const isBelow =
-    old !== undefined && (!place || isAbove(peakOf(old), severity)) && nowMs - fellAtMs < OUTAGE_MS;
-  if (!place && !isBelow) return [];
-  const hasGrown = !old || severity !== severityOf(old) || count > (old.count ?? count);
-  return [
-    {
-      ...{ place: name, harms, count, ...AS_FOLD },
-      ...(isBelow ? { peak: peakOf(old), fellAtMs } : { peak: severity }),
-      grewAtMs: hasGrown ? nowMs : (old.grewAtMs ?? old.lastAtMs ?? nowMs),
-    },
-  ];
 }
 
 /** The rule without the channels that older rules notify of all of these places. */
@@ -226,23 +189,6 @@ function servedBy(rule: AlertRule, places: readonly Place[]): AlertRule {
 
 function countOf(places: readonly Place[], harm: Harm): number {
   return places.reduce((total, { counts }) => total + (counts[harm] ?? 0), 0);
-}
-
-function severityOf({ harms: [harm] }: PlaceTrace): Severity {
-  // A later release may have stored a harm that this one does not know.
-  return (harm && HARM_WORDS[harm]?.severity) ?? "warning";
-}
-
-function peakOf(trace: PlaceTrace): Severity {
-  return trace.peak ?? severityOf(trace);
-}
-
-function highest(severities: readonly Severity[]): Severity {
-  return severities.reduce((top, one) => (isAbove(one, top) ? one : top), "warning");
-}
-
-function mayFlap({ harms }: PlaceTrace): boolean {
-  return harms.some((harm) => HARM_WORDS[harm]?.mayFlap);
 }
 
 function isCritical(harm: Harm): boolean {

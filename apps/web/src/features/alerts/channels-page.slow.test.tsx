@@ -59,7 +59,7 @@ describe("ChannelsPage", () => {
     fireEvent.click(await screen.findByRole("button", { name: "New channel" }));
     fireEvent.change(screen.getByLabelText(/^Name/), { target: { value: "pager" } });
     fireEvent.click(screen.getByText(kind));
-    fireEvent.click(screen.getByLabelText(/texts of errors/));
+    fireEvent.click(screen.getByLabelText("Omit error messages"));
     fireEvent.click(screen.getByRole("button", { name: "Save channel" }));
     await expect
       .poll(() => callsOf("alerts.saveChannel"))

@@ -53,15 +53,13 @@ function findingOf(found: EngineProblem): Finding {
     case "stalled":
       return problem(
         "progress",
-        `project '${name}': work for ${plural(found.count, "subject")} has been due for up to ${found.stalled.oldestSeconds} s and is not moving`,
-        found.explainedBy === "held"
-          ? "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again"
-          : "check that a worker of the project runs, then its log and pg_locks",
+        `project '${name}': work for ${plural(found.stalled.subjects, "subject")} has been due for up to ${found.stalled.oldestSeconds} s and is not moving`,
+        stallAdviceOf(found),
       );
     case "held":
       return problem(
         "held instances",
-        `${found.count} in project '${found.held.project}', including '${found.held.example}', because ${found.held.why}`,
+        `${found.held.isLowerBound ? "at least " : ""}${found.count} in project '${found.held.project}', including '${found.held.example}', because ${found.held.why}`,
         "run 'sagascope project check' on the corrected code before you deploy it",
       );
     case "late":
@@ -71,4 +69,12 @@ function findingOf(found: EngineProblem): Finding {
     default:
       return warning(`${found.kind} instances`, text, "run 'sagascope diagnose' on one of them");
   }
+}
+
+function stallAdviceOf({ explainedBy }: EngineProblem): string {
+  if (explainedBy === "held")
+    return "fix the project's held instances (below), whose work stays due; then run 'sagascope doctor' again";
+  return explainedBy === "late"
+    ? ADVICE.relay
+    : "check that a worker of the project runs, then its log and pg_locks";
 }

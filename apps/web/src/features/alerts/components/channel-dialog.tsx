@@ -137,15 +137,20 @@ function ChannelForm(props: {
           onChange={(event) => setNotifiesOfIncidents(event.target.checked)}
         />
       )}
-      <Segmented
-        label="Severities to send"
-        value={minSeverity}
-        options={SEVERITIES}
-        onChange={setChosen}
-        fill
-      />
+      <div className="grid gap-1">
+        <span aria-hidden className="text-12 font-strong">
+          Severities to send
+        </span>
+        <Segmented
+          label="Severities to send"
+          value={minSeverity}
+          options={SEVERITIES}
+          onChange={setChosen}
+          fill
+        />
+      </div>
       <Checkbox
-        label="Leave out the texts of errors"
+        label="Omit error messages"
         checked={omitsErrors}
         onChange={(event) => setOmitsErrors(event.target.checked)}
       />
@@ -162,7 +167,7 @@ function whatLeaves(kind: Kind, omitsErrors: boolean): string {
   const always = "Messages contain counts and the names of machines and steps";
   if (omitsErrors) return `${always}.`;
   const masked = kind === "webhook" ? "Secrets" : "Secrets and e-mail addresses";
-  return `${always}, and the texts of errors. ${masked} are masked, but an error can still name a customer. An erasure does not reach the channel.`;
+  return `${always}, and error messages. ${masked} are masked, but an error can still name a customer. An erasure does not reach the channel.`;
 }
 
 function fieldsOf(channel: Channel | undefined): Fields {

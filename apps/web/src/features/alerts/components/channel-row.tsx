@@ -64,9 +64,9 @@ function describeDestination({ kind, settings }: Channel): string {
 
 function describeFilter({ settings: { minSeverity, omitsErrors } }: Channel): string {
   return [
-    minSeverity === "error" && "no warnings",
+    minSeverity === "error" && "errors and critical",
     minSeverity === "critical" && "only critical",
-    omitsErrors === true && "no error texts",
+    omitsErrors === true && "omits error messages",
   ]
     .filter(Boolean)
     .join(", ");

@@ -82,8 +82,7 @@ function Item({
           <b className="font-strong">{what}</b> <span className="text-ink-2">{detail}</span>
           {since && (
             <span className="text-12 text-ink-2">
-              {" "}
-              · since <Time at={since} />
+              <span className="px-1.5">·</span>since <Time at={since} />
             </span>
           )}
         </p>

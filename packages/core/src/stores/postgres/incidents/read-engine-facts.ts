@@ -35,12 +35,8 @@ const LIST_PROJECTS = `
     FROM sagascope.worker w) workers
   GROUP BY project ORDER BY project`;
 
-/** An unavailable destination postpones a relay's delivery without using an attempt. */
 const LIST_FAILING_OUTPUTS = `
-  SELECT DISTINCT project, 'relay' AS kind, sink AS name FROM sagascope.delivery
-  WHERE kind = 'relay' AND (attempts > 0 OR due_at > statement_timestamp())
-  UNION ALL
-  SELECT DISTINCT f.project, 'feed', f.name FROM sagascope.feed f JOIN sagascope.feed_cursor c ON c.feed_id = f.id
+  SELECT DISTINCT f.project, 'feed' AS kind, f.name FROM sagascope.feed f JOIN sagascope.feed_cursor c ON c.feed_id = f.id
   WHERE c.failing_since IS NOT NULL`;
 
 const COUNT_OVERDUE = `
@@ -66,9 +62,7 @@ export async function readEngineFacts(
   { share = (_name, read) => read(), isPartial = false, dueWork: known }: EngineReadOptions = {},
 ): Promise<EngineFacts> {
   const dueWork = known ?? (await share("due work", () => listVisibleWork(sql, isPartial)));
-  const hasLateOutput = dueWork.some(
-    (work) => isLateWork(work) && ["relay", "feed"].includes(work.kind),
-  );
+  const hasLateOutput = dueWork.some((work) => isLateWork(work) && work.kind === "feed");
   const held = await listHeldInstances(sql);
   const stalled = await listStalledWork(sql, { exceptHeld: true });
   return {

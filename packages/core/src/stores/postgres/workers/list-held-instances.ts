@@ -26,11 +26,14 @@ const LIST = `
       AND i.project = m.project AND sagascope.shard_of(i.subject) = ANY (m.shards)
     ORDER BY i.phase, i.started_at LIMIT $1::int + 1)
     UNION ALL
-    (SELECT DISTINCT i.machine_id, i.subject FROM sagascope.effect e CROSS JOIN LATERAL (
+    (SELECT DISTINCT i.machine_id, i.subject FROM (
+       SELECT machine_id, subject FROM sagascope.effect
+       WHERE project = m.project AND status = 'pending' AND shard = ANY (m.shards)
+         AND machine_id = (SELECT machine_id FROM sagascope.machine_version WHERE id = m.chart_id) LIMIT $1::int + 1) e
+     CROSS JOIN LATERAL (
        SELECT machine_id, subject, chart_id, status FROM sagascope.instance
        WHERE machine_id = e.machine_id AND subject = e.subject LIMIT 1) i
-     WHERE e.project = m.project AND e.status = 'pending' AND e.shard = ANY (m.shards)
-       AND i.chart_id = m.chart_id AND i.status <> 'active' LIMIT $1::int + 1)
+     WHERE i.chart_id = m.chart_id AND i.status <> 'active')
   ) held
   GROUP BY 1, 2, 3, 4 ORDER BY count DESC, 2, 3, 4`;
 
