@@ -80,18 +80,19 @@ export async function diagnoseSubject(
   const report = await diagnoseInStory(sql, subject, story, isPartial);
   if (machineId !== undefined) return report;
   const reports = [report];
-  for (const namesake of story.namesakes.filter((one) => one.subject === subject)) {
-    if (reports.some(({ instances }) => instances.some(isAt(namesake)))) continue;
-    const own = await readStory(sql, subject, namesake.machineId);
-    reports.push(await diagnoseInStory(sql, subject, own, isPartial));
-  }
-  // A batch may have started an order with its own number, which has its own story.
-  for (const { machineId: other } of story.coincident ?? []) {
-    const own = await readStory(sql, subject, other);
-    const isKnown = [story, ...reports.map((one) => one.story)].some(
-      (one) => one?.subject === own.subject && one.machineId === own.machineId,
-    );
-    if (!isKnown) reports.push(await diagnoseInStory(sql, subject, own, isPartial));
+  const stories = [story];
+  const asked = new Set<string>();
+  for (const { namesakes, coincident = [] } of stories) {
+    // An instance of a story can have a story of its own too, as an order of a batch does.
+    for (const other of [...namesakes, ...coincident]) {
+      if (other.subject !== subject || asked.has(other.machineId)) continue;
+      asked.add(other.machineId);
+      const own = await readStory(sql, subject, other.machineId);
+      if (stories.some((one) => one.subject === own.subject && one.machineId === own.machineId))
+        continue;
+      stories.push(own);
+      reports.push(await diagnoseInStory(sql, subject, own, isPartial));
+    }
   }
   return withChoices(reports, subject) ?? report;
 }
