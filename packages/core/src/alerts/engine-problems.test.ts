@@ -109,6 +109,12 @@ it.each<[string, object[], string[]]>([
     ["unreadable: Source billing cannot be read"],
   ],
   [
+    "a loss",
+    [source({ expired: 40, expiredAgoMs: 86_000_000 })],
+    ["lost-messages: Source billing has lost 40 messages, which the broker deleted unread"],
+  ],
+  ["yesterday's loss", [source({ expired: 40, expiredAgoMs: 86_400_000 })], []],
+  [
     "one failing worker",
     [source({ workers: { reading: 1, failing: 1 } })],
     ["none: Source billing fails on some workers"],

@@ -1,4 +1,5 @@
 // The one list of the engine's own problems, for the console, the alerts and `doctor`.
+import { LOSS_LISTED_MS } from "../dead-letters/input-status.ts";
 import { groupBy } from "../kernel/group-by.ts";
 import { PAUSED_REQUEST_STATE } from "../sagas/saga-state.ts";
 import { type DueWork, isLateWork, LATE_SECONDS } from "./due-work.ts";
@@ -39,7 +40,7 @@ interface Described {
 
 export type EngineProblem = Described &
   (
-    | { readonly kind: "no-worker" | "overdue" }
+    | { readonly kind: "no-worker" | "overdue" | "loss" }
     | { readonly kind: "input"; readonly isUnread: boolean }
     | { readonly kind: "stuck"; readonly state: string }
     | { readonly kind: "stalled"; readonly stalled: StalledWork }
@@ -75,6 +76,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...missingWorkers(facts),
     ...stalledWork(facts),
     ...unreadInputs(facts),
+    ...lostMessages(facts),
     ...heldInstances(facts),
     ...stuckInstances(facts),
     ...lateWork(facts),
@@ -165,6 +167,24 @@ function unreadInputs(facts: EngineFacts): EngineProblem[] {
     return state === "reading" && workers.failing > 0
       ? problem("fails on some workers", false)
       : [];
+  });
+}
+
+/** Nothing shows that a loss has been repaired, so it is listed for a fixed time. */
+function lostMessages({ inputs }: EngineFacts): EngineProblem[] {
+  return inputs.flatMap(({ project, kind, name, expired, expiredAgoMs }): EngineProblem[] => {
+    if (!expired || (expiredAgoMs ?? Infinity) >= LOSS_LISTED_MS) return [];
+    return [
+      {
+        ...{ kind: "loss", key: `loss ${kind} ${project} ${name}`, count: expired },
+        ...{ label: kind === "source" ? "Source" : "Intake", name, owners: [project, name] },
+        place: `${kind} ${name} › lost`,
+        detail: `has lost ${counted(expired, "message")}, which the broker deleted unread`,
+        ageMs: expiredAgoMs,
+        link: { label: "Status", path: "/pipes#sources" },
+        harm: "lost-messages",
+      },
+    ];
   });
 }
 

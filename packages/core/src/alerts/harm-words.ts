@@ -54,6 +54,12 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
     action: "Check the broker, its queue and the credentials.",
     mayFlap: true,
   },
+  "lost-messages": {
+    severity: "error",
+    counted: (count) => plural(count, "lost message"),
+    action:
+      "Find their positions in the worker's log, have them sent again, and raise the broker's limits.",
+  },
   stopped: {
     severity: "error",
     counted: (count) => `${count} paused`,

@@ -8,6 +8,7 @@ export const HARMS = [
   "stalled",
   "held",
   "unreadable",
+  "lost-messages",
   "stopped",
   "failing-step",
   "lookups",

@@ -31,6 +31,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   stalled: ["oldest-waiting"],
   input: ["source-failing"],
   held: ["oldest-waiting", "overdue"],
+  loss: [],
   stuck: [],
   late: ["oldest-waiting"],
   overdue: ["oldest-waiting", "overdue"],

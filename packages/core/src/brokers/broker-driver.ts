@@ -87,6 +87,8 @@ export interface ExpiredMessages {
   readonly messages: number;
   /** Their position, for the log, such as `partition 0, offsets 10 to 509`. */
   readonly where: string;
+  /** Set if every reader of the input finds this loss, so that their counts must not be added. */
+  readonly isFoundByAll?: boolean;
 }
 
 /** One message received from a broker. */

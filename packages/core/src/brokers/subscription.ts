@@ -2,7 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import { createBroadcast } from "./broadcast.ts";
 import type { BrokerDelivery, BrokerSubscription, SubscribeOptions } from "./broker.ts";
-import type { BrokerDriver, BrokerSource } from "./broker-driver.ts";
+import type { BrokerDriver, BrokerSource, ExpiredMessages } from "./broker-driver.ts";
 import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
 import { createByteWindow, type SizedInflow } from "./byte-window.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
@@ -39,8 +39,8 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
   readonly isPipelined?: boolean;
   /** The size at which fetching stops, and at which `take` ends a batch; unlimited by default. */
   readonly windowBytesMax?: number;
-  /** Called with the number of messages that the broker deleted before they were read. */
-  readonly onExpired?: (messages: number) => void;
+  /** Called with the messages that the broker deleted before they were read. */
+  readonly onExpired?: (loss: ExpiredMessages) => void;
   readonly onUndecodable?: StoreUndecodable;
 }
 
@@ -152,7 +152,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     },
     expired(loss) {
       watch.expired(topic, loss);
-      settings.onExpired?.(loss.messages);
+      settings.onExpired?.(loss);
     },
     worked: fetching.worked,
     failed: fetching.failed,

@@ -26,4 +26,8 @@ export interface InputReport {
   readonly depth?: number;
   /** Messages that the broker deleted unread, as found by this worker since it started. Absent if there are none. */
   readonly expired?: number;
+  /** Time since this worker last found such messages. */
+  readonly expiredAgoMs?: number;
+  /** Set if the other workers count the same messages in their `expired`. */
+  readonly isExpiredFoundByAll?: boolean;
 }

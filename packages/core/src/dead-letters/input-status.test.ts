@@ -20,6 +20,16 @@ it.each<[string, WorkerInputs[], object]>([
     [worker({ depth: 0 }, false)],
     { state: "no-worker", backlog: null },
   ],
+  [
+    "the losses of a live and a stopped worker",
+    [worker({ expired: 3, expiredAgoMs: 9 }), worker({ expired: 4, expiredAgoMs: 5 }, false)],
+    { expired: 7, expiredAgoMs: 5 },
+  ],
+  [
+    "a loss that both workers have found",
+    [3, 4].map((expired) => worker({ expired, isExpiredFoundByAll: true })),
+    { expired: 4 },
+  ],
   ["a worker that does not report", [worker(null)], { state: "unknown", failingMs: null }],
   [
     "a paused and a failing worker",

@@ -1,5 +1,8 @@
 import type { InputReport } from "./input-report.ts";
 
+/** How long a loss stays among the engine's problems after a worker has last found one. */
+export const LOSS_LISTED_MS = 86_400_000;
+
 /** The status of an input (a dead-letter source or an intake), combined across all workers. */
 export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOptional"> {
   readonly project: string;
@@ -25,6 +28,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly backlog: number | null;
   /** Messages that the broker deleted unread, as found by live and recently stopped workers. Absent if there are none. */
   readonly expired?: number;
+  /** Time since a worker last found such messages. Absent if that worker runs 0.8.0 or older. */
+  readonly expiredAgoMs?: number;
   /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
@@ -113,7 +118,6 @@ function statusOf(
   const isAwaited = described?.isOptional === true && lastSuccessAt === null;
   const isBroken = state === "failing" || (state === "missing" && !isAwaited);
   const depth = best?.depth ?? null;
-  const expired = seen.reduce((sum, one) => sum + (one.expired ?? 0), 0);
   return {
     project,
     kind,
@@ -127,8 +131,22 @@ function statusOf(
     failingMs: isBroken ? Math.max(...failingMs) : null,
     depth,
     backlog: state === "paused" || described?.countsImported ? null : depth,
-    ...(expired > 0 ? { expired } : {}),
+    ...lossOf(seen),
     workers: { reading: inState("reading").length, failing: failing.length },
+  };
+}
+
+function lossOf(seen: readonly Seen[]): Pick<InputStatus, "expired" | "expiredAgoMs"> {
+  const counts = seen.map((one) => one.expired ?? 0);
+  const expired = seen.some((one) => one.isExpiredFoundByAll)
+    ? Math.max(...counts)
+    : counts.reduce((sum, count) => sum + count, 0);
+  const ages = seen.flatMap((one) =>
+    one.expiredAgoMs === undefined ? [] : one.now.getTime() - one.at.getTime() + one.expiredAgoMs,
+  );
+  return {
+    ...(expired > 0 && { expired }),
+    ...(ages.length > 0 && { expiredAgoMs: Math.min(...ages) }),
   };
 }
 

@@ -101,7 +101,7 @@ export async function importDeadLetters(
 
   const onExpired = (loss: ExpiredMessages): void => {
     logger.error("messages expired before they were read", { ...about, ...loss });
-    outcomes.expired(loss.messages);
+    outcomes.expired(loss);
   };
 
   const drain = async (reader: DeadLetterReader): Promise<void> => {

@@ -1,3 +1,4 @@
+import type { ExpiredMessages } from "../brokers/broker-driver.ts";
 import { isAddressMissing } from "../brokers/errors.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import { storable } from "../dead-letters/message-view.ts";
@@ -21,7 +22,7 @@ export interface ReadOutcomes {
   /** Report that the broker has assigned the whole input to other workers, whose reports then decide its status. */
   stoodBy(): void;
   /** Report messages that the broker deleted before they were read. */
-  expired(messages: number): void;
+  expired(loss: ExpiredMessages): void;
 }
 
 /** Derives an input's status from its reads and from probes, since an idle reader cannot tell a quiet queue from a dead connection. */
@@ -56,7 +57,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const times: Partial<Record<"returned" | "empty" | "zero" | "read" | "caughtUp", number>> = {};
   const startedMs = nowMs();
   let depth: number | undefined;
-  let expired = 0;
+  let lost: (ExpiredMessages & { readonly atMs: number }) | undefined;
   let isStandby = false;
   let hasAnswered = false;
   let hasCounted = false;
@@ -151,8 +152,8 @@ export function watchInput(options: InputWatchOptions): InputWatch {
       isStandby = true;
       times.returned = nowMs();
     },
-    expired(messages) {
-      expired += messages;
+    expired(loss) {
+      lost = { ...loss, messages: (lost?.messages ?? 0) + loss.messages, atMs: nowMs() };
     },
     probe() {
       probing ??= probe().finally(() => {
@@ -172,7 +173,8 @@ export function watchInput(options: InputWatchOptions): InputWatch {
         failingMs: agoIf(problems.sinceMs),
         error: last && { message: last.message, agoMs: ago(last.atMs) },
         depth,
-        ...(expired > 0 ? { expired } : {}),
+        ...(lost && { expired: lost.messages, expiredAgoMs: ago(lost.atMs) }),
+        ...(lost?.isFoundByAll && { isExpiredFoundByAll: true }),
       };
     },
   };

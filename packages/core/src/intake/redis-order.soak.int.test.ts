@@ -29,7 +29,7 @@ async function open(options: BrokerOptions, isLost = (_entries: readonly unknown
   const client = {
     async sendCommand(...[command, settings]: Parameters<typeof redis.sendCommand>) {
       const answer: unknown = await redis.sendCommand(command, settings);
-      if (command[1] === TAKE && isLost(answer as readonly unknown[])) {
+      if (command[1] === TAKE && isLost((answer as [readonly unknown[]])[0])) {
         throw Object.assign(new Error("connection reset"), { code: "ECONNRESET" });
       }
       return answer;

@@ -66,6 +66,12 @@ function findingOf(found: EngineProblem): Finding {
       return warning("due work", describeDueWork(found.work), ADVICE[found.work.kind]);
     case "input":
       return warning("inputs", text, "check its broker: 'sagascope workers list'");
+    case "loss":
+      return warning(
+        "inputs",
+        text,
+        "find their positions in the worker's log, have them sent again, and raise the broker's limits",
+      );
     default:
       return warning(`${found.kind} instances`, text, "run 'sagascope diagnose' on one of them");
   }

@@ -12,6 +12,7 @@ import {
 } from "./nats-connection.ts";
 import { apiPrefixOf, domainOf } from "./nats-domain.ts";
 import { NAME } from "./nats-errors.ts";
+import { createExpiryWatch, type ExpiryWatch } from "./nats-expiry.ts";
 import { countWithin, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
 import { checkNatsPermissions } from "./nats-permissions.ts";
 import { natsReplays } from "./nats-replay.ts";
@@ -40,6 +41,8 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
   return (consumer) => {
     const nats = jetStreamConnection({ ...options, timeoutMs });
     const durable = natsName(consumer);
+    /** Outlives a reader, so that a gap is still found if reading fails just after it. */
+    let expiry: ExpiryWatch | undefined;
     return {
       kind: NAME,
       name: stream,
@@ -49,7 +52,10 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
       inspect: async () => ({ messages: await countBacklog(nats, stream, durable) }),
       checkPermissions: (destinations) =>
         checkNatsPermissions(nats, { stream, consumer: durable, destinations, timeoutMs }),
-      open: () => openReader(nats, stream, durable),
+      open({ onExpired } = {}) {
+        if (onExpired) expiry ??= createExpiryWatch(() => nats.streamInfo(stream), onExpired);
+        return openReader(nats, stream, durable, expiry);
+      },
       identify: identifyNatsMessage,
       findRefusal: refusalOfAdvisory,
       ...natsReplays(nats),
@@ -83,6 +89,7 @@ async function openReader(
   nats: JetStreamConnection,
   stream: string,
   consumer: string,
+  expiry: ExpiryWatch | undefined,
 ): Promise<DeadLetterReader> {
   await ensureConsumer(nats, stream, { durable_name: consumer });
   const batch: JsMsg[] = [];
@@ -91,7 +98,9 @@ async function openReader(
       if (signal.aborted) return [];
       await nats.manage(`stream '${stream}'`, async (_, client) => {
         const pull = await client.consumers.get(stream, consumer);
-        const { config } = await pull.info(true);
+        const state = await pull.info(true);
+        await expiry?.note(state);
+        const { config } = state;
         const max_messages = Math.min(BATCH_MAX, config.max_batch || BATCH_MAX);
         const messages = await pull.fetch({ max_messages, expires: WAIT_MS });
         try {

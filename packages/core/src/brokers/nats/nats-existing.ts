@@ -7,6 +7,7 @@ import { createTopicCache } from "../topic-cache.ts";
 import { natsLayoutOf } from "../topic-layout.ts";
 import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
+import { createExpiryWatch } from "./nats-expiry.ts";
 import { createNatsSource } from "./nats-source.ts";
 
 /** The maximum length of a subject. The server closes a connection whose protocol line exceeds 4,096 bytes. */
@@ -91,6 +92,7 @@ export function natsExisting(
             timeoutMs,
             ensure: () => made.ensure(stream),
             onMissing: () => made.forget(stream),
+            expiry: createExpiryWatch(() => nats.streamInfo(stream), inflow.expired),
           }),
       };
     },

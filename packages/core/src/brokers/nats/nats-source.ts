@@ -7,6 +7,7 @@ import { createPullSource } from "../pull-source.ts";
 import { hasActiveReader, pullHead, type ShardRequests } from "./nats-batches.ts";
 import { type NatsParts, rawHeadersOf } from "./nats-connection.ts";
 import { isDenied } from "./nats-errors.ts";
+import type { ExpiryWatch } from "./nats-expiry.ts";
 import { pullWithinLimits, SUBSCRIPTION_BYTES } from "./nats-limits.ts";
 import {
   isBatched,
@@ -32,6 +33,8 @@ export interface NatsSourceParts {
   readonly ensure: () => Promise<void>;
   /** Called after a failed pull, since the stream or consumer may have been deleted. */
   readonly onMissing: () => void;
+  /** For a single consumer of an existing stream. */
+  readonly expiry?: ExpiryWatch;
 }
 
 /** The mean interval at which a reader checks a shard that another reader is working on. */
@@ -121,6 +124,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       const earlier = state;
       if (state === undefined || !isDelivering) {
         state = await shard.state();
+        await parts.expiry?.note(state);
         const isHolding = single !== undefined && unsettled.has(single);
         if (!isHolding && (await shard.repair(state))) return [];
       }
@@ -145,6 +149,10 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       }
       if (!isBatched(state)) {
         const pulled = await shard.pull({ count: 1, waitMs: SINGLE_WAIT_MS });
+        for (const { sequence, deliverySequence, redeliveries } of pulled) {
+          const position = { stream_seq: sequence, consumer_seq: deliverySequence };
+          if (redeliveries === 0) await parts.expiry?.note(state, position);
+        }
         const arrivals = pulled.map((one) => toArrival(one));
         isDelivering = arrivals.length > 0;
         single = arrivals[0] ?? single;

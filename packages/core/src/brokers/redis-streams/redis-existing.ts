@@ -47,6 +47,7 @@ export function redisExisting(
             leaseMs,
             field,
             keepsEntries: true,
+onExpired: inflow.expired,
           });
           return createPullSource(inflow, {
             leaseMs,

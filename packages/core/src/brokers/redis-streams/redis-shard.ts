@@ -1,4 +1,4 @@
-import type { Arrival } from "../broker-driver.ts";
+import type { Arrival, Inflow } from "../broker-driver.ts";
 import type { RedisArgument } from "./redis-connection.ts";
 import { RELEASE, RENEW, SETTLE, TAKE } from "./shard-scripts.ts";
 
@@ -23,12 +23,17 @@ export interface RedisShardParts {
   readonly field?: string;
   /** Whether to acknowledge entries without deleting them, because the stream belongs to another service. */
   readonly keepsEntries?: boolean;
+  readonly onExpired: Inflow["expired"];
 }
+
+/** How often a stream without new entries is checked for removed ones, since trimming may have emptied it. */
+const IDLE_CHECK_MS = 5_000;
 
 export function createRedisShard(parts: RedisShardParts): RedisShard {
   const { send, key, group, consumer, leaseMs } = parts;
   const bodyFields = parts.field === undefined ? ["event", "ce"] : [parts.field];
   const held = new Set<string>();
+  let checkAtMs = 0;
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
 
@@ -87,8 +92,14 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
     async take(max, bytesMax = Infinity) {
       const bytes = Math.min(Math.max(1, Math.ceil(bytesMax)), Number.MAX_SAFE_INTEGER);
       const ids = `,${[...held].join(",")},`;
-      const answer = await run(TAKE, String(leaseMs), String(max), ids, String(bytes));
-      return (answer as readonly unknown[]).map(toArrival);
+      const checks = performance.now() >= checkAtMs;
+      const limits = [String(leaseMs), String(max), ids, String(bytes)];
+      const answer = await run(TAKE, ...limits, checks ? "1" : "0");
+      if (checks) checkAtMs = performance.now() + IDLE_CHECK_MS;
+      const [entries, lost, where] = answer as readonly [readonly unknown[], number, Buffer];
+      if (Number(lost) > 0)
+        parts.onExpired?.({ messages: Number(lost), where: `stream ${key}, entries ${where}` });
+      return entries.map(toArrival);
     },
     async renew() {
       if (held.size > 0) await run(RENEW, ...held);

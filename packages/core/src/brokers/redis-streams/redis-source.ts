@@ -33,7 +33,7 @@ export function createRedisSource(inflow: SizedInflow, parts: RedisSourceParts):
   const consumer = newId();
   const consumers = `${keyPrefix}:${topic}:${group}:consumers`;
   const all = Array.from({ length: shards }, (_, shard) =>
-    createRedisShard({ send, group, consumer, leaseMs, key: `${keyPrefix}:${topic}:${shard}` }),
+    createRedisShard({ send, group, consumer, leaseMs, key: `${keyPrefix}:${topic}:${shard}`, onExpired: inflow.expired }),
   );
   let assigned: readonly RedisShard[] = [];
   let refreshedAtMs = Number.NEGATIVE_INFINITY;

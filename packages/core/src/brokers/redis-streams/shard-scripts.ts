@@ -4,18 +4,61 @@ import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 const ASSUMED_SMALL_MAX = 8;
 
 /**
+ * Lua for `TAKE`. Redis 7 counts the entries that were ever added to a stream, and those that a group has read. If every
+ * remaining entry is unread, the difference beyond the stream's length was removed unread. `countRemoved` then corrects
+ * the group's counter, so that one consumer reports a loss, once. It finds nothing on Redis 6, or if an ACL denies
+ * `XINFO` or `XGROUP SETID`.
+ *
+ * Redis 7.0 neither replicates that counter nor appends it to its log, so it is too low after a failover or restart. It
+ * is therefore written after each read, and trusted only in a group that has the marker consumer `sagascope-counted`.
+ */
+const COUNT_REMOVED = `
+local function mapOf(fields)
+  local map = {}
+  for at = 1, #fields, 2 do map[fields[at]] = fields[at + 1] end
+  return map
+end
+local function findGroup()
+  for _, fields in ipairs(redis.pcall('XINFO', 'GROUPS', stream)) do
+    if fields[2] == group then return mapOf(fields) end
+  end
+end
+local function rankOf(id)
+  return (string.gsub(id, '%d+', function(digits) return string.rep('0', 20 - #digits) .. digits end))
+end
+local function countRemoved(before, fresh, lastId)
+  local info = mapOf(redis.pcall('XINFO', 'STREAM', stream))
+  local added, from, read = info['entries-added'], before['last-delivered-id'], before['entries-read']
+  if not added then return 0 end
+  if redis.call('XGROUP', 'CREATECONSUMER', stream, group, 'sagascope-counted') == 1 then read = false end
+  local removed, position = 0, read and read + fresh
+  if from == info['last-generated-id'] then
+    position = added
+  elseif info.length == 0 or rankOf(from) < rankOf(info['recorded-first-entry-id']) then
+    if read then removed = math.max(0, added - info.length - read) end
+    position = added - info.length + fresh
+  end
+  if lastId == info['last-generated-id'] then position = added end
+  if fresh == 0 and position == before['entries-read'] then return 0 end
+  local set = redis.pcall('XGROUP', 'SETID', stream, group, lastId or from, 'ENTRIESREAD', string.format('%.0f', position or -1))
+  return set.err and 0 or removed
+end`;
+
+/**
  * Atomically fetches a consumer's next entries from one shard. A shard belongs to the consumer that has pending entries
  * in it. Other consumers get nothing, so two consumers never hold the same subject. Before reading new entries, the
  * script claims, oldest first, other consumers' pending entries whose lease expired, and this consumer's pending
  * entries that it does not hold because the reply was lost.
  *
  * KEYS: stream. ARGV: group, consumer, lease in ms, maximum count, the ids this consumer holds as one string with
- * commas around each, the size in bytes at which to stop. Returns entries as {id, earlier deliveries, fields}.
+ * commas around each, the size in bytes at which to stop, 1 to look for removed entries even if there is no new one.
+ * Returns the entries as {id, earlier deliveries, fields}, the number of entries that were removed unread, and where.
  */
 export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
 local lease, room, held = tonumber(ARGV[3]), tonumber(ARGV[4]), ARGV[5]
 local taken, bytesLeft = {}, tonumber(ARGV[6])
+local lost, where = 0, ''${COUNT_REMOVED}
 local function take(id, times, fields)
   taken[#taken + 1] = {id, times, fields}
   for at = 2, #fields, 2 do bytesLeft = bytesLeft - #fields[at] end
@@ -30,17 +73,20 @@ for _, entry in ipairs(pending) do
   if owner == me and string.find(held, ',' .. id .. ',', 1, true) then
     -- already in flight in this consumer
   elseif (owner ~= me and idle < lease) or #taken == room or bytesLeft <= 0 then
-    return taken -- later entries must wait, to keep the order
+    return {taken, lost, where} -- later entries must wait, to keep the order
   else
     local claimed = redis.call('XCLAIM', stream, group, me, 0, id)
     if claimed[1] then
       take(id, times, claimed[1][2])
     else
       redis.call('XACK', stream, group, id) -- the entry was trimmed, so there is nothing to deliver
+      -- An entry that was dispatched may have been stored. One that was released before that is lost.
+      if times == 0 then lost, where = lost + 1, 'up to ' .. id end
     end
   end
 end
-if #pending == pendingMax then return taken end
+if #pending == pendingMax then return {taken, lost, where} end
+local before, claimedCount = findGroup(), #taken
 while #taken < room and bytesLeft > 0 do
   -- A read counts as a delivery, so it cannot be undone. Ask for the entries that fit at any size, or a few at the mean size.
   local likely = math.min(#taken, ${ASSUMED_SMALL_MAX}, bytesLeft * #taken / math.max(1, ARGV[6] - bytesLeft))
@@ -50,7 +96,12 @@ while #taken < room and bytesLeft > 0 do
   for _, entry in ipairs(entries) do take(entry[1], 0, entry[2]) end
   if #entries < count then break end
 end
-return taken
+local fresh = #taken - claimedCount
+if before and (fresh > 0 or ARGV[7] == '1') then
+  local removed = countRemoved(before, fresh, fresh > 0 and taken[#taken][1])
+  if removed > 0 then lost, where = lost + removed, 'after ' .. before['last-delivered-id'] end
+end
+return {taken, lost, where}
 `;
 
 /**

@@ -2,12 +2,16 @@ import {
   type DeclaredSource,
   type InputStatus,
   inputStatusesOf,
+  LOSS_LISTED_MS,
   type WorkerInputs,
 } from "../../../dead-letters/input-status.ts";
 import type { Sql } from "../sql.ts";
 import { workerIsAlive } from "./worker-is-alive.ts";
 
-/** How many stopped workers per project are read, because their reports still supply the last success and error. */
+/**
+ * How many stopped workers per project are read, because their reports still supply the last success and error. Those
+ * that have recently found a loss are read too, so that a deploy does not hide it.
+ */
 const STOPPED_MAX = 3;
 /**
  * How long a live worker's input report stays valid. After that the worker no longer counts as reading any input, even
@@ -27,6 +31,7 @@ const WORKERS = `
       FROM sagascope.worker w) w
   ) ranked
   WHERE alive OR no <= ${STOPPED_MAX}
+    OR (inputs_at > statement_timestamp() - ${LOSS_LISTED_MS} * interval '1 ms' AND strpos(inputs::text, '"expiredAgoMs"') > 0)
   ORDER BY at DESC`;
 
 /**
