@@ -4,13 +4,16 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { localTime } from "../kernel/local-time.ts";
 import { ownSubject, type Share } from "../kernel/share.ts";
+import { OperationRefusedError } from "../operations/errors.ts";
 import { directTopicOf } from "../projects/names.ts";
-import { cronOf } from "../projects/schedule.ts";
+import { cronOf, type ScheduleDefinition, scheduleOf } from "../projects/schedule.ts";
 import {
-  occurrenceAfter,
+  advanceSchedule,
+  declareSchedule,
   type ScheduleRun,
   type ScheduleState,
   type SkipReason,
+  timetablesOf,
   withRun,
 } from "./schedule-state.ts";
 
@@ -19,6 +22,9 @@ const OCCURRENCES_MAX = 100;
 
 /** Maximum occurrences counted per skip. Counting enumerates them while the schedule is locked. */
 const COUNTED_MAX = 1_000;
+
+/** What follows a schedule's name in the subject of each of its runs. PostgreSQL reads this pattern too. */
+export const RUN_SUFFIX = /^-(manual-)?\d{4}-\d\d-\d\dT/;
 
 /** The new state and its events, which must be stored together. */
 export interface SchedulePlan {
@@ -32,13 +38,16 @@ export interface SchedulePlan {
 export interface ScheduleFacts {
   readonly project: string;
   readonly nowMs: number;
-  /** Whether the last run's instance is still active, or its start is still pending. */
-  readonly isRunning: boolean;
+  /**
+   * The subject of a run whose instance is active, or whose start is pending. It need not be the last run: an operator
+   * can restart an earlier one, and a deploy can forbid an overlap that has begun. Not read if overlap is allowed.
+   */
+  readonly activeRun: string | undefined;
   readonly share?: Share | undefined;
 }
 
 /**
- * Start or skip the occurrences that are due. With `overlap: "wait"`, an occurrence stays due while the previous run is
+ * Start or skip the occurrences that are due. With `overlap: "wait"`, an occurrence stays due while another run is
  * active.
  */
 export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
@@ -49,7 +58,8 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
     const { nextAtMs } = plan.state;
     if (nextAtMs === undefined || nextAtMs > nowMs) break;
     const missedUntilMs = isPaused ? undefined : lastToSkipAsMissed(plan.state, nextAtMs, nowMs);
-    const overlaps = schedule.overlap !== "allow" && (facts.isRunning || plan.events.length > 0);
+    const overlaps =
+      schedule.overlap !== "allow" && (facts.activeRun !== undefined || plan.events.length > 0);
     if (isPaused) plan = skip(plan, "paused", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
     else if (missedUntilMs !== undefined) plan = skip(plan, "missed", nextAtMs, missedUntilMs);
     else if (!overlaps) plan = advance(start(plan, facts, "scheduled", nextAtMs), nextAtMs);
@@ -59,9 +69,58 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
   return plan;
 }
 
-/** Plan an extra run, which does not affect the scheduled occurrences. */
-export function planManualRun(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
-  return start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
+/**
+ * Pause or resume a schedule, or add a run, which does not affect its occurrences.
+ *
+ * @throws {OperationRefusedError} if the action does not apply to the schedule now
+ */
+export function planScheduleAction(
+  state: ScheduleState,
+  action: "pause" | "resume" | "run",
+  facts: ScheduleFacts,
+): Pick<SchedulePlan, "state" | "events"> {
+  const refuse = (why: string): never => {
+    throw new OperationRefusedError(`schedule '${state.schedule.name}' ${why}`);
+  };
+  if (action === "run") {
+    if (facts.activeRun !== undefined && state.schedule.overlap !== "allow")
+      refuse(
+        `does not allow overlapping runs, and '${facts.activeRun}' is still active: wait for that run, or cancel it`,
+      );
+    const plan = start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
+    return plan.state.lastSubject === state.lastSubject ? refuse("was run just now") : plan;
+  }
+  const isPaused = action === "pause";
+  if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
+  // Skip the occurrences that came due during the pause, so that they do not count as missed. No worker may have been
+  // running to skip them.
+  const skipped = skipAllDue({ ...state, isPaused: true }, facts.nowMs);
+  return { state: { ...skipped, isPaused }, events: [] };
+}
+
+/** The states to store when a project declares `definitions`. The schedules that it no longer declares end. */
+export function planDeclarations(
+  stored: readonly ScheduleState[],
+  definitions: readonly ScheduleDefinition[],
+  nowMs: number,
+): readonly ScheduleState[] {
+  const ended = stored
+    .filter(({ nextAtMs }) => nextAtMs !== undefined)
+    .filter(({ schedule }) => !definitions.some(({ name }) => name === schedule.name))
+    .map((state) => ({ ...skipAllDue(state, nowMs), nextAtMs: undefined }));
+  const declared = definitions.map(scheduleOf).map((schedule) => {
+    const before = stored.find((state) => state.schedule.name === schedule.name);
+    return declareSchedule(before, schedule, nowMs);
+  });
+  return [...ended, ...declared];
+}
+
+function skipAllDue(state: ScheduleState, nowMs: number): ScheduleState {
+  const { nextAtMs, isPaused } = state;
+  if (nextAtMs === undefined || nextAtMs > nowMs) return state;
+  const plan = { state, events: [], runs: [] };
+  return skip(plan, isPaused ? "paused" : "missed", nextAtMs, lastUpTo(state, nextAtMs, nowMs))
+    .state;
 }
 
 /** The last occurrence to skip as missed; undefined if the one at `firstMs` should run. */
@@ -82,10 +141,20 @@ function lastToSkipAsMissed(
  * The last occurrence between `firstMs` and `untilMs`. It is found without enumerating the occurrences, because a long
  * outage may span millions.
  */
-function lastUpTo({ schedule, floorMs }: ScheduleState, firstMs: number, untilMs: number): number {
-  const nextSecond = new Date((Math.floor(untilMs / 1_000) + 1) * 1_000);
-  const lastMs = cronOf(schedule).previousRuns(1, nextSecond)[0]?.getTime() ?? firstMs;
-  return lastMs > Math.max(firstMs, floorMs) ? lastMs : firstMs;
+function lastUpTo(state: ScheduleState, firstMs: number, untilMs: number): number {
+  const lastOfEach = timetablesOf(state).map((timetable) => {
+    const endMs = Math.min(untilMs, timetable.untilMs);
+    const nextSecond = new Date((Math.floor(endMs / 1_000) + 1) * 1_000);
+    const lastMs = cronOf(timetable).previousRuns(1, nextSecond)[0]?.getTime() ?? firstMs;
+    return lastMs > timetable.floorMs ? lastMs : firstMs;
+  });
+  return Math.max(firstMs, ...lastOfEach);
+}
+
+/** An occurrence in the time zone that it was scheduled in, because another zone can put it into another day or month. */
+function localOccurrence(state: ScheduleState, atMs: number): string {
+  const { timeZone } = state.replaced?.find(({ untilMs }) => atMs <= untilMs) ?? state.schedule;
+  return localTime(atMs, timeZone);
 }
 
 function skip(
@@ -94,22 +163,24 @@ function skip(
   firstMs: number,
   lastMs: number,
 ): SchedulePlan {
-  const { timeZone } = plan.state.schedule;
-  const times = { scheduledFor: localTime(firstMs, timeZone), until: localTime(lastMs, timeZone) };
+  const times = {
+    scheduledFor: localOccurrence(plan.state, firstMs),
+    until: localOccurrence(plan.state, lastMs),
+  };
   const total = (plan.state.skipped?.[reason] ?? 0) + countOccurrences(plan.state, firstMs, lastMs);
   const state = { ...plan.state, skipped: { ...plan.state.skipped, [reason]: total } };
   return advance(record({ ...plan, state }, { kind: "skipped", reason, ...times }), lastMs);
 }
 
-function countOccurrences(
-  { schedule, floorMs }: ScheduleState,
-  firstMs: number,
-  lastMs: number,
-): number {
-  const cron = cronOf(schedule);
+function countOccurrences(state: ScheduleState, firstMs: number, lastMs: number): number {
   let count = 1;
-  for (let atMs = Math.max(firstMs, floorMs); atMs < lastMs && count < COUNTED_MAX; count++)
-    atMs = cron.nextRun(new Date(atMs))?.getTime() ?? lastMs;
+  for (const timetable of timetablesOf(state)) {
+    const cron = cronOf(timetable);
+    const endMs = Math.min(lastMs, timetable.untilMs);
+    let at = cron.nextRun(new Date(Math.max(firstMs, timetable.floorMs)));
+    for (; at !== null && at.getTime() <= endMs && count < COUNTED_MAX; at = cron.nextRun(at))
+      count++;
+  }
   return count;
 }
 
@@ -119,8 +190,8 @@ function start(
   kind: "scheduled" | "manual",
   atMs: number,
 ): SchedulePlan {
-  const { name, timeZone, target, input } = plan.state.schedule;
-  const scheduledFor = localTime(atMs, timeZone);
+  const { name, target, input } = plan.state.schedule;
+  const scheduledFor = localOccurrence(plan.state, atMs);
   const subject = ownSubject(share, `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`);
   const { topic, type } =
     "machine" in target ? { topic: directTopicOf(target.machine), type: START_EVENT } : target;
@@ -145,7 +216,5 @@ function record(plan: SchedulePlan, run: ScheduleRun): SchedulePlan {
 }
 
 function advance(plan: SchedulePlan, handledMs: number): SchedulePlan {
-  const floorMs = Math.max(plan.state.floorMs, handledMs);
-  const nextAtMs = occurrenceAfter(plan.state.schedule, floorMs);
-  return { ...plan, state: { ...plan.state, floorMs, nextAtMs } };
+  return { ...plan, state: advanceSchedule(plan.state, handledMs) };
 }

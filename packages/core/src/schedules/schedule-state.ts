@@ -29,16 +29,24 @@ export type ScheduleRun =
       readonly until: string;
     };
 
+/** A cron expression that applies after `floorMs`, up to and including `untilMs`. */
+export interface Timetable extends Pick<Schedule, "cron" | "timeZone"> {
+  readonly floorMs: number;
+  readonly untilMs: number;
+}
+
 /** A schedule's stored state. */
 export interface ScheduleState {
   readonly schedule: Schedule;
   /** The first occurrence that was neither started nor skipped; absent while the project does not declare the schedule. */
   readonly nextAtMs: number | undefined;
   /**
-   * Occurrences after `nextAtMs` must be later than this time, so that none repeats when the expression changes or the
-   * clock is set back.
+   * The current expression applies only after this time, so that no occurrence repeats when the expression changes or
+   * the clock is set back.
    */
   readonly floorMs: number;
+  /** The expressions that deploys replaced while occurrences were due, oldest first. */
+  readonly replaced?: readonly Timetable[] | undefined;
   readonly isPaused: boolean;
   /** The subject of the last run. */
   readonly lastSubject: string | undefined;
@@ -48,9 +56,27 @@ export interface ScheduleState {
   readonly skipped?: Readonly<Partial<Record<SkipReason, number>>>;
 }
 
-/** The first occurrence after a time. */
-export function occurrenceAfter(schedule: Schedule, afterMs: number): number | undefined {
-  return cronOf(schedule).nextRun(new Date(afterMs))?.getTime();
+/** The expressions that still have occurrences, oldest first. */
+export function timetablesOf({
+  schedule,
+  floorMs,
+  replaced = [],
+}: ScheduleState): readonly Timetable[] {
+  const { cron, timeZone } = schedule;
+  return [...replaced, { cron, timeZone, floorMs, untilMs: Number.POSITIVE_INFINITY }];
+}
+
+/** The state once every occurrence up to `handledMs` was started or skipped. */
+export function advanceSchedule(state: ScheduleState, handledMs: number): ScheduleState {
+  const floorMs = Math.max(state.floorMs, handledMs);
+  const timetables = timetablesOf(state);
+  for (const [at, timetable] of timetables.entries()) {
+    const after = new Date(Math.max(timetable.floorMs, handledMs));
+    const nextAtMs = cronOf(timetable).nextRun(after)?.getTime();
+    if (nextAtMs !== undefined && nextAtMs <= timetable.untilMs)
+      return { ...state, floorMs, nextAtMs, replaced: timetables.slice(at, -1) };
+  }
+  return { ...state, floorMs, nextAtMs: undefined, replaced: [] };
 }
 
 /** The next few occurrences in the schedule's time zone, which show its author how the expression was read. */
@@ -62,22 +88,32 @@ export function nextOccurrences(definition: ScheduleDefinition, now: Date): read
 }
 
 /**
- * The stored state after a project declares a schedule. A new or changed cron expression applies from now on; an
- * occurrence that is already due stays due.
+ * The stored state after a project declares a schedule. A new or changed cron expression applies from now on; the
+ * occurrences that are already due stay due.
  */
 export function declareSchedule(
   stored: ScheduleState | undefined,
   schedule: Schedule,
   nowMs: number,
 ): ScheduleState {
-  const before = stored ?? { floorMs: nowMs, isPaused: false, lastSubject: undefined, runs: [] };
-  const dueAtMs = stored?.nextAtMs ?? Number.POSITIVE_INFINITY;
   const hasSameTimes =
     stored?.schedule.cron === schedule.cron && stored.schedule.timeZone === schedule.timeZone;
   if (stored?.nextAtMs !== undefined && hasSameTimes) return { ...stored, schedule };
-  const floorMs = Math.max(before.floorMs, nowMs);
-  const nextAtMs = dueAtMs <= nowMs ? dueAtMs : occurrenceAfter(schedule, floorMs);
-  return { ...before, schedule, floorMs, nextAtMs };
+  const floorMs = Math.max(stored?.floorMs ?? nowMs, nowMs);
+  if (stored?.nextAtMs !== undefined && stored.nextAtMs <= floorMs) {
+    const replaced = timetablesOf(stored).map((one) => ({
+      ...one,
+      untilMs: Math.min(one.untilMs, floorMs),
+    }));
+    return { ...stored, schedule, floorMs, replaced };
+  }
+  const before = stored ?? {
+    nextAtMs: undefined,
+    isPaused: false,
+    lastSubject: undefined,
+    runs: [],
+  };
+  return advanceSchedule({ ...before, schedule, floorMs, replaced: [] }, floorMs);
 }
 
 /**

@@ -133,6 +133,44 @@ describe("a recurring schedule", () => {
     expect(billed.map((at) => at.slice(5, 13))).toEqual(["02-01T03", "03-01T04", "04-01T05"]);
   });
 
+  it("runs what was due before each deploy that changed it, in the time zone that it was due in", async () => {
+    const { deploy, clock, billed } = deployment("2027-01-15T00:00Z");
+    deploy({ cron: "0 0 1 * *", timeZone: "Europe/Berlin", missed: "all" });
+    clock.advance(50 * DAY_MS);
+    deploy({ cron: "0 0 10 * *", missed: "all" });
+    clock.advance(10 * DAY_MS);
+    await deploy({ cron: "0 0 12 * *", missed: "all" }).runUntilQuiet();
+    expect(billed.sort()).toEqual([
+      "2027-02-01T00:00:00+01:00",
+      "2027-03-01T00:00:00+01:00",
+      "2027-03-10T00:00:00Z",
+    ]);
+  });
+
+  it("waits for an earlier run that an operator has rewound", async () => {
+    const { deploy, hours } = deployment("2027-01-01T00:00Z", true);
+    const engine = deploy({ overlap: "wait" });
+    const [first, second] = ["run-2027-01-01T01:00:00Z", "run-2027-01-01T02:00:00Z"];
+    await engine.advance(1.5 * HOUR_MS);
+    await engine.client.send("billing", first, { type: "DONE" });
+    await engine.advance(HOUR_MS);
+    await engine.client.send("billing", second, { type: "DONE" });
+    const action = { kind: "rewind", revision: 1 } as const;
+    engine.request({
+      machineId: "billing",
+      subject: first,
+      action,
+      dryRun: false,
+      reason: "fixed",
+    });
+    await engine.advance(HOUR_MS);
+    expect(hours()).toEqual(["01", "01", "02"]);
+    await engine.client.send("billing", first, { type: "DONE" });
+    await engine.advance(1_000);
+    await engine.runUntilQuiet();
+    expect(hours()).toEqual(["01", "01", "02", "03"]);
+  });
+
   it("counts every skipped occurrence by its reason, across deploys", async () => {
     const { deploy, clock, state } = deployment("2027-01-01T00:00Z", true);
     await deploy({ overlap: "skip" }).advance(3.5 * HOUR_MS);
@@ -167,7 +205,7 @@ describe("a recurring schedule", () => {
   it("does not repeat an occurrence when the clock is set back", async () => {
     const { deploy, state } = deployment("2027-01-01T00:00Z");
     await deploy({}).advance(2.5 * HOUR_MS);
-    const facts = { project: "shop", nowMs: Date.parse("2027-01-01T02:00Z"), isRunning: false };
+    const facts = { project: "shop", nowMs: Date.parse("2027-01-01T02:00Z"), activeRun: undefined };
     expect(planDueRuns(state() as never, facts).events).toEqual([]);
   });
 

@@ -46,8 +46,8 @@ export function nextRunOf({ isPaused, nextAt, nextLocal, now, overlap, runs }: S
     const detail = lateMs < 0 ? `in ${formatDuration(-lateMs)}` : "due";
     return { text, detail, isWarning: false };
   }
-  const { phase } = runs.find(({ kind }) => kind !== "skipped") ?? {};
-  const isBehindRun = overlap === "wait" && (phase === "running" || phase === "compensating");
+  const isBehindRun =
+    overlap === "wait" && runs.some(({ phase }) => phase === "running" || phase === "compensating");
   const awaited = isBehindRun ? "the previous run" : "a worker";
   return { text, detail: `${formatDuration(lateMs)} late: waits for ${awaited}`, isWarning: true };
 }

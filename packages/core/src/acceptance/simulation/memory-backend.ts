@@ -1,6 +1,6 @@
 import { purgeLetters } from "../../stores/memory/dead-letters/purge-letters.ts";
 import { memoryInspection } from "../../stores/memory/inspection/memory-inspection.ts";
-import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
+import { createMemoryDatabase, type MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
 import { requestCommand } from "../../stores/memory/operations/request-command.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
@@ -12,12 +12,15 @@ import { PROJECT } from "./project.ts";
 
 import type { Backend } from "./worker.ts";
 
-export async function openMemoryBackend(): Promise<Backend> {
+export async function openMemoryBackend(): Promise<
+  Backend & { readonly database: MemoryDatabase }
+> {
   const clock = manualClock();
   const database = createMemoryDatabase({ clock });
   const reader = { project: PROJECT, workerId: "client", leaseMs: 0, effectLeaseMs: 0 };
   return {
     clock,
+    database,
     client: createMemoryClient({
       database,
       clock,

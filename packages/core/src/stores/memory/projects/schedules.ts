@@ -1,8 +1,12 @@
 import type { DueSchedules } from "../../../ports/schedule-store.ts";
 import type { Project } from "../../../projects/define-project.ts";
-import { scheduleOf } from "../../../projects/schedule.ts";
-import { planDueRuns } from "../../../schedules/plan-runs.ts";
-import { declareSchedule, type ScheduleState } from "../../../schedules/schedule-state.ts";
+import {
+  planDeclarations,
+  planDueRuns,
+  RUN_SUFFIX,
+  type ScheduleFacts,
+} from "../../../schedules/plan-runs.ts";
+import type { ScheduleState } from "../../../schedules/schedule-state.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { insertEvents } from "../outbox/publish-events.ts";
 import { keyOf } from "../table.ts";
@@ -12,14 +16,8 @@ export function registerSchedules(
   db: MemoryDatabase,
   { name: project, schedules = [] }: Project,
 ): void {
-  for (const state of statesOf(db, project)) {
-    if (schedules.some(({ name }) => name === state.schedule.name)) continue;
-    write(db, project, { ...state, nextAtMs: undefined });
-  }
-  for (const schedule of schedules.map(scheduleOf)) {
-    const stored = db.schedules.get(keyOf(project, schedule.name));
-    write(db, project, declareSchedule(stored, schedule, db.nowMs()));
-  }
+  for (const state of planDeclarations(statesOf(db, project), schedules, db.nowMs()))
+    write(db, project, state);
 }
 
 /** Start or skip the occurrences that are due. */
@@ -28,7 +26,7 @@ export function runDueSchedules(db: MemoryDatabase, project: string): DueSchedul
     const nowMs = db.nowMs();
     const plans = statesOf(db, project)
       .filter(({ nextAtMs = Number.POSITIVE_INFINITY }) => nextAtMs <= nowMs)
-      .map((state) => planDueRuns(state, { project, nowMs, isRunning: isRunning(db, state) }))
+      .map((state) => planDueRuns(state, readScheduleFacts(db, project, state)))
       .filter(({ runs }) => runs.length > 0);
     for (const { state, events } of plans) {
       write(db, project, state);
@@ -36,6 +34,14 @@ export function runDueSchedules(db: MemoryDatabase, project: string): DueSchedul
     }
     return { plans, nextDueInMs: undefined };
   });
+}
+
+export function readScheduleFacts(
+  db: MemoryDatabase,
+  project: string,
+  state: ScheduleState,
+): ScheduleFacts {
+  return { project, nowMs: db.nowMs(), activeRun: findActiveRun(db, state) };
 }
 
 function statesOf(db: MemoryDatabase, project: string): readonly ScheduleState[] {
@@ -46,11 +52,29 @@ function write(db: MemoryDatabase, project: string, state: ScheduleState): void 
   db.schedules.put(keyOf(project, state.schedule.name), { ...state, project });
 }
 
-function isRunning(db: MemoryDatabase, { schedule, lastSubject = "" }: ScheduleState): boolean {
-  if (!("machine" in schedule.target)) return false;
-  const { machine } = schedule.target;
-  return (
-    db.instances.get(keyOf(machine, lastSubject))?.status === "active" ||
-    db.deliveries.rows().some(({ sink, subject }) => sink === machine && subject === lastSubject)
-  );
+/** Follows `ACTIVE_RUN_SQL`. */
+function findActiveRun(
+  db: MemoryDatabase,
+  { schedule, runs, lastSubject }: ScheduleState,
+): string | undefined {
+  const { name, target, overlap } = schedule;
+  if (overlap === "allow" || !("machine" in target)) return undefined;
+  const recent = [
+    ...runs.filter((run) => run.kind !== "skipped"),
+    { ...target, subject: lastSubject },
+  ];
+  const isRun = (machineId: string, subject: string): boolean =>
+    recent.some(({ machine }) => machine === machineId) &&
+    subject.startsWith(name) &&
+    RUN_SUFFIX.test(subject.slice(name.length));
+  const active =
+    db.instances
+      .rows()
+      .find(({ machineId, subject, status }) => status === "active" && isRun(machineId, subject)) ??
+    db.deliveries
+      .rows()
+      .find(({ sink, subject }) =>
+        recent.some((run) => run.machine === sink && run.subject === subject),
+      );
+  return active?.subject;
 }

@@ -1,9 +1,8 @@
 import type { DueWork } from "../../../alerts/due-work.ts";
 import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
-import { escapedJson } from "../escaped-json.ts";
 import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
 import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
-import { runIsActive } from "../schedules/schedule-rows.ts";
+import { ACTIVE_RUN_SQL } from "../schedules/schedule-rows.ts";
 import type { Sql } from "../sql.ts";
 
 const NOW = "statement_timestamp()";
@@ -17,8 +16,7 @@ const BLOCKED_SINCE = `(
   SELECT min((run ->> 'scheduledFor')::timestamptz) FROM (
     SELECT run, bool_and(run ->> 'kind' = 'skipped' AND run ->> 'reason' <> 'paused') OVER (ORDER BY n) AS is_since_last_run
     FROM json_array_elements(s.runs) WITH ORDINALITY r (run, n)) runs
-  WHERE is_since_last_run AND ${escapedJson("s.definition")} ->> 'overlap' <> 'allow'
-    AND ${runIsActive(`${escapedJson("s.definition")} #>> '{target,machine}'`, "s.last_subject")})`;
+  WHERE is_since_last_run HAVING count(*) > 0 AND ${ACTIVE_RUN_SQL} IS NOT NULL)`;
 
 /** For each kind, a query for every pending item's project and name, and the time from which it is due. */
 const PENDING: Readonly<Record<DueWork["kind"], string>> = {

@@ -1,12 +1,6 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
-import {
-  planDueRuns,
-  planManualRun,
-  type ScheduleFacts,
-  type SchedulePlan,
-} from "../../../schedules/plan-runs.ts";
-import type { ScheduleState } from "../../../schedules/schedule-state.ts";
+import { planScheduleAction } from "../../../schedules/plan-runs.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { lockSchedules, readScheduleFacts, writeSchedule } from "./schedule-rows.ts";
@@ -35,10 +29,10 @@ export async function actOnSchedule(
 ): Promise<{ readonly subject: string | undefined }> {
   const kept = checkedReason(`schedule ${action}`, reason);
   return pool.transaction("change schedule", async (sql) => {
-    const [state] = await lockSchedules(sql, project, [name]);
+    const [state] = await lockSchedules(sql, project, { name });
     if (state?.nextAtMs === undefined)
       throw new OperationRefusedError(`project '${project}' has no schedule '${name}'`);
-    const plan = planAction(state, action, await readScheduleFacts(sql, project, state));
+    const plan = planScheduleAction(state, action, await readScheduleFacts(sql, project, name));
     await writeSchedule(sql, project, plan);
     const subject = plan.events[0]?.envelope.subject;
     const target = `schedule:${project}/${name}`;
@@ -46,28 +40,4 @@ export async function actOnSchedule(
     await appendAudit(sql, [{ ...entry, ...kept, detail: subject ? { subject } : {} }]);
     return { subject };
   });
-}
-
-function planAction(
-  state: ScheduleState,
-  action: ScheduleAction["action"],
-  facts: ScheduleFacts,
-): Pick<SchedulePlan, "state" | "events"> {
-  const refuse = (why: string): never => {
-    throw new OperationRefusedError(`schedule '${state.schedule.name}' ${why}`);
-  };
-  if (action === "run") {
-    if (facts.isRunning && state.schedule.overlap !== "allow")
-      refuse(
-        `does not allow overlapping runs, and '${state.lastSubject}' is still active: wait for that run, or cancel it`,
-      );
-    const plan = planManualRun(state, facts);
-    return plan.state.lastSubject === state.lastSubject ? refuse("was run just now") : plan;
-  }
-  const isPaused = action === "pause";
-  if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
-  // Skip the occurrences that came due during the pause, so that they do not count as missed. No worker may have been
-  // running to skip them.
-  const skipped = planDueRuns({ ...state, isPaused: true }, facts).state;
-  return { state: { ...skipped, isPaused }, events: [] };
 }

@@ -6,6 +6,7 @@ import { readChartTraits } from "../instances/chart-traits.ts";
 import { displayStatusSql } from "../instances/display-status-sql.ts";
 import { shownAsSql } from "../instances/stop-sql.ts";
 import type { Sql } from "../sql.ts";
+import type { StoredDefinition } from "./schedule-rows.ts";
 
 const LIST = `
   SELECT s.project, s.definition, s.is_paused AS "isPaused", s.next_at AS "nextAt", clock_timestamp() AS now, (
@@ -43,14 +44,18 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   })[];
 }
 
-type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & { readonly definition: Schedule };
+type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & {
+  readonly definition: StoredDefinition;
+};
 
 /** The schedules that the projects declare. */
 export async function listSchedules(sql: Sql): Promise<readonly ScheduleView[]> {
   const rows = await sql.query<Row>("list schedules", LIST, [await readChartTraits(sql)]);
-  return rows.map(({ definition: { input: _input, ...schedule }, ...row }) => ({
-    ...schedule,
-    ...row,
-    nextLocal: localTime(row.nextAt.getTime(), schedule.timeZone),
-  }));
+  return rows.map(
+    ({ definition: { input: _input, replaced: _replaced, ...schedule }, ...row }) => ({
+      ...schedule,
+      ...row,
+      nextLocal: localTime(row.nextAt.getTime(), schedule.timeZone),
+    }),
+  );
 }

@@ -23,8 +23,8 @@ export async function runDueSchedules(pool: SqlPool, project: string): Promise<D
 
 async function runLocked(sql: Sql, project: string): Promise<readonly SchedulePlan[]> {
   const plans: SchedulePlan[] = [];
-  for (const state of await lockSchedules(sql, project)) {
-    const plan = planDueRuns(state, await readScheduleFacts(sql, project, state));
+  for (const state of await lockSchedules(sql, project, "due")) {
+    const plan = planDueRuns(state, await readScheduleFacts(sql, project, state.schedule.name));
     if (plan.runs.length === 0) continue;
     await writeSchedule(sql, project, plan);
     plans.push(plan);
