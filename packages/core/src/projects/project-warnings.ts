@@ -1,4 +1,5 @@
 import { parseChart } from "../charts/parse-chart.ts";
+import { derivedFactsOf } from "../charts/xstate/derived-facts.ts";
 import { omittedEventsOf } from "../sagas/omitted-events.ts";
 import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { schemaWarningsOf } from "./data-schemas.ts";
@@ -10,7 +11,11 @@ import { requestWarningsOf } from "./request-delivery.ts";
 import { scheduleWarningsOf } from "./schedule.ts";
 import { scheduleInputWarningsOf } from "./schedule-input.ts";
 import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
+import { ANY_TYPE } from "./subscriptions.ts";
 import { unknownSettingsOf } from "./unknown-settings.ts";
+
+/** The wildcards of XState and globs (`*`), RabbitMQ (`#`) and NATS (`>`). */
+const WILDCARD = /\*|(^|\.)[#>](\.|$)/;
 
 /** Likely mistakes that do not stop a project from loading, one sentence each. */
 export function projectWarningsOf(project: ProjectDefinition): readonly string[] {
@@ -25,10 +30,48 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
   return [
     ...unknownSettingsOf(project),
     ...ofMachines,
+    ...wildcardWarningsOf(project),
     ...schemaWarningsOf(project),
     ...forbiddenFieldWarningsOf(project),
     ...(project.schedules ?? []).flatMap(scheduleWarningsOf),
     ...(project.schedules ?? []).flatMap((one) => scheduleInputWarningsOf(project, one)),
+  ];
+}
+
+function wildcardWarningsOf(project: ProjectDefinition): readonly string[] {
+  const { routes, relays = [], feeds = [], observers = [], schemas = {} } = project;
+  const warn = (
+    label: string,
+    types: readonly string[] = [],
+    advice = "list each type, or omit 'types' for all",
+  ): readonly string[] =>
+    types
+      .filter((type) => WILDCARD.test(type))
+      .map(
+        (type) =>
+          `${label} has the type '${type}', but types must be exact and wildcards are not expanded: ${advice}`,
+      );
+  return [
+    ...routes.flatMap(({ machine, type }) =>
+      warn(`the route to '${machine}'`, [type], "add a route for each type"),
+    ),
+    ...relays.flatMap(({ name, types }) =>
+      warn(
+        `relay '${name}'`,
+        types?.filter((type) => type !== ANY_TYPE),
+      ),
+    ),
+    ...feeds.flatMap(({ name, types }) => warn(`feed '${name}'`, types)),
+    ...observers.flatMap(({ name, types }) => warn(`observer '${name}'`, types)),
+    ...project.machines.flatMap((machine) =>
+      warn(
+        `the option 'emits' of '${machineIdOf(machine)}'`,
+        machine.logic.xstate &&
+          derivedFactsOf(parseChart(machine.chart))?.emits.map(({ type }) => type),
+        "list each type",
+      ),
+    ),
+    ...warn("'schemas'", Object.keys(schemas), "give each type its schema"),
   ];
 }
 

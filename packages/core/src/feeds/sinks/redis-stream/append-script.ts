@@ -16,10 +16,15 @@ export interface StreamEntry {
   readonly record: EncodedRecord;
 }
 
+/** How many of the latest entries keep their digest. A larger batch keeps all of its own. */
+const DIGESTS_KEPT = 1_000;
+
 /**
  * Appends a batch in one script, stopping at the first rejected entry. With pipelined commands, a failed entry could
  * never be added once later ids were in the stream. An id at or below the stream's last one is a duplicate only if the
- * entry with that id has the same message id.
+ * entry with that id has the same message id. A reader or trimming may have deleted that entry, so a list keeps a digest
+ * of each recent one. The list shares the marker's cluster slot. It is not among the KEYS, and its errors are ignored, so
+ * that a user whose ACL admits only the stream and the marker can still append.
  *
  * KEYS: stream, lineage marker. ARGV: lineage, maximum length or '', '~' or '=', then for each entry its id, message
  * id, number of fields, and the fields.
@@ -31,9 +36,18 @@ if not known then
 elseif known ~= ARGV[1] then
   return {'foreign', 0, known}
 end
+local digests, recent = KEYS[2] .. ':recent', nil
+local function wasAdded(digest)
+  if not recent then
+    recent = {}
+    for _, one in ipairs(redis.pcall('LRANGE', digests, 0, -1)) do recent[one] = true end
+  end
+  return recent[digest]
+end
 local taken, duplicates, at = 0, 0, 4
 while at <= #ARGV do
   local id, message, values = ARGV[at], ARGV[at + 1], tonumber(ARGV[at + 2]) * 2
+  local digest = redis.sha1hex(id .. ' ' .. message)
   local command = {'XADD', KEYS[1]}
   if ARGV[2] ~= '' then
     command = {'XADD', KEYS[1], 'MAXLEN', ARGV[3], ARGV[2]}
@@ -51,13 +65,18 @@ while at <= #ARGV do
     for field = 1, stored and #stored[2] or 0, 2 do
       if stored[2][field] == 'messageId' then theirs = stored[2][field + 1] end
     end
-    if theirs ~= message then
+    if theirs ~= message and not (theirs == '' and wasAdded(digest)) then
       return {'clash', taken, id, message, theirs}
     end
     duplicates = duplicates + 1
+  else
+    redis.pcall('LPUSH', digests, digest)
   end
   taken = taken + 1
   at = at + 3 + values
+end
+if taken > duplicates then
+  redis.pcall('LTRIM', digests, 0, math.max(taken, ${DIGESTS_KEPT}) - 1)
 end
 return {'ok', taken, duplicates}
 `;

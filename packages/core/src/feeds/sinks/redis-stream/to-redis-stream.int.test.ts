@@ -101,6 +101,47 @@ describe.skipIf(missing)(`a Redis stream sink${skipReason(missing, "a Redis serv
     expect(await ids()).toEqual(["1-0", "2-0", "3-0"]);
   });
 
+  it("continues after a lost reply although the reader has deleted the entries, however the batch is repeated [BRK-34]", async () => {
+    const batch = Array.from({ length: 1_200 }, (_entry, n) => record(n + 1));
+    await (await openSink()).deliver(...batch);
+    await client.xDel(`${keyPrefix}:orders`, await ids());
+
+    const { deliver } = await openSink();
+    expect(await deliver(record(1))).toEqual({ duplicates: 1 });
+    expect(await deliver(...batch, record(1_201))).toEqual({ duplicates: 1_200 });
+    await deliver(record(1_202));
+    expect(await ids()).toEqual(["1201-0", "1202-0"]);
+    expect(await client.lLen(`{${keyPrefix}:orders}:lineage:recent`)).toBe(1_000);
+  });
+
+  it("continues after a lost reply although `maxLength` has trimmed the entries [BRK-34]", async () => {
+    const { deliver } = await openSink({ maxLength: 1, approximate: false });
+    await deliver(record(1), record(2));
+    expect(await deliver(record(1), record(2))).toEqual({ duplicates: 2 });
+  });
+
+  it("rejects a different event at the position of a deleted entry, as after a restore [BRK-34]", async () => {
+    const { deliver } = await openSink();
+    await deliver(record(1));
+    await client.xDel(`${keyPrefix}:orders`, "1-0");
+    const { cause } = await deliver(record(1, { id: "other" })).catch((error) => error);
+    expect(cause).toBeInstanceOf(ForeignStreamError);
+  });
+
+  it("appends and detects duplicates as a user who may use only the stream and its lineage marker", async () => {
+    const key = `${keyPrefix}:orders`;
+    await client.aclSetUser(keyPrefix, ["on", ">made-up", "+@all", `~${key}`, `~{${key}}:lineage`]);
+    onTestFinished(async () => void (await client.aclDelUser(keyPrefix)));
+    const url = Object.assign(new URL(TEST_REDIS_URL), {
+      username: keyPrefix,
+      password: "made-up",
+    });
+    const { deliver } = await openSink({ url: url.href });
+    await deliver(record(1), record(3));
+    expect(await deliver(record(3), record(4))).toEqual({ duplicates: 1 });
+    await expect(deliver(record(2))).rejects.toMatchObject({ cause: { code: "FOREIGN_STREAM" } });
+  });
+
   it("rejects an event whose position already holds a different event, and names both in the error [BRK-34]", async () => {
     const { deliver } = await openSink();
     await deliver(record(1), record(2));

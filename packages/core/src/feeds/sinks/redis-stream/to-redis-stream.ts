@@ -37,10 +37,7 @@ export interface RedisStreamOptions {
    * `:<partition>/<partitions>` if the feed has several partitions.
    */
   readonly stream?: string;
-  /**
-   * Maximum number of entries; default unlimited. Trimming removes entries that a slow reader has not read yet, and
-   * prevents detecting their redelivery as a duplicate.
-   */
+  /** Maximum number of entries; default unlimited. Trimming removes entries that a slow reader has not read yet. */
   readonly maxLength?: number;
   /** Trim approximately (`~`), which is much cheaper; default true. */
   readonly approximate?: boolean;

@@ -141,6 +141,21 @@ describe("a webhook sink", () => {
     });
   });
 
+  it.each(["Content-Type", "content-type"])(
+    "sends its own %s instead of the encoding's",
+    async (name) => {
+      await deliver([record(1)], { headers: { [name]: "application/json" } });
+      expect(received[0]?.headers["content-type"]).toBe("application/json");
+    },
+  );
+
+  it("keeps its own headers out of the signature's, whatever their case", async () => {
+    const headers = { "Webhook-Id": "own", "WEBHOOK-TIMESTAMP": "own", "Webhook-Signature": "own" };
+    await deliver([record(1)], { headers });
+    expect(JSON.stringify(received[0]?.headers)).not.toContain("own,");
+    expect(received[0]?.headers["webhook-id"]).toMatch(/^msg_[0-9a-f]{32}$/);
+  });
+
   it('sends a batch as one array with `requests: "batch"`', async () => {
     await deliver([record(1), record(2)], { requests: "batch" });
     expect(received).toHaveLength(1);

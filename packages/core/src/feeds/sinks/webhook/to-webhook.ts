@@ -30,7 +30,7 @@ export interface WebhookOptions {
   readonly requests?: "each" | "batch";
   /** How events are encoded; CloudEvents by default. */
   readonly encoding?: FeedEncoding;
-  /** Headers to add to every request. */
+  /** Headers to add to every request. A `Content-Type` replaces the encoding's; the signature's headers cannot be replaced. */
   readonly headers?: Readonly<Record<string, string>>;
   /** Sends the requests. Default: the global `fetch`. */
   readonly fetch?: typeof fetch;
@@ -120,7 +120,7 @@ async function post(
   try {
     response = await request(url, {
       method: "POST",
-      headers: { ...headers, "content-type": message.contentType, ...signed },
+      headers: mergeHeaders(mergeHeaders({ "content-type": message.contentType }, headers), signed),
       body: message.body,
       redirect: "manual",
       signal,
@@ -134,6 +134,16 @@ async function post(
   if (REFUSAL_STATUSES.has(response.status) && retryAfterMs === undefined)
     throw new WebhookRefusedError(response.status);
   throw new WebhookUnavailableError(`answered ${response.status}`, { retryAfterMs });
+}
+
+/** A header in `overrides` also replaces one whose name differs in case, whose value `fetch` would otherwise join with its own. */
+function mergeHeaders(
+  defaults: Readonly<Record<string, string>>,
+  overrides: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  const names = new Set(Object.keys(overrides).map((name) => name.toLowerCase()));
+  const kept = Object.entries(defaults).filter(([name]) => !names.has(name.toLowerCase()));
+  return { ...Object.fromEntries(kept), ...overrides };
 }
 
 /** Parse a `Retry-After` value, in seconds or as an HTTP date (RFC 9110, 10.2.3), into milliseconds from now. */
