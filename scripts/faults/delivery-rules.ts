@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { World } from "../../packages/core/src/acceptance/simulation/world.ts";
 import type { Deployment } from "./deployment.ts";
-import { SCHEDULE_SECONDS } from "./plan.ts";
+import { SCHEDULE_SECONDS, STOCKTAKE_SECONDS } from "./plan.ts";
 import { awaitProgress } from "./progress.ts";
 import type { Services } from "./services.ts";
 import { SESSIONS } from "./traffic.ts";
@@ -50,6 +50,22 @@ export async function checkSchedule(
         .map(({ key }) => key);
     await awaitProgress(deployment, async () => (keys().length === 0 ? [run] : []));
     if (new Set(keys()).size > 1) violations.push(`schedule: ${run} had the keys ${keys()}`);
+  }
+  return violations;
+}
+
+/** Require every occurrence that was due when a deploy changed its schedule to run, in the former time zone. */
+export async function checkChangedSchedule(
+  { backend }: World,
+  fromMs: number,
+  deployedAtMs: number,
+): Promise<readonly string[]> {
+  const everyMs = STOCKTAKE_SECONDS * 1_000;
+  const violations: string[] = [];
+  for (let dueMs = Math.ceil(fromMs / everyMs) * everyMs; dueMs < deployedAtMs; dueMs += everyMs) {
+    const subject = `stocktake-${new Date(dueMs).toISOString().replace(".000", "")}`;
+    if ((await backend.client.get("stocktake", subject)) === undefined)
+      violations.push(`changed schedule: ${subject} never ran`);
   }
   return violations;
 }

@@ -16,7 +16,7 @@ import {
   openCalmPool,
   outboxBrokerOn,
 } from "../../packages/core/src/testing/fixtures/outbox/test-outbox-broker.ts";
-import { planFaults, REAL_TICK_MS, SCHEDULE_SECONDS } from "./plan.ts";
+import { planFaults, REAL_TICK_MS, SCHEDULE_SECONDS, STOCKTAKE_SECONDS } from "./plan.ts";
 import type { Posts } from "./services.ts";
 
 const { seed, faults, version, socketFile } = JSON.parse(env.TEST_FAULT_PROJECT ?? "");
@@ -91,6 +91,20 @@ const closing = sagaBuilder<{ scheduledFor: string }>("closing")
   })
   .machine();
 
+/** No run ends, so the occurrences wait for the first deploy, which changes the cron, the time zone and the overlap. */
+const stocktake = {
+  chart: {
+    id: "stocktake",
+    context: { input: null },
+    initial: "counting",
+    states: { counting: { on: { COUNTED: "done" } }, done: { type: "final" } },
+  },
+};
+const stocktakeTimes =
+  version === 0
+    ? ({ cron: `*/${STOCKTAKE_SECONDS} * * * * *`, overlap: "wait" } as const)
+    : { cron: "0 3 1 1 *", timeZone: "Asia/Kolkata" };
+
 const brokerPool = openCalmPool({ connectionString: env.DATABASE_URL, max: 2 });
 const brokerOptions = { leaseMs: 3_000, pollMs: 500 };
 
@@ -104,9 +118,11 @@ export default defineProject({
     }),
     fromXState(session),
     closing,
+    stocktake,
   ],
   schedules: [
     { name: "closing", cron: `*/${SCHEDULE_SECONDS} * * * * *`, machine: "closing", missed: "all" },
+    { name: "stocktake", machine: "stocktake", missed: "all", ...stocktakeTimes },
   ],
   intakes: [
     {

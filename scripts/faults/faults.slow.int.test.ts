@@ -11,6 +11,7 @@ import type { World } from "../../packages/core/src/acceptance/simulation/world.
 import { outboxBrokerOn } from "../../packages/core/src/testing/fixtures/outbox/test-outbox-broker.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import {
+  checkChangedSchedule,
   checkDestinations,
   checkOtherLetters,
   checkSchedule,
@@ -109,6 +110,7 @@ async function play({
     await drain(deployment, services, traffic);
     await awaitProgress(deployment, onCall.listUnannounced);
   };
+  let deployedAtMs: number | undefined;
   for (const [at, { fault, orders, familyOrders }] of waves.entries()) {
     const dice = createDice(seed, "wave", at);
     const hold = services.hold();
@@ -116,6 +118,7 @@ async function play({
     await traffic.during(delay(dice.int(2, 5) * REAL_TICK_MS));
     const victim = await traffic.during(chooseVictim(deployment, hold));
     note(`${fault}, with most work in flight on worker ${victim.pid}`);
+    if (fault === "deploy") deployedAtMs ??= Date.now();
     await INJECT[fault]({ deployment, services, traffic, dice, victim, release: hold.release });
     await traffic.during(delay(dice.int(1, 3) * REAL_TICK_MS));
   }
@@ -138,6 +141,7 @@ async function play({
     ...findViolations(reports),
     ...(await checkDestinations(world, deployment, services)),
     ...(await checkSchedule(deployment, services, startMs, endMs)),
+    ...(await checkChangedSchedule(world, startMs, deployedAtMs ?? startMs)),
     ...(await checkSessions(world, deployment, traffic.saidCount())),
     ...(await checkHandOver(deployment, world.backend.client)),
     ...otherLetters,

@@ -17,6 +17,7 @@ import {
 /** The real duration of a scenario's tick. */
 export const REAL_TICK_MS = 700;
 export const SCHEDULE_SECONDS = 10;
+export const STOCKTAKE_SECONDS = 2;
 export const FAULTS = [
   "kill",
   "freeze",
