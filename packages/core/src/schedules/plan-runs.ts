@@ -4,7 +4,6 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { localTime } from "../kernel/local-time.ts";
 import { ownSubject, type Share } from "../kernel/share.ts";
-import { OperationRefusedError } from "../operations/errors.ts";
 import { directTopicOf } from "../projects/names.ts";
 import { cronOf, type ScheduleDefinition, scheduleOf } from "../projects/schedule.ts";
 import {
@@ -69,33 +68,9 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
   return plan;
 }
 
-/**
- * Pause or resume a schedule, or add a run, which does not affect its occurrences.
- *
- * @throws {OperationRefusedError} if the action does not apply to the schedule now
- */
-export function planScheduleAction(
-  state: ScheduleState,
-  action: "pause" | "resume" | "run",
-  facts: ScheduleFacts,
-): Pick<SchedulePlan, "state" | "events"> {
-  const refuse = (why: string): never => {
-    throw new OperationRefusedError(`schedule '${state.schedule.name}' ${why}`);
-  };
-  if (action === "run") {
-    if (facts.activeRun !== undefined && state.schedule.overlap !== "allow")
-      refuse(
-        `does not allow overlapping runs, and '${facts.activeRun}' is still active: wait for that run, or cancel it`,
-      );
-    const plan = start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
-    return plan.state.lastSubject === state.lastSubject ? refuse("was run just now") : plan;
-  }
-  const isPaused = action === "pause";
-  if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
-  // Skip the occurrences that came due during the pause, so that they do not count as missed. No worker may have been
-  // running to skip them.
-  const skipped = skipAllDue({ ...state, isPaused: true }, facts.nowMs);
-  return { state: { ...skipped, isPaused }, events: [] };
+/** Plan an extra run, which does not affect the scheduled occurrences. */
+export function planManualRun(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
+  return start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
 }
 
 /** The states to store when a project declares `definitions`. The schedules that it no longer declares end. */
@@ -115,7 +90,7 @@ export function planDeclarations(
   return [...ended, ...declared];
 }
 
-function skipAllDue(state: ScheduleState, nowMs: number): ScheduleState {
+export function skipAllDue(state: ScheduleState, nowMs: number): ScheduleState {
   const { nextAtMs, isPaused } = state;
   if (nextAtMs === undefined || nextAtMs > nowMs) return state;
   const plan = { state, events: [], runs: [] };

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { planScheduleAction } from "../../schedules/plan-runs.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import { readScheduleFacts } from "../../stores/memory/projects/schedules.ts";
 import { keyOf } from "../../stores/memory/table.ts";
+import { planScheduleAction } from "../../stores/postgres/schedules/act-on-schedule.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { openMemoryBackend } from "../simulation/memory-backend.ts";
 import { PROJECT } from "../simulation/project.ts";

@@ -1,6 +1,12 @@
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
-import { planScheduleAction } from "../../../schedules/plan-runs.ts";
+import {
+  planManualRun,
+  type ScheduleFacts,
+  type SchedulePlan,
+  skipAllDue,
+} from "../../../schedules/plan-runs.ts";
+import type { ScheduleState } from "../../../schedules/schedule-state.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { lockSchedules, readScheduleFacts, writeSchedule } from "./schedule-rows.ts";
@@ -40,4 +46,29 @@ export async function actOnSchedule(
     await appendAudit(sql, [{ ...entry, ...kept, detail: subject ? { subject } : {} }]);
     return { subject };
   });
+}
+
+/** @throws {OperationRefusedError} if the action does not apply to the schedule now */
+export function planScheduleAction(
+  state: ScheduleState,
+  action: ScheduleAction["action"],
+  facts: ScheduleFacts,
+): Pick<SchedulePlan, "state" | "events"> {
+  const refuse = (why: string): never => {
+    throw new OperationRefusedError(`schedule '${state.schedule.name}' ${why}`);
+  };
+  if (action === "run") {
+    if (facts.activeRun !== undefined && state.schedule.overlap !== "allow")
+      refuse(
+        `does not allow overlapping runs, and '${facts.activeRun}' is still active: wait for that run, or cancel it`,
+      );
+    const plan = planManualRun(state, facts);
+    return plan.state.lastSubject === state.lastSubject ? refuse("was run just now") : plan;
+  }
+  const isPaused = action === "pause";
+  if (state.isPaused === isPaused) refuse(isPaused ? "is already paused" : "is not paused");
+  // Skip the occurrences that came due during the pause, so that they do not count as missed. No worker may have been
+  // running to skip them.
+  const skipped = skipAllDue({ ...state, isPaused: true }, facts.nowMs);
+  return { state: { ...skipped, isPaused }, events: [] };
 }
