@@ -529,6 +529,7 @@ export {
 } from "./stores/postgres/subjects/diagnose-subject.ts";
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
+export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
 export { listHeldInstances } from "./stores/postgres/workers/list-held-instances.ts";

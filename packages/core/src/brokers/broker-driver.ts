@@ -122,6 +122,9 @@ export type Requeued =
   | { readonly kind: "kept"; readonly redeliveries?: number }
   | { readonly kind: "returned" };
 
+/** Whether reading has passed a marked end. It is called repeatedly, until it passes or throws. */
+export type EndCheck = () => Promise<boolean>;
+
 /** A topic being consumed. */
 export interface BrokerSource {
   /**
@@ -142,6 +145,11 @@ export interface BrokerSource {
   isStandby?(): boolean;
   /** The topic's backlog for this source's group, in messages. */
   depth?(): Promise<number>;
+  /**
+   * Note the topic's current end. Its check passes once the group has acknowledged every earlier message, or, if the broker
+   * cannot tell that, once it has delivered them. It also passes while newer ones keep arriving. If absent, `isEmpty` is asked.
+   */
+  markEnd?(): Promise<EndCheck>;
   /** Whether the broker currently has no more messages to deliver. */
   isEmpty(): Promise<boolean>;
   /** Stop fetching. Messages already received can still be settled. */

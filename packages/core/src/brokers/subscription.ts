@@ -2,7 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import { createBroadcast } from "./broadcast.ts";
 import type { BrokerDelivery, BrokerSubscription, SubscribeOptions } from "./broker.ts";
-import type { BrokerDriver, BrokerSource, ExpiredMessages } from "./broker-driver.ts";
+import type { BrokerDriver, BrokerSource, EndCheck, ExpiredMessages } from "./broker-driver.ts";
 import type { BrokerClock, BrokerOptions } from "./broker-options.ts";
 import { createByteWindow, type SizedInflow } from "./byte-window.ts";
 import type { ConnectionWatch, WatchedPart } from "./connection-watch.ts";
@@ -53,6 +53,8 @@ export interface IntakeSubscription
    * has settled the buffered messages.
    */
   finish?(): Promise<void>;
+  /** Like `BrokerSource.markEnd`, but its check also waits until the earlier messages that are held here are settled. */
+  markEnd?(): Promise<EndCheck>;
 }
 
 export interface SubscriptionParts extends Pick<BrokerOptions, "onUndecodable"> {
@@ -160,11 +162,11 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   };
   const source: BrokerSource = driver.open(topic, inflow);
 
+  const unsettled = (): readonly Held[] => [...lanes.waiting(), ...inFlight.values(), ...recording];
+
   const renew = async (): Promise<void> => {
     const startedMs = clock.nowMs();
-    const here = [...lanes.waiting(), ...inFlight.values(), ...recording].filter(
-      ({ isLost }) => !isLost,
-    );
+    const here = unsettled().filter(({ isLost }) => !isLost);
     try {
       if (here.length > 0) await source.renew?.(here.map(({ arrival }) => arrival));
       // Do not count a lease as renewed if it had already expired: it may have passed to another consumer, and not
@@ -334,6 +336,20 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return isEmpty && !isBusy();
   };
 
+  /** A source with a full buffer calls itself empty. */
+  const isDrained: EndCheck = async () =>
+    inflow.room() > 0 && (await source.isEmpty()) && inflow.room() > 0;
+  const markEnd = async (): Promise<EndCheck> => {
+    const isDelivered = (await source.markEnd?.()) ?? isDrained;
+    let awaited: ReadonlySet<Held> | undefined;
+    return async () => {
+      if (awaited === undefined && (await isDelivered())) awaited = new Set(unsettled());
+      // A lost message is back at the broker.
+      if (isClosed || [...(awaited ?? [])].some(({ isLost }) => isLost)) awaited = undefined;
+      return awaited !== undefined && !unsettled().some((held) => awaited?.has(held));
+    };
+  };
+
   const settled = async (): Promise<void> => {
     while (!isClosed && lanes.size() + inFlight.size + recording.size > 0) await changes.next();
   };
@@ -357,9 +373,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     while (!isClosed || inFlight.size > 0 || recording.size > 0) await changes.next();
   };
   const releaseAndClose = async (): Promise<void> => {
-    const unsettled = [...inFlight.values()].filter(({ isLost }) => !isLost);
-    for (const held of unsettled) held.isLost = true; // settling these deliveries has no effect from here on
-    const released = unsettled.map(({ arrival }) => ignoring(arrival.release(true)));
+    const dispatched = [...inFlight.values()].filter(({ isLost }) => !isLost);
+    for (const held of dispatched) held.isLost = true; // settling these deliveries has no effect from here on
+    const released = dispatched.map(({ arrival }) => ignoring(arrival.release(true)));
     await Promise.all([...released, ...late]);
     await ignoring(source.close());
     for (const ended of watched) ended.end();
@@ -409,6 +425,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     topic,
     take,
     finish,
+    markEnd,
     close,
     problem: () => watch.problemOf(topic),
     isStandby: source.isStandby?.bind(source),

@@ -26,6 +26,7 @@ import { settleOnly } from "../ports/step-commit.ts";
 import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
 import { type InputWatch, PROBE_TIMEOUT_MS, watchInput } from "./input-watch.ts";
 import { receivedEventOf } from "./received-event.ts";
+import type { TimerHold } from "./timer-hold.ts";
 
 /** Envelopes stored per statement. Larger batches would delay other work, and smaller ones need more statements. */
 const BATCH_MAX = 500;
@@ -62,6 +63,8 @@ export interface IntakeOptions {
   readonly logger: Logger;
   /** The size of the messages that are buffered or being stored; by default derived from the heap's limit. */
   readonly bytesMax?: number;
+  /** For an intake with `holdTimersMs`. It is started and stopped with the intake. */
+  readonly hold?: TimerHold | undefined;
 }
 
 /**
@@ -70,7 +73,7 @@ export interface IntakeOptions {
  * messages of a subject, and the next batch does not wait for its acknowledgements.
  */
 export function createIntake(options: IntakeOptions): Intake {
-  const { intake, store, lanes, logger } = options;
+  const { intake, store, lanes, hold, logger } = options;
   const { broker } = intake;
   const [from, topic] = [fromName(intake), intakeTopic(intake)];
   const about = { broker: broker.name, topic: from };
@@ -160,8 +163,12 @@ export function createIntake(options: IntakeOptions): Intake {
    * @returns false if the store rejects a batch of several messages, which the caller must then record one by one
    */
   const record = async (batch: readonly BrokerDelivery[]): Promise<boolean> => {
+    const storedAtMs = hold && (await hold.caughtUpMs());
     try {
-      await store.receive(batch.map((delivery) => receivedEventOf(topic, delivery)));
+      await store.receive(
+        batch.map((delivery) => receivedEventOf(topic, delivery)),
+        storedAtMs,
+      );
       received += batch.length;
     } catch (error) {
       const [only] = batch;
@@ -241,11 +248,13 @@ export function createIntake(options: IntakeOptions): Intake {
         onUndecodable: ({ error }, raw, identity) => deadLetter(error, raw, identity),
       });
       running ??= loop(subscription);
+      hold?.start(subscription.markEnd ?? cannotMarkEnd);
     },
     async stop() {
+      const holdStopped = hold?.stop();
       await subscription?.finish?.();
       await subscription?.close();
-      await running;
+      await Promise.all([running, holdStopped]);
     },
     received: () => received,
     watch,
@@ -255,6 +264,10 @@ export function createIntake(options: IntakeOptions): Intake {
 /** An intake's display name: its broker and the address that it subscribes to. */
 export function intakeName({ broker, from }: Pick<IntakeDefinition, "from"> & { broker: Broker }) {
   return `${broker.name} ${fromName({ from })}`;
+}
+
+function cannotMarkEnd(): never {
+  throw new InvalidConfigError("holdTimersMs", "needs a broker that was made by createBroker");
 }
 
 /** The identity of a message from a `Broker` that was not made by `createBroker`. */

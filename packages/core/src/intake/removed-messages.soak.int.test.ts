@@ -28,7 +28,7 @@ function sceneOf(context: TestContext, send: (n: number) => Promise<unknown>) {
     },
     /** Run readers until they have the last message, and return the loss that each reports. */
     async read(...readers: readonly WatchedInput[]): Promise<(number | undefined)[]> {
-      await eventually("the last message", () => inputs.stored.includes(sent - 1));
+      await eventually("the last message", async () => inputs.stored.includes(sent - 1));
       await sleep(1_200); // a dead-letter source compares its position at its next read
       const reports = await Promise.all(readers.map((reader) => reader.report()));
       await Promise.all(readers.map((reader) => reader.stop()));
@@ -53,7 +53,9 @@ describe.skipIf(hasNoRedis).concurrent(`Redis${skipReason(hasNoRedis, "redis-ser
     context.onTestFinished(() => client.destroy());
     const key = isTopic ? "sagascope:t:0" : "orders";
     const run = (...command: string[]) => client.sendCommand(command);
-    const scene = sceneOf(context, (n) => run("XADD", key, "MAXLEN", "10", "*", "event", bodyOf(n)));
+    const scene = sceneOf(context, (n) =>
+      run("XADD", key, "MAXLEN", "10", "*", "event", bodyOf(n)),
+    );
     const start = (as = url) =>
       scene.startIntake({
         broker: redisStreamsBroker({ url: as, shards: 1 }),
@@ -186,7 +188,11 @@ describe.skipIf(hasNoNats).concurrent(`NATS${skipReason(hasNoNats, "NATS")}`, ()
 
   it("ignores messages that were replaced before the consumer existed", async (context) => {
     const tokenOf = (n: number) => (n === 0 ? "a" : "b");
-    const { publish, read, start } = await openStream(context, { max_msgs_per_subject: 1 }, tokenOf);
+    const { publish, read, start } = await openStream(
+      context,
+      { max_msgs_per_subject: 1 },
+      tokenOf,
+    );
     await publish(20);
     context.expect(await read(start())).toEqual([undefined]);
   });

@@ -143,8 +143,14 @@ export interface LaneStore {
    * published. Later events are marked by {@link DeliveryRecord.waitsForTimer}.
    *
    * @param after - return only timers after this position
+   * @param heldAfter - by machine, the time in epoch milliseconds after which its timers do not count as due yet
    */
-  dueTimers(shards: readonly number[], limit: number, after?: TimerPlace): Promise<TimerPage>;
+  dueTimers(
+    shards: readonly number[],
+    limit: number,
+    after?: TimerPlace,
+    heldAfter?: ReadonlyMap<string, number>,
+  ): Promise<TimerPage>;
 
   /**
    * Mark the start or end of firing a timer in isolation. The start counts an attempt and the end takes that count

@@ -14,14 +14,42 @@ export interface ReceivedCounts {
   readonly deliveries: number;
 }
 
+/** What the workers share about an intake with `holdTimersMs`. Times are epoch milliseconds by the store's clock. */
+export interface HoldState {
+  /** The machines whose timers it holds. */
+  readonly machines: readonly string[];
+  /** Every message that the broker had at this time is stored. 0 until that is first known. */
+  readonly caughtUpMs: number;
+  /** For how long workers have run since `caughtUpMs`. */
+  readonly waitedMs: number;
+  readonly updatedMs: number;
+  /** Each worker that can reach the broker: its own `caughtUpMs`, and for how long others have run since it reported. */
+  readonly readers: Readonly<
+    Record<string, { readonly caughtUpMs: number; readonly silentMs: number }>
+  >;
+  /** The last long hold. Work of `machines` that became due after `fromMs` is late only from `untilMs` on. */
+  readonly excused?: {
+    readonly fromMs: number;
+    readonly untilMs: number;
+    /** When `caughtUpMs` first passed `fromMs`. */
+    readonly releasedMs?: number;
+  };
+}
+
 /** Stores external envelopes, both from brokers and from `handle`. */
 export interface IntakeStore {
   /**
    * Store envelopes and their deliveries atomically, in order.
    *
+   * @param storedAtMs - the time, by the store's clock, from which they count in the order of events and timers
    * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
-  receive(events: readonly ReceivedEvent[]): Promise<ReceivedCounts>;
+  receive(events: readonly ReceivedEvent[], storedAtMs?: number): Promise<ReceivedCounts>;
   /** Store a Kafka topic's number of partitions, unless one is stored and `replaces` is false. @returns the stored number */
   keepPartitions?(topic: string, partitions: number, replaces: boolean): Promise<number>;
+  /** Replace an intake's hold atomically. `change` gets the store's time, and may be called again. @returns the new state */
+  updateHold?(
+    intake: string,
+    change: (stored: HoldState | undefined, nowMs: number) => HoldState,
+  ): Promise<HoldState>;
 }

@@ -23,6 +23,12 @@ export interface IntakeDefinition {
   readonly topic?: string;
   /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
   readonly decode?: DecodeMessage<"skip">;
+  /**
+   * Hold each timer of the machines that consume `topic` until the intake has stored the messages that the broker had
+   * when it became due, and apply those first. The value bounds the wait, in milliseconds of running workers. A late
+   * event can then pass as punctual. By default, timers do not wait for the broker.
+   */
+  readonly holdTimersMs?: number;
 }
 
 /** A relay's publish function, annotated with its destination. */

@@ -29,6 +29,10 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
     if (intake.decode !== undefined && typeof intake.decode !== "function") {
       throw new InvalidProjectError(`${field}.decode`, "must be a function");
     }
+    const { holdTimersMs = 1 } = intake;
+    if (!Number.isSafeInteger(holdTimersMs) || holdTimersMs < 1) {
+      throw new InvalidProjectError(`${field}.holdTimersMs`, "must be a positive integer");
+    }
     if (!topics.has(topic)) {
       throw new InvalidProjectError(`${field}.topic`, `'${topic}' is not among the topics`);
     }

@@ -3,18 +3,22 @@ import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
-import { createIntake } from "../intake/intake.ts";
+import { createIntake, intakeName } from "../intake/intake.ts";
 import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
+import { createTimerHold, heldAfterOf, type TimerHold } from "../intake/timer-hold.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import type { PeriodicTask } from "../kernel/every.ts";
 import { divideReadBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { OpenSource } from "../operations/operation-dependencies.ts";
 import { createSharedAbortController } from "../outbox/work/shared-abort-controller.ts";
+import type { LaneStore } from "../ports/engine-store.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
+import { type IntakeDefinition, intakeTopic } from "../projects/intake.ts";
 import { reportInputs } from "./inputs/input-reporter.ts";
 import type { ProjectSources } from "./inputs/project-sources.ts";
 
@@ -28,6 +32,8 @@ export interface EngineIntakes {
   stop(): Promise<void>;
   /** The status of each intake and dead-letter import, as this worker sees it. */
   reports(): readonly InputReport[];
+  /** The lane store, without the timers that an intake holds. */
+  readonly lanes: LaneStore;
 }
 
 export function createEngineIntakes(options: {
@@ -41,14 +47,19 @@ export function createEngineIntakes(options: {
   readonly limits?: { readonly inFlightBytesMax?: number };
   /** How often the status reports are stored. */
   readonly reportMs: number;
+  /** How often an intake with `holdTimersMs` asks its broker how far it has read. */
+  readonly holdIntervalMs: number;
 }): EngineIntakes {
   const { project, stores, capture, keys, logger, clock = systemClock } = options;
   const readers = (project.intakes?.length ?? 0) + (project.deadLetterSources?.length ?? 0);
   const bytesMax = divideReadBytes(readBytesOf(options.limits?.inFlightBytesMax), readers);
   const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger, bytesMax };
+  const holds = createHolds(project, stores.intake, { intervalMs: options.holdIntervalMs, logger });
   const intakes = (project.intakes ?? []).map((intake) =>
-    createIntake({ ...parts, intake, store: stores.intake }),
+    createIntake({ ...parts, intake, store: stores.intake, hold: holds.get(intake) }),
   );
+  const dueTimers: LaneStore["dueTimers"] = async (shards, limit, after) =>
+    stores.lanes.dueTimers(shards, limit, after, await heldAfterOf([...holds.values()]));
   const stopped = createSharedAbortController();
   const watches: InputWatch[] = intakes.map(({ watch }) => watch);
   const imports: Promise<void>[] = [];
@@ -84,7 +95,30 @@ export function createEngineIntakes(options: {
       await Promise.all([reporter?.stop(), ...intakes.map((intake) => intake.stop()), ...imports]);
     },
     reports,
+    lanes: holds.size === 0 ? stores.lanes : { ...stores.lanes, dueTimers },
   };
+}
+
+function createHolds(
+  { intakes = [], routes }: Project,
+  store: EngineStores["intake"],
+  parts: { readonly intervalMs: number; readonly logger: Logger },
+): ReadonlyMap<IntakeDefinition, TimerHold> {
+  const holds = new Map<IntakeDefinition, TimerHold>();
+  const names: string[] = [];
+  for (const intake of intakes) {
+    const { holdTimersMs: holdMs } = intake;
+    if (holdMs === undefined) continue;
+    const updateHold = store.updateHold?.bind(store);
+    if (updateHold === undefined)
+      throw new InvalidConfigError("holdTimersMs", "needs an intake store with updateHold");
+    const consumers = routes.filter(({ topic }) => topic === intakeTopic(intake));
+    const machines = [...new Set(consumers.map(({ machine }) => machine))];
+    names.push(intakeName(intake));
+    const name = numbered(intakeName(intake), names.filter((one) => one === names.at(-1)).length);
+    holds.set(intake, createTimerHold({ ...parts, name, machines, holdMs, updateHold }));
+  }
+  return holds;
 }
 
 function watchSource({ source, queue }: OpenSource, capture: LetterCapture): InputWatch {
@@ -117,6 +151,10 @@ function withDistinctNames(reports: readonly InputReport[]): readonly InputRepor
     const key = `${report.kind} ${report.name}`;
     const no = (counts.get(key) ?? 0) + 1;
     counts.set(key, no);
-    return no === 1 ? report : { ...report, name: `${report.name} (${no})` };
+    return { ...report, name: numbered(report.name, no) };
   });
+}
+
+function numbered(name: string, no: number): string {
+  return no === 1 ? name : `${name} (${no})`;
 }

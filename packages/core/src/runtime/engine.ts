@@ -166,10 +166,24 @@ export function createEngineWith(
     if (parameters.jobId !== undefined) jobs.runIn(0);
   };
   const sinks = createProjectSinks(options.project, logger, options.onResult);
+  const sealGuard = createSealGuard(options, env.capture);
+  const ownIntakes = intakesOfShare(options.project, options.share, stores.intake.keepPartitions);
+  const intakes = createEngineIntakes({
+    project: { ...options.project, intakes: ownIntakes },
+    stores,
+    capture: sealGuard.capture,
+    logger,
+    clock: env.clock,
+    keys: options.keys,
+    sources: parts.sources,
+    limits: options.limits,
+    reportMs: 2 * timings.balanceMs,
+    holdIntervalMs: timings.claimMs,
+  });
 
   const dispatcher: Dispatcher = createDispatcher({
     env,
-    store: stores.lanes,
+    store: intakes.lanes,
     prepareCharts,
     relays,
     logger,
@@ -188,19 +202,6 @@ export function createEngineWith(
       if (commit && handOver) for (const listener of handOver.listeners) listener(commit);
       sinks.onResult(result);
     },
-  });
-  const sealGuard = createSealGuard(options, env.capture);
-  const ownIntakes = intakesOfShare(options.project, options.share, stores.intake.keepPartitions);
-  const intakes = createEngineIntakes({
-    project: { ...options.project, intakes: ownIntakes },
-    stores,
-    capture: sealGuard.capture,
-    logger,
-    clock: env.clock,
-    keys: options.keys,
-    sources: parts.sources,
-    limits: options.limits,
-    reportMs: 2 * timings.balanceMs,
   });
   const progress = watchProgress({
     store: watch,

@@ -1,5 +1,6 @@
 import {
   ABOVE_TROUBLED_CHILDREN,
+  HOLD_KEY_PREFIX,
   isCauseOfStep,
   isEventOfLetter,
   STOP_OF_CHILD,
@@ -73,7 +74,8 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   service_limit: "machine_id = ANY($M)",
   lane_shard: "true", // needed to report stalled work; the rows name no machine
   share: "true", // names no machine
-  setting: "key IN ('asyncapi.public', 'approval.required')",
+  // Holds decide whether the role's own instances are overdue. No query returns their values.
+  setting: `key IN ('asyncapi.public', 'approval.required') OR starts_with(key, '${HOLD_KEY_PREFIX}')`,
   letter_selection: OWN_SELECTION,
   approval: `target_id IN (SELECT id FROM sagascope.letter_selection WHERE ${OWN_SELECTION})`,
   letter_selection_item: "letter_id IN ($LETTERS) OR selection_no IN ($SELECTIONS)",

@@ -1,6 +1,6 @@
 import { SagascopeError } from "../../kernel/errors.ts";
 import { withinTime } from "../../kernel/within-time.ts";
-import type { BrokerSource, Inflow } from "../broker-driver.ts";
+import type { BrokerSource, EndCheck, Inflow } from "../broker-driver.ts";
 import {
   BrokerAddressMissingError,
   BrokerDeniedError,
@@ -107,9 +107,27 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     starts.noteMissing(topic);
     throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
   };
-  const lagOf: KafkaConnection["lagOf"] = async (from) => {
+  const uncommitted = async (from: GroupReading) => {
     const of = { ...from, owns: from.share?.owns, partitions: await partitionsOf(from.topic) };
-    return inspect((inspector) => inspector.lag({ ...of, startsAtEnd: starts.isAtEnd(from) }));
+    return inspect((inspector) =>
+      inspector.uncommitted({ ...of, startsAtEnd: starts.isAtEnd(from) }),
+    );
+  };
+  const lagOf: KafkaConnection["lagOf"] = async (from) =>
+    [...(await uncommitted(from)).values()].reduce(
+      (sum, { start, end }) => sum + Math.max(0, end - start),
+      0,
+    );
+  const markEnd = async (from: GroupReading): Promise<EndCheck> => {
+    const marked = [...(await uncommitted(from))].filter(([, { start, end }]) => start < end);
+    return async () => {
+      if (marked.length === 0) return true;
+      const now = await uncommitted(from);
+      return marked.every(([partition, { end }]) => {
+        const range = now.get(partition);
+        return range === undefined || range.start >= Math.min(end, range.end); // a recreated topic ends earlier
+      });
+    };
   };
   const skipExisting = async (from: { readonly topic: string; readonly group: string }) => {
     const partitions = await partitionsOf(from.topic);
@@ -156,6 +174,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
         },
       }),
       depth: () => lagOf({ topic, group, share }),
+      markEnd: () => markEnd({ topic, group, share }),
     }),
     close: async () =>
       void (await Promise.all([producers.close(), unbatched.close(), inspectors.close()])),

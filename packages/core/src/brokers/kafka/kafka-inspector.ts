@@ -26,13 +26,19 @@ export interface GroupOnTopic {
   readonly owns?: ((partition: number) => boolean) | undefined;
 }
 
+/** The offsets from `start` up to, but not including, `end`. */
+export interface OffsetRange {
+  readonly start: number;
+  readonly end: number;
+}
+
 /** Queries topics and groups without joining or creating any. Methods throw the Kafka client's own errors. */
 export interface KafkaInspector {
   /**
-   * The number of offsets that the group has not committed. This exceeds the number of records if the topic is
+   * By partition, the offsets that the group has not committed. There are more of them than records if the topic is
    * compacted or transactional.
    */
-  lag(of: GroupOnTopic): Promise<number>;
+  uncommitted(of: GroupOnTopic): Promise<ReadonlyMap<number, OffsetRange>>;
   /**
    * Commit the end of every partition, unless the group already has an offset on the topic.
    *
@@ -90,18 +96,18 @@ export function openInspector(
   };
 
   return {
-    async lag({ group, topic, partitions: count, startsAtEnd, owns = () => true }) {
+    async uncommitted({ group, topic, partitions: count, startsAtEnd, owns = () => true }) {
       const partitions = partitionsOf(topic, count).filter(({ partition }) => owns(partition));
       const committed = await offsetsOf(group).read(partitions);
-      if (startsAtEnd && committed.size === 0) return 0;
+      const ranges = new Map<number, OffsetRange>();
+      if (startsAtEnd && committed.size === 0) return ranges;
       const starts = await offsetsAt(EARLIEST, partitions);
-      let lag = 0;
       for (const [partition, end] of await offsetsAt(LATEST, partitions)) {
         const start = starts.get(partition) ?? 0;
         const offset = committed.get(partition) ?? -1;
-        lag += Math.max(0, end - (offset >= start && offset <= end ? offset : start));
+        ranges.set(partition, { start: offset >= start && offset <= end ? offset : start, end });
       }
-      return lag;
+      return ranges;
     },
     async skipExisting({ group, topic, partitions: count }) {
       const partitions = partitionsOf(topic, count);

@@ -228,6 +228,26 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       }
       return true;
     },
+    async markEnd() {
+      await ensure();
+      const end = await use(async (nats) => {
+        const info = await (await nats.manager()).streams.info(stream).catch((error: unknown) => {
+          if (!isDenied(error)) throw error;
+        });
+        return info?.state.last_seq ?? Infinity;
+      });
+      let waiting = parts.consumers;
+      return () =>
+        use(async (nats) => {
+          const { consumers } = await nats.manager();
+          const infos = await Promise.all(waiting.map((name) => consumers.info(stream, name)));
+          waiting = infos
+            .filter((one) => one.num_pending + one.num_ack_pending > 0)
+            .filter((one) => one.ack_floor.stream_seq < end)
+            .map(({ name }) => name);
+          return waiting.length === 0;
+        });
+    },
     pause: async () => void (await Promise.all(sources.map((source) => source.pause()))),
     close: async () => void (await Promise.all(sources.map((source) => source.close()))),
   };

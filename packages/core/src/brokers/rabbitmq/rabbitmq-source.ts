@@ -193,12 +193,13 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   };
   const looping = loop();
 
-  const ready = async (): Promise<number> => {
+  /** Those of the queues that have messages which no consumer has received. */
+  const withReady = async (queues: readonly string[]): Promise<readonly string[]> => {
     const opened = await parts.openChannel();
     opened.on("error", () => undefined);
     try {
-      const answers = await Promise.all(parts.queues.map((queue) => opened.checkQueue(queue)));
-      return answers.reduce((sum, { messageCount }) => sum + messageCount, 0);
+      const answers = await Promise.all(queues.map((queue) => opened.checkQueue(queue)));
+      return queues.filter((_, at) => answers[at]?.messageCount !== 0);
     } finally {
       await opened.close().catch(() => undefined);
     }
@@ -216,12 +217,21 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
         // Ready messages are not always deliverable: a queue with unacked messages may deliver nothing more until they
         // are settled.
         const blocked = unacked.size === parts.queues.length;
-        const waiting = await ready();
+        const waiting = (await withReady(parts.queues)).length;
         await wait(EMPTY_CHECK_INTERVAL_MS);
         if (arrived > before) return false;
         if (waiting > 0 && unacked.size === 0 && !blocked) return false;
       }
       return true;
+    },
+    async markEnd() {
+      let waiting = parts.queues;
+      return async () => {
+        waiting = await withReady(waiting);
+        if (waiting.length > 0) return false;
+        await wait(EMPTY_CHECK_INTERVAL_MS);
+        return true;
+      };
     },
     async pause() {
       stopped.abort();

@@ -47,9 +47,9 @@ export function redisExisting(
             leaseMs,
             field,
             keepsEntries: true,
-onExpired: inflow.expired,
+            onExpired: inflow.expired,
           });
-          return createPullSource(inflow, {
+          const source = createPullSource(inflow, {
             leaseMs,
             idleMs: POLL_MS,
             renew: stream.renew,
@@ -62,6 +62,7 @@ onExpired: inflow.expired,
               });
             },
           });
+          return { ...source, markEnd: stream.markEnd };
         },
       };
     },

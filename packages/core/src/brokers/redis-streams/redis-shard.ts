@@ -1,6 +1,6 @@
-import type { Arrival, Inflow } from "../broker-driver.ts";
+import type { Arrival, EndCheck, Inflow } from "../broker-driver.ts";
 import type { RedisArgument } from "./redis-connection.ts";
-import { RELEASE, RENEW, SETTLE, TAKE } from "./shard-scripts.ts";
+import { RELEASE, RENEW, SETTLE, TAKE, UNSETTLED_END } from "./shard-scripts.ts";
 
 /** Sends a command; strings in the reply are returned as buffers. */
 export type SendRedis = (command: readonly RedisArgument[]) => Promise<unknown>;
@@ -11,6 +11,8 @@ export interface RedisShard {
   take(max: number, bytesMax?: number): Promise<readonly Arrival[]>;
   renew(): Promise<void>;
   held(): number;
+  /** See `BrokerSource.markEnd`. */
+  markEnd(): Promise<EndCheck>;
 }
 
 export interface RedisShardParts {
@@ -105,6 +107,13 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
       if (held.size > 0) await run(RENEW, ...held);
     },
     held: () => held.size,
+    async markEnd() {
+      let end = String(await run(UNSETTLED_END, ""));
+      return async () => {
+        if (end !== "") end = String(await run(UNSETTLED_END, end));
+        return end === "";
+      };
+    },
   };
 }
 

@@ -33,7 +33,14 @@ export function createRedisSource(inflow: SizedInflow, parts: RedisSourceParts):
   const consumer = newId();
   const consumers = `${keyPrefix}:${topic}:${group}:consumers`;
   const all = Array.from({ length: shards }, (_, shard) =>
-    createRedisShard({ send, group, consumer, leaseMs, key: `${keyPrefix}:${topic}:${shard}`, onExpired: inflow.expired }),
+    createRedisShard({
+      send,
+      group,
+      consumer,
+      leaseMs,
+      key: `${keyPrefix}:${topic}:${shard}`,
+      onExpired: inflow.expired,
+    }),
   );
   let assigned: readonly RedisShard[] = [];
   let refreshedAtMs = Number.NEGATIVE_INFINITY;
@@ -92,6 +99,10 @@ export function createRedisSource(inflow: SizedInflow, parts: RedisSourceParts):
   });
   return {
     ...source,
+    async markEnd() {
+      const checks = await Promise.all(all.map((shard) => shard.markEnd()));
+      return async () => (await Promise.all(checks.map((check) => check()))).every(Boolean);
+    },
     async pause() {
       await source.pause();
       await leave();

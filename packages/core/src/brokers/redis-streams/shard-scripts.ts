@@ -154,6 +154,26 @@ end
 return 1
 `;
 
+/**
+ * Returns the given id, or without one the stream's last, if the group has an unread or unacknowledged entry up to it, and
+ * otherwise an empty string. KEYS: stream. ARGV: group, consumer, id or an empty string.
+ */
+export const UNSETTLED_END = `
+local stream, group, last = KEYS[1], ARGV[1], ARGV[3]
+if last == '' then
+  local entry = redis.call('XREVRANGE', stream, '+', '-', 'COUNT', 1)[1]
+  if not entry then return '' end
+  last = entry[1]
+end
+if redis.call('XPENDING', stream, group, '-', last, 1)[1] then return last end
+for _, fields in ipairs(redis.call('XINFO', 'GROUPS', stream)) do
+  local info = {}
+  for at = 1, #fields, 2 do info[fields[at]] = fields[at + 1] end
+  if info.name == group and redis.call('XRANGE', stream, '(' .. info['last-delivered-id'], last, 'COUNT', 1)[1] then return last end
+end
+return ''
+`;
+
 /** Renews the leases of the entries that this consumer still owns. KEYS: stream. ARGV: group, consumer, ids. */
 export const RENEW = `
 for at = 3, #ARGV do

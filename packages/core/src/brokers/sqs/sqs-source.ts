@@ -19,6 +19,7 @@ export interface SqsSourceParts {
 const WAIT_S = 1;
 /** How long after a stop a failed delete or release is still repeated; less than a worker's default time to stop. */
 const STOPPING_MS = 7_000;
+const COUNTS = ["ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"] as const;
 
 /**
  * Receives a queue's messages. A nacked message stays in the local buffer, invisible to other consumers. Making it
@@ -28,6 +29,8 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   const { use, leaseMs, timeoutMs } = parts;
   const visibleS = Math.ceil(leaseMs / 1_000);
   let isIdle = false;
+  /** Whether the last poll got fewer messages than it asked for. */
+  let isDrained = false;
   let stoppedAtMs = Number.POSITIVE_INFINITY;
   const receipts = new Map<Arrival, string>();
   const groups = new WeakMap<Arrival, string | undefined>();
@@ -98,6 +101,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     isIdle = false;
     const arrivals = (await receiveMessages(use, { ...request, waitS })).map(toArrival);
     isIdle = arrivals.length === 0;
+    isDrained = arrivals.length < request.max;
     // A consumer that has only stopped fetching still has room, and settles what the last poll received.
     if (!signal.aborted || inflow.room() > 0) return arrivals;
     await releaseAll(arrivals);
@@ -145,6 +149,15 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     for (const arrival of arrivals) renewedAtMs.set(arrival, startedMs);
   };
 
+  /** The counts can trail the queue by a minute, so the last poll must agree with them. */
+  const hasNoBacklog = async (): Promise<boolean> => {
+    const request = { QueueUrl: await parts.url(), AttributeNames: [...COUNTS] };
+    const { Attributes = {} } = await use(({ sdk, client }) =>
+      client.send(new sdk.GetQueueAttributesCommand(request), limit()),
+    );
+    return isDrained && COUNTS.every((name) => Number(Attributes[name] ?? 0) === 0);
+  };
+
   const source = createPullSource(inflow, {
     leaseMs,
     pull,
@@ -155,6 +168,7 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   return {
     ...source,
     isReleaseFailure: true, // every receive counts towards a redrive policy's `maxReceiveCount`
+    markEnd: async () => hasNoBacklog,
     pause() {
       stoppedAtMs = Math.min(stoppedAtMs, performance.now());
       return source.pause();

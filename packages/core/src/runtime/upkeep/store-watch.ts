@@ -81,7 +81,7 @@ export function watchStore(
       holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
       load: (...request) => track("load", lanes.load(...request)),
       commit: (commits) => track("commit", lanes.commit(commits)),
-      dueTimers: (shards, limit, after) => track("timers", lanes.dueTimers(shards, limit, after)),
+      dueTimers: (...request) => track("timers", lanes.dueTimers(...request)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
       findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
       findLedger: async (key) => lanes.findLedger?.(key),

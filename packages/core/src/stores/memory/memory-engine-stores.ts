@@ -40,7 +40,7 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
       ...memoryScheduleStore(db),
       runDueSchedules: async () => runDueSchedules(db, worker.project),
     },
-    intake: memoryIntakeStore(db),
+    intake: memoryIntakeStore(db, worker.project),
     upkeep: memoryUpkeepStore(db, worker),
     wakeUps: memoryWakeUps(db, worker.project),
   };

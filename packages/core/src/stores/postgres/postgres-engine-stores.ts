@@ -16,6 +16,7 @@ import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { keepPartitions } from "./shares/topic-partitions.ts";
 import { fromPgPool } from "./sql.ts";
+import { updateHold } from "./timers/timer-holds.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
 import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
@@ -92,6 +93,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     intake: {
       ...postgresIntakeStore(sql),
       keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
+      updateHold: (intake, change) => updateHold(sql, project, intake, change),
     },
     upkeep: postgresUpkeepStore(sql, project),
     wakeUps: postgresWakeUps(

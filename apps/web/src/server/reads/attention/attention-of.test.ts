@@ -9,7 +9,7 @@ const facts: AttentionFacts = {
   status: "active",
   phase: "running",
   timeBudgetMs: null,
-  displayStatus: "active",
+  displayStatus: "overdue",
   startedAt: at(-60),
   resumedAt: null,
   effects: [],
@@ -29,6 +29,10 @@ describe("attentionOf", () => {
       { ...facts, effects: [{ ...call, dueAt: at(-60), leasedUntil: at(10) }] },
     ],
     ["waits for a retry", { ...facts, effects: [{ ...call, dueAt: at(10) }] }],
+    [
+      "has a timer that an intake holds",
+      { ...facts, displayStatus: "active" as const, timers: [{ dueAt: at(-40) }] },
+    ],
     ["has ended", { ...facts, status: "done" }],
     ["is late by no more than the polling interval", { ...facts, timers: [{ dueAt: at(-4) }] }],
   ])("does not flag an instance that %s", (_name, each) => {

@@ -32,6 +32,8 @@ export type Attention =
 export function attentionOf(facts: AttentionFacts, now: Date): Attention | undefined {
   if (facts.status !== "active") return undefined;
   if (facts.displayStatus === "stuck") return { kind: "stuck" };
+  // These rank below `overdue`, so whatever is past its time is held by an intake.
+  if (facts.displayStatus === "active" || facts.displayStatus === "compensating") return undefined;
   const pending = facts.effects.filter(({ status }) => status === "pending");
   const due = [
     ...facts.timers.map(({ dueAt }) => dueAt),

@@ -33,8 +33,8 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
       db.transaction(() => db.claims.put(workerId, { workerId, project, deliveryIds, alone })),
     load: async (instances, receipts) => loadWork(db, instances, receipts),
     commit: async (commits) => commitSteps(db, worker, commits),
-    dueTimers: async (shards, limit, after) =>
-      db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after)),
+    dueTimers: async (shards, limit, after, heldAfter) =>
+      db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, heldAfter)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
     findLedger: async (key) => readLedger(db, key)?.ledger,
@@ -63,10 +63,13 @@ function dueTimers(
   shards: ReadonlySet<number>,
   limit: number,
   after: TimerPlace | undefined,
+  heldAfter: ReadonlyMap<string, number> | undefined,
 ): TimerPage {
   const nowMs = db.nowMs();
   const isDue = (row: TimerRow) =>
-    row.project === project && row.dueAtMs <= nowMs && shards.has(row.shard);
+    row.project === project &&
+    row.dueAtMs <= Math.min(nowMs, heldAfter?.get(row.machineId) ?? nowMs) &&
+    shards.has(row.shard);
   pauseTimeouts(db, db.timers.rows().filter(isDue));
   const due = db.timers.rows().filter(isDue);
   const isUnread = (row: TimerRow) => after === undefined || compareDue(placeOf(row), after) > 0;

@@ -29,9 +29,10 @@ export function insertEvents(
   db: MemoryDatabase,
   events: readonly OutgoingEvent[],
   direction: EventRow["direction"],
+  storedAtMs?: number,
 ): PublishedCounts {
   return db.transaction(() => {
-    const consumers = events.flatMap((event) => insertEvent(db, event, direction));
+    const consumers = events.flatMap((event) => insertEvent(db, event, direction, storedAtMs));
     return { events: events.length, deliveries: consumers.length };
   });
 }

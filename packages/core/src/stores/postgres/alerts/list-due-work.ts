@@ -4,6 +4,7 @@ import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
 import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
 import { ACTIVE_RUN_SQL } from "../schedules/schedule-rows.ts";
 import type { Sql } from "../sql.ts";
+import { dueAfterHoldSql } from "../timers/timer-holds.ts";
 
 const NOW = "statement_timestamp()";
 const DUE_CALL = `${IN_A_PROJECT} AND status = 'pending' AND due_at <= ${NOW}`;
@@ -20,11 +21,13 @@ const BLOCKED_SINCE = `(
 
 /** For each kind, a query for every pending item's project and name, and the time from which it is due. */
 const PENDING: Readonly<Record<DueWork["kind"], string>> = {
-  delivery: "SELECT project, sink, due_at FROM sagascope.delivery WHERE kind <> 'relay'",
+  delivery: `SELECT project, sink, ${dueAfterHoldSql("sink", "due_at")} FROM sagascope.delivery WHERE kind <> 'relay'`,
   // While a destination is down, each attempt postpones `due_at`.
   relay:
     "SELECT project, sink, least(created_at, due_at) FROM sagascope.delivery WHERE kind = 'relay'",
-  timer: `SELECT project, machine_id, due_at FROM sagascope.timer WHERE ${IN_A_PROJECT}`,
+  timer: `
+    SELECT project, machine_id, ${dueAfterHoldSql("machine_id", "due_at")} FROM sagascope.timer
+    WHERE ${IN_A_PROJECT} AND due_at <= ${NOW}`,
   call: `
     SELECT project, machine_id, greatest(due_at, leased_until) FROM sagascope.effect WHERE ${DUE_CALL} AND NOT ${CALL_IS_LIMITED}`,
   "limited-call": `

@@ -3,6 +3,7 @@ import type { DisplayStatus, FilterStatus } from "../../../kernel/display-status
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
+import { dueAfterHoldSql } from "../timers/timer-holds.ts";
 import { heldBecause, MISSING_CHARTS } from "../workers/missing-versions.ts";
 import { descendantsOf, mayBeChild, parentOfRow, withAncestors } from "./family-sql.ts";
 
@@ -63,16 +64,18 @@ const isStuck = (traits: string, work: WorkConditions): string => `
 
 /** Whether an instance has a late timer or call. A call that waits for a service's limit is not late. */
 export const HAS_LATE_WORK = `
-  EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE})
+  EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND t.due_at < ${LATE} AND ${dueAfterHoldSql("t.machine_id", "t.due_at")} < ${LATE})
   OR EXISTS (
     SELECT FROM sagascope.effect e
     WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue IN ('', '${LARGE_QUEUE}') AND e.due_at < ${LATE}
       AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))`;
 
+const BUDGET_END = "coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'";
+
 /** Whether an instance has late work, or has exceeded its time budget, which does not cover compensation. */
 const IS_OVERDUE = `${HAS_LATE_WORK}
-  OR (i.phase = 'running' AND coalesce(i.resumed_at, i.started_at) < ${LATE} - (
-    SELECT v.time_budget_ms FROM sagascope.machine_version v WHERE v.id = i.chart_id) * interval '1 ms')`;
+  OR (i.phase = 'running' AND (
+    SELECT ${dueAfterHoldSql("i.machine_id", BUDGET_END)} FROM sagascope.machine_version v WHERE v.id = i.chart_id) < ${LATE})`;
 
 /**
  * A query for `machine_id`, `subject` and `due_at` of each late timer, late service call and exceeded time budget. It
@@ -84,12 +87,13 @@ const IS_OVERDUE = `${HAS_LATE_WORK}
 export function lateWorkSql(now: string, scope = "true"): string {
   return `
     SELECT machine_id, subject, due_at FROM (
-      SELECT machine_id, subject, due_at FROM sagascope.timer WHERE ${scope}
+      SELECT machine_id, subject, ${dueAfterHoldSql("machine_id", "due_at")} AS due_at FROM sagascope.timer
+      WHERE ${scope} AND due_at < ${now} - ${LATE_MS} * interval '1 ms'
       UNION ALL
       SELECT machine_id, subject, due_at FROM sagascope.effect
       WHERE ${scope} AND status = 'pending' AND queue IN ('', '${LARGE_QUEUE}') AND (leased_until IS NULL OR leased_until < ${now})
       UNION ALL
-      SELECT i.machine_id, i.subject, coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'
+      SELECT i.machine_id, i.subject, ${dueAfterHoldSql("i.machine_id", BUDGET_END)}
       FROM sagascope.machine_version v
       JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
         AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due

@@ -51,8 +51,8 @@ export function postgresLaneStore(
       );
       return { effects, hasDeliveries: projects.includes(committer.project) };
     },
-    dueTimers: (shards, limit, after) =>
-      dueTimers(relaxed, committer, shards, limit, after, timerFloor.current()),
+    dueTimers: (shards, limit, after, heldAfter) =>
+      dueTimers(relaxed, committer, shards, limit, after, timerFloor.current(), heldAfter),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,

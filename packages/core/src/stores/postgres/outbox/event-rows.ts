@@ -46,7 +46,7 @@ export function consumersOf(events: string, columns: string): string {
  * numbering if feeds read their topics (`fed` lists those topics, and may be empty).
  *
  * @param source - the source of the envelopes and their order, aliased as `a`
- * @param scheduledFor - when the stored event `e` became due, if it was scheduled
+ * @param scheduledFor - when the stored event `e` became due, if it was scheduled, or when its intake last caught up
  */
 export function arrivalOf(source: string, scheduledFor = "NULL::timestamptz"): string {
   return `arrived AS (
@@ -92,8 +92,16 @@ export const EVENT_COLUMNS = {
  *
  * @param rest - what follows the table expressions of {@link arrivalOf}
  */
-export function storingEvents(operation: string, rest: string): RowsStatement {
-  return overRows(operation, EVENT_COLUMNS, (rows) => `WITH ${arrivalOf(`${rows} a`)}${rest}`);
+export function storingEvents(
+  operation: string,
+  rest: string,
+  scheduledFor?: string,
+): RowsStatement {
+  return overRows(
+    operation,
+    EVENT_COLUMNS,
+    (rows) => `WITH ${arrivalOf(`${rows} a`, scheduledFor)}${rest}`,
+  );
 }
 
 /**

@@ -18,6 +18,11 @@ const WAKE = `
          CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent,
          ${STATE_RELEASE} AS release`;
 const publish = storingEvents("publish events", `${WAKE} FROM waiting`);
+const publishBackdated = storingEvents(
+  "publish events",
+  `${WAKE} FROM waiting`,
+  "to_timestamp($14::float8 / 1000)",
+);
 const publishStart = storingEvents(
   "publish events",
   `${WAKE}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
@@ -40,6 +45,8 @@ export interface Publication {
    * An instance whose existence the same statement checks. The check does not see the events that the statement writes.
    */
   readonly lookUp?: InstanceKey | undefined;
+  /** See `IntakeStore.receive`. Not with `lookUp`. */
+  readonly storedAtMs?: number | undefined;
 }
 
 /** The result of a {@link Publication}. */
@@ -55,12 +62,15 @@ export async function publishAndWake({
   events,
   rows,
   lookUp,
+  storedAtMs,
 }: Publication): Promise<Published> {
   const notification = receivedEventsNotification(events, direction);
   const { operation, text, values } =
-    lookUp === undefined
-      ? publish(rows, notification)
-      : publishStart(rows, notification, lookUp.machineId, lookUp.subject);
+    lookUp !== undefined
+      ? publishStart(rows, notification, lookUp.machineId, lookUp.subject)
+      : storedAtMs === undefined
+        ? publish(rows, notification)
+        : publishBackdated(rows, notification, storedAtMs);
   const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
   // Convert the count, because the application's connection may have its own type parser for integers.
   const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };

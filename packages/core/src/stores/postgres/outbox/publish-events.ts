@@ -47,13 +47,14 @@ export async function lookUpAndInsert(
   events: readonly OutgoingEvent[],
   direction: Direction,
   lookUp: InstanceKey | undefined,
+  storedAtMs?: number,
 ): Promise<Published> {
   if (events.length === 0) return { events: 0, deliveries: 0 };
   requireDirection(direction);
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // encoded here, so that an oversized envelope fails only its own publisher
-  const publication = { sql, direction, events, rows, lookUp };
-  return sql.notifier === undefined
+  const publication = { sql, direction, events, rows, lookUp, storedAtMs };
+  return sql.notifier === undefined || storedAtMs !== undefined
     ? publishAndWake(publication)
     : publishOnPool(sql.notifier, publication);
 }

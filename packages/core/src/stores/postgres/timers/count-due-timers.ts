@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { dueAfterHoldSql } from "./timer-holds.ts";
 
 /** Maximum number of timers counted for the next hour. */
 const SCAN_MAX = 100_000;
@@ -17,7 +18,7 @@ const COUNT = `
   SELECT floor(extract(epoch FROM t.due_at - n.now) / 60)::int AS minute, count(*)::int AS count, min(t.due_at) AS "firstAt"
   FROM (SELECT clock_timestamp() AS now) n
   CROSS JOIN LATERAL (
-    SELECT due_at FROM sagascope.timer
+    SELECT ${dueAfterHoldSql("machine_id", "due_at")} AS due_at FROM sagascope.timer
     WHERE project = ANY (ARRAY(${PROJECTS})) AND due_at < statement_timestamp() + $1::int * interval '1 minute' LIMIT $2) t
   GROUP BY 1 ORDER BY 1`;
 

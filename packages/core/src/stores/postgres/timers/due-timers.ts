@@ -33,14 +33,14 @@ const FOLLOWS_SKIPPED = `$5::timestamptz IS NOT NULL AND EXISTS (
  * A timer that is locked by a commit that is ending it is skipped, so that this read and that commit do not wait for
  * each other. A full page repeats its last row as the cursor for the next page, whichever worker that row belongs to.
  */
-const DUE_TIMERS = `
+const dueTimersSql = (condition: string): string => `
   WITH ${UNPUBLISHED}, page AS MATERIALIZED (
     SELECT ${TIMER_COLUMNS}, due_at, taken_by, CASE WHEN ${MAY_BE_TIMEOUT} THEN (
       SELECT e.id FROM sagascope.effect e WHERE ${IS_TIMEOUT} AND ${AWAITS_LAUNCH} LIMIT 1) END AS waiting_call
     FROM sagascope.timer t
     WHERE project = $1 AND due_at <= ${NOW} AND shard = ANY ($2::smallint[])
       AND due_at >= coalesce($5::timestamptz, '-infinity')
-      AND (${IN_ORDER}) > ${CURSOR}
+      AND (${IN_ORDER}) > ${CURSOR} ${condition}
     ORDER BY ${IN_ORDER} LIMIT $3
   ), waiting_calls AS MATERIALIZED (
     SELECT ${CALL_COLUMNS} FROM sagascope.effect e
@@ -69,6 +69,11 @@ const DUE_TIMERS = `
      WHERE (SELECT count(*) FROM free) < (SELECT count(*) FROM page) LIMIT 1)
   ) due
   ORDER BY ${IN_ORDER}`;
+
+const DUE_TIMERS = dueTimersSql("");
+const UNHELD_DUE_TIMERS = dueTimersSql(
+  "AND (due_at > to_timestamp(($9::jsonb ->> machine_id)::float8 / 1000)) IS NOT TRUE",
+);
 
 const COUNT_TRY = `
   UPDATE sagascope.timer SET attempts = greatest(0, attempts + $5::int)
@@ -110,6 +115,7 @@ export async function dueTimers(
   limit: number,
   after?: TimerPlace,
   floor = NO_FLOOR,
+  heldAfter?: ReadonlyMap<string, number>,
 ): Promise<TimerPage> {
   const place = [
     after?.dueAt ?? (floor === NO_FLOOR ? null : floor),
@@ -118,7 +124,9 @@ export async function dueTimers(
     after?.ref ?? "",
   ];
   const values = [project, shards, limit, workerId, ...place];
-  const rows = await sql.query<DueRow>("read due timers", DUE_TIMERS, values);
+  if (heldAfter) values.push(JSON.stringify(Object.fromEntries(heldAfter)));
+  const text = heldAfter ? UNHELD_DUE_TIMERS : DUE_TIMERS;
+  const rows = await sql.query<DueRow>("read due timers", text, values);
   const last = rows.find(({ role }) => role === "last");
   return {
     timers: rows.filter(({ role }) => role === "free").map(toTimer),

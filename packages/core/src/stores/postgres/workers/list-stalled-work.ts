@@ -1,6 +1,7 @@
 import type { StalledWork } from "../../../alerts/engine-facts.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import type { Sql } from "../sql.ts";
+import { dueAfterHoldSql } from "../timers/timer-holds.ts";
 import { waitsForDelivery } from "../timers/timer-order.ts";
 import { heldBecause } from "./missing-versions.ts";
 
@@ -29,13 +30,13 @@ const LIST = `
   SELECT i.project, count(DISTINCT due.subject)::int AS subjects,
          extract(epoch FROM statement_timestamp() - min(due.due_at))::int AS "oldestSeconds"
   FROM idle i CROSS JOIN LATERAL (
-    (SELECT DISTINCT ON (d.sink, d.subject) d.sink AS consumer, d.subject, d.due_at
+    (SELECT DISTINCT ON (d.sink, d.subject) d.sink AS consumer, d.subject, ${dueAfterHoldSql("d.sink", "d.due_at")} AS due_at
      FROM (
        SELECT id, sink, subject, due_at FROM sagascope.delivery
        WHERE project = i.project AND shard = ANY (i.shards) ORDER BY shard, id LIMIT $2) d
      ORDER BY d.sink, d.subject, d.id)
     UNION ALL
-    (SELECT * FROM (
+    (SELECT machine_id, subject, ${dueAfterHoldSql("t.machine_id", "t.due_at")} FROM (
        SELECT machine_id, subject, due_at FROM sagascope.timer
        WHERE project = i.project AND shard = ANY (i.shards) AND due_at < ${CUTOFF} LIMIT $2) t
      WHERE NOT ${waitsForDelivery("t")})

@@ -1,0 +1,70 @@
+import type { HoldState } from "../ports/intake-store.ts";
+
+/** The most running time that one update adds, so that the time without workers does not count. */
+const STEP_MAX_MS = 3_000;
+/**
+ * A reader that has been silent for this much running time has died or lost the broker, and no longer delays the others. They
+ * have received its messages by then.
+ */
+const SILENT_MAX_MS = 5_000;
+/** A longer time without an update was an outage of the workers or the database. */
+const OUTAGE_MS = 10_000;
+/** A shorter hold makes no work look late. An excuse also lasts this long, which covers the time to the next update. */
+const EXCUSE_MS = 3_000;
+/** How long released timers stay excused by a further hold. After that, a slow intake must not hide those that do not fire. */
+const RELEASED_MS = 60_000;
+
+/** What one worker knows. */
+export interface HoldReport {
+  readonly reader: string;
+  readonly machines: readonly string[];
+  readonly holdMs: number;
+  /** The time up to which it has found every message stored; undefined if it cannot reach the broker. */
+  readonly caughtUpMs: number | undefined;
+  /** Set if it stops and holds no message. */
+  readonly isLeaving?: boolean;
+}
+
+/**
+ * Add a worker's report to an intake's hold. The intake has caught up only as far as its slowest reader, because RabbitMQ
+ * does not count the messages that another consumer holds.
+ */
+export function planHold(
+  stored: HoldState | undefined,
+  report: HoldReport,
+  nowMs: number,
+): HoldState {
+  const before = stored ?? { caughtUpMs: 0, waitedMs: 0, updatedMs: nowMs, readers: {} };
+  const stepMs = Math.max(0, Math.min(nowMs - before.updatedMs, STEP_MAX_MS));
+  const isReplaced = report.caughtUpMs !== undefined || report.isLeaving;
+  const readers = Object.entries(before.readers)
+    .map(([id, one]) => [id, { ...one, silentMs: one.silentMs + stepMs }] as const)
+    .filter(
+      ([id, { silentMs }]) => !(isReplaced && id === report.reader) && silentMs < SILENT_MAX_MS,
+    );
+  if (report.caughtUpMs !== undefined && !report.isLeaving)
+    readers.push([report.reader, { caughtUpMs: report.caughtUpMs, silentMs: 0 }]);
+  const slowestMs = readers.length > 0 ? Math.min(...readers.map(([, one]) => one.caughtUpMs)) : 0;
+  const caughtUpMs = Math.min(nowMs, Math.max(before.caughtUpMs, slowestMs));
+  // Only a hold that had ended starts again after an outage. Otherwise workers that keep crashing would never end it.
+  const startsAgain = nowMs - before.updatedMs > OUTAGE_MS && before.waitedMs >= report.holdMs;
+  const waitedMs = startsAgain ? 0 : Math.min(before.waitedMs + stepMs, nowMs - caughtUpMs);
+  const isLong = waitedMs < report.holdMs && nowMs - caughtUpMs > EXCUSE_MS;
+  return {
+    ...{ machines: report.machines, caughtUpMs, waitedMs, updatedMs: nowMs },
+    readers: Object.fromEntries(readers),
+    excused: excuse(stored?.excused, caughtUpMs, isLong, nowMs),
+  };
+}
+
+function excuse(
+  before: HoldState["excused"],
+  caughtUpMs: number,
+  isLong: boolean,
+  nowMs: number,
+): HoldState["excused"] {
+  const last = before && caughtUpMs > before.fromMs ? { releasedMs: nowMs, ...before } : before;
+  if (!isLong) return last;
+  const continues = last !== undefined && nowMs - (last.releasedMs ?? nowMs) < RELEASED_MS;
+  return { ...(continues ? last : { fromMs: caughtUpMs }), untilMs: nowMs + EXCUSE_MS };
+}
