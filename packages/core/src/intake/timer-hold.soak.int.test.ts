@@ -146,9 +146,9 @@ describe.each(brokers)("holdTimersMs on $name", ({ name, isMissing, open }) => {
       const holdMs = 10_000;
       const { pool, startWorkers, awaitCount, timedOut } = await afterOutage(context, server);
       await pool.query(LONGER_OUTAGE);
-      server.refuse(true);
+      server.refuse?.(true);
       server.cut();
-      context.onTestFinished(() => server.refuse(false));
+      context.onTestFinished(() => server.refuse?.(false));
       await startWorkers(holdMs);
       const startedMs = performance.now();
       await publish(pool, "in", "noted", "silent"); // waits behind its instance's timer

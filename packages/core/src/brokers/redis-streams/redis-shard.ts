@@ -36,6 +36,7 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   const bodyFields = parts.field === undefined ? ["event", "ce"] : [parts.field];
   const held = new Set<string>();
   let checkAtMs = 0;
+  let position = "0-0";
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
 
@@ -96,9 +97,15 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
       const ids = `,${[...held].join(",")},`;
       const checks = performance.now() >= checkAtMs;
       const limits = [String(leaseMs), String(max), ids, String(bytes)];
-      const answer = await run(TAKE, ...limits, checks ? "1" : "0");
+      const answer = await run(TAKE, ...limits, checks ? "" : position);
       if (checks) checkAtMs = performance.now() + IDLE_CHECK_MS;
-      const [entries, lost, where] = answer as readonly [readonly unknown[], number, Buffer];
+      const [entries, lost, where, at] = answer as readonly [
+        readonly unknown[],
+        number,
+        Buffer,
+        Buffer?,
+      ];
+      position = at?.toString() ?? position;
       if (Number(lost) > 0)
         parts.onExpired?.({ messages: Number(lost), where: `stream ${key}, entries ${where}` });
       return entries.map(toArrival);

@@ -51,8 +51,9 @@ end`;
  * entries that it does not hold because the reply was lost.
  *
  * KEYS: stream. ARGV: group, consumer, lease in ms, maximum count, the ids this consumer holds as one string with
- * commas around each, the size in bytes at which to stop, 1 to look for removed entries even if there is no new one.
- * Returns the entries as {id, earlier deliveries, fields}, the number of entries that were removed unread, and where.
+ * commas around each, the size in bytes at which to stop, the group's position as last returned. Removed entries are looked
+ * for only if there is an entry after that position, or if it is empty. Returns the entries as {id, earlier deliveries,
+ * fields}, the number of entries that were removed unread, where they were, and the group's position if it was read.
  */
 export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
@@ -86,7 +87,8 @@ for _, entry in ipairs(pending) do
   end
 end
 if #pending == pendingMax then return {taken, lost, where} end
-local before, claimedCount = findGroup(), #taken
+local isAudit, claimedCount = ARGV[7] == '', #taken
+local before = (isAudit or redis.pcall('XRANGE', stream, '(' .. ARGV[7], '+', 'COUNT', 1)[1]) and findGroup()
 while #taken < room and bytesLeft > 0 do
   -- A read counts as a delivery, so it cannot be undone. Ask for the entries that fit at any size, or a few at the mean size.
   local likely = math.min(#taken, ${ASSUMED_SMALL_MAX}, bytesLeft * #taken / math.max(1, ARGV[6] - bytesLeft))
@@ -96,12 +98,14 @@ while #taken < room and bytesLeft > 0 do
   for _, entry in ipairs(entries) do take(entry[1], 0, entry[2]) end
   if #entries < count then break end
 end
+if not before then return {taken, lost, where} end
 local fresh = #taken - claimedCount
-if before and (fresh > 0 or ARGV[7] == '1') then
-  local removed = countRemoved(before, fresh, fresh > 0 and taken[#taken][1])
+local lastId = fresh > 0 and taken[#taken][1]
+if lastId or isAudit then
+  local removed = countRemoved(before, fresh, lastId)
   if removed > 0 then lost, where = lost + removed, 'after ' .. before['last-delivered-id'] end
 end
-return {taken, lost, where}
+return {taken, lost, where, lastId or before['last-delivered-id']}
 `;
 
 /**
