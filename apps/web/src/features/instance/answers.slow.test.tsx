@@ -32,7 +32,7 @@ describe("answersOf, the instance page's summary,", () => {
     expect(blocker).toMatch(/^reserveStock, attempt 1, running 20 s \|/);
   });
 
-  it.each(["PAID", null])("does not name the last event's type if it is %s", (causeType) => {
+  it.each(["PAID", undefined])("does not name the last event's type if it is %s", (causeType) => {
     const [, why] = read(makeMoment({}, [makeStep(1, { event: "PAID", causeType })]));
     expect(why).toMatch(/^PAID \| received \d/);
   });
