@@ -148,7 +148,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
           </div>
         </div>
         {hasEffects && hasHeadings && (
-          <div className="flex-1 border-t border-line bg-surface px-3.5 py-2 narrow:pl-10">
+          <div className="flex-1 border-t border-line bg-surface px-3.5 py-1.5 narrow:pl-10">
             <Heading>What is still in effect</Heading>
             <InEffectList {...diagnosis} />
           </div>
