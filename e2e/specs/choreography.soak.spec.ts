@@ -31,7 +31,8 @@ test.describe("the choreography map", () => {
     await expect(choreography.selected("payment")).toBeVisible();
     await expect(placed).toHaveAttribute("data-pointed", "false");
     await expect(placed).toHaveClass(/a-taken/);
-    await expect(choreography.place("machine", "order")).toBeInViewport({ ratio: 1 });
+    // The ratio of a scaled element is rounded, so a whole one can have 0.99999994.
+    await expect(choreography.place("machine", "order")).toBeInViewport({ ratio: 0.9999 });
     expect(await choreography.layout()).toEqual(layout);
 
     await shell.place("Choreography").click();

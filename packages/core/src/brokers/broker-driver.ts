@@ -147,7 +147,7 @@ export interface BrokerSource {
   depth?(): Promise<number>;
   /**
    * Note the topic's current end. Its check passes once the group has acknowledged every earlier message, or, if the broker
-   * cannot tell that, once it has delivered them. It also passes while newer ones keep arriving. If absent, `isEmpty` is asked.
+   * cannot report that, once it has delivered them. It also passes while newer ones keep arriving. If absent, `isEmpty` is asked.
    */
   markEnd?(): Promise<EndCheck>;
   /** Whether the broker currently has no more messages to deliver. */

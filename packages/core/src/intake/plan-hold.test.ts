@@ -42,12 +42,12 @@ it("waits for the slowest worker, but only briefly for one that cannot reach the
 it("does not count an outage towards the bound", () => {
   const { run, pass, caughtUpMs } = caughtUpIntake();
   pass(HOUR_MS);
-  expect(run(1, { c: behind })).toMatchObject({ caughtUpMs, waitedMs: 3_000 });
+  expect(run(1, { c: behind })).toMatchObject({ caughtUpMs, waitedMs: 200 });
 });
 
 it("reaches the bound although the workers keep crashing", () => {
   const { run, pass } = caughtUpIntake();
-  const waits = ["c", "d", "e", "f"].map((reader) => {
+  const waits = [..."cdefghijkl"].map((reader) => {
     pass(60_000);
     return run(3, { [reader]: failing }).waitedMs;
   });

@@ -1,7 +1,9 @@
 import type { HoldState } from "../ports/intake-store.ts";
 
-/** The most running time that one update adds, so that the time without workers does not count. */
+/** The most running time that one update adds. */
 const STEP_MAX_MS = 3_000;
+/** What the first update after an outage adds. It is not zero, so that workers which keep crashing reach the bound. */
+const RESTART_MS = 200;
 /**
  * A reader that has been silent for this much running time has died or lost the broker, and no longer delays the others. They
  * have received its messages by then.
@@ -35,10 +37,12 @@ export function planHold(
   nowMs: number,
 ): HoldState {
   const before = stored ?? { caughtUpMs: 0, waitedMs: 0, updatedMs: nowMs, readers: {} };
-  const stepMs = Math.max(0, Math.min(nowMs - before.updatedMs, STEP_MAX_MS));
+  const isAfterOutage = nowMs - before.updatedMs > OUTAGE_MS;
+  const passedMs = Math.max(0, Math.min(nowMs - before.updatedMs, STEP_MAX_MS));
+  const stepMs = isAfterOutage ? RESTART_MS : passedMs;
   const isReplaced = report.caughtUpMs !== undefined || report.isLeaving;
   const readers = Object.entries(before.readers)
-    .map(([id, one]) => [id, { ...one, silentMs: one.silentMs + stepMs }] as const)
+    .map(([id, one]) => [id, { ...one, silentMs: one.silentMs + passedMs }] as const)
     .filter(
       ([id, { silentMs }]) => !(isReplaced && id === report.reader) && silentMs < SILENT_MAX_MS,
     );
@@ -47,7 +51,7 @@ export function planHold(
   const slowestMs = readers.length > 0 ? Math.min(...readers.map(([, one]) => one.caughtUpMs)) : 0;
   const caughtUpMs = Math.min(nowMs, Math.max(before.caughtUpMs, slowestMs));
   // Only a hold that had ended starts again after an outage. Otherwise workers that keep crashing would never end it.
-  const startsAgain = nowMs - before.updatedMs > OUTAGE_MS && before.waitedMs >= report.holdMs;
+  const startsAgain = isAfterOutage && before.waitedMs >= report.holdMs;
   const waitedMs = startsAgain ? 0 : Math.min(before.waitedMs + stepMs, nowMs - caughtUpMs);
   const isLong = waitedMs < report.holdMs && nowMs - caughtUpMs > EXCUSE_MS;
   return {

@@ -60,7 +60,10 @@ export function createTimerHold(options: TimerHoldOptions): TimerHold {
     );
     const about = { intake: name, holdTimersMs: holdMs };
     if (isOver(state) && !isOver(known?.state))
-      logger.warn("timers no longer wait for an intake's backlog", { ...about, ...failure });
+      logger.warn("holdTimersMs was exceeded, so timers no longer wait for an intake's backlog", {
+        ...about,
+        ...failure,
+      });
     else if (!isOver(state) && isOver(known?.state))
       logger.info("timers wait for an intake's backlog again", about);
     known = { state, atMs: performance.now() };

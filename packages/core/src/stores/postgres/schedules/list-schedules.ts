@@ -51,11 +51,9 @@ type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & {
 /** The schedules that the projects declare. */
 export async function listSchedules(sql: Sql): Promise<readonly ScheduleView[]> {
   const rows = await sql.query<Row>("list schedules", LIST, [await readChartTraits(sql)]);
-  return rows.map(
-    ({ definition: { input: _input, replaced: _replaced, ...schedule }, ...row }) => ({
-      ...schedule,
-      ...row,
-      nextLocal: localTime(row.nextAt.getTime(), schedule.timeZone),
-    }),
-  );
+  return rows.map(({ definition: { input: _input, replaced, ...schedule }, ...row }) => {
+    const nextAtMs = row.nextAt.getTime();
+    const { timeZone } = replaced?.find(({ untilMs }) => nextAtMs <= untilMs) ?? schedule;
+    return { ...schedule, ...row, nextLocal: localTime(nextAtMs, timeZone) };
+  });
 }
