@@ -62,12 +62,12 @@ export async function checkDatabaseState(
       ...found,
       ...(await checkStorage(pool)),
       ...(await checkGrowth(fromPg(pool))),
+      ...(await checkEngine(fromPg(pool))),
       ...(await checkPeople(pool)),
       ...(await checkReleases(fromPg(pool))),
       ...(await checkOldestRelease(fromPg(pool))),
       ...(await checkNotifications(fromPg(pool))),
       await checkIncidentAlerts(fromPg(pool)),
-      ...(await checkEngine(fromPg(pool))),
       ...(ring === undefined ? [] : await checkSealed(pool, ring)),
     ];
   } catch (error) {
