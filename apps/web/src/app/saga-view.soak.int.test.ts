@@ -82,7 +82,7 @@ const EXPECTED = {
   ],
   exhausted: [
     "done applied, done read-only, skipped, done applied, failed pending",
-    "claim is running: mail failed (down), and attempt 1 was the last, so the step fails soon.",
+    "claim is waiting: mail failed (down), and attempt 1 was the last, so the step fails soon.",
   ],
   branch: [
     "done undone, failed read-only, notRun, notRun, notRun",
