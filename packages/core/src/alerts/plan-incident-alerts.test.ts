@@ -65,7 +65,7 @@ it("notifies once, pages again when the severity rises, and notifies at the end"
     "page order › charge: 1 unknown outcome, 90 paused: 503",
   ]);
   for (const minute of [100, 200]) expect(at(minute, row("503", { paused: 90 }))).toEqual([]);
-  expect([at(201), at(202)]).toEqual([[], ["ended order › charge"]]);
+  expect([at(201), at(202)]).toEqual([[], ["ended order/charge 503"]]);
 });
 
 it("has one alert for a place, with its causes in the text, however they change", () => {
@@ -207,7 +207,7 @@ it("keeps the alert of a flapping provider open until it has been well for 15 mi
     at(minute + 9),
   ]);
   expect(sent.flat()).toEqual(["order › charge: 4 retrying, with no success in 5 minutes: 503"]);
-  expect(at(47)).toEqual(["ended order › charge"]);
+  expect(at(47)).toEqual(["ended order/charge 503"]);
 });
 
 it("continues the alerts that 0.8.0 opened for each cause, and ends them together", () => {
@@ -258,7 +258,7 @@ it.each([1, 60])(
     expect(at(0, row("503", { unknown_outcome: 2, compensated: 30 }))).toHaveLength(1);
     expect([0, 1, 2, 3, 30].map((later) => at(minute + later, left))).toEqual([
       [],
-      ["ended order › charge"],
+      ["ended order/charge 503"],
       ["order › charge: 40 sagas compensated: 503"],
       [],
       [],

@@ -70,8 +70,15 @@ function coverOf(alert: OpenAlert): Cover {
   return { alert, known, peak: peakOf(known.rows), places: [] };
 }
 
-function standsFor({ alert, known }: Cover, { name }: Place): boolean {
-  return alert.subject === name || known.rows.some(({ place }) => place === name);
+function standsFor({ alert, known }: Cover, { name, rows }: Place): boolean {
+  return (
+    known.rows.some(({ place }) => place === name) || rows.map(subjectOf).includes(alert.subject)
+  );
+}
+
+/** An alert's subject names the row that opened it. */
+function subjectOf({ facts }: IncidentReading): string {
+  return `${facts.saga}/${facts.id}`;
 }
 
 /** Open alerts for new places, or add them to the outage's shared alert. A missing worker is not part of an outage. */
@@ -86,10 +93,12 @@ function raise(
     if (first === undefined) return [];
     const announced = { ...announce(group, [], nowMs), pagedAtMs: nowMs, isShared };
     const content = { ...describePlaces(first, group), announced };
-    return [{ kind: "raise", rule: servedBy(rule, group), subject: first.name, ...content }];
+    return [
+      { kind: "raise", rule: servedBy(rule, group), subject: subjectOf(first.lead), ...content },
+    ];
   };
   const recent = covers.filter(
-    ({ alert, known }) => nowMs - known.atMs < OUTAGE_MS && alert.subject !== WORKERS_PLACE,
+    ({ known }) => nowMs - known.atMs < OUTAGE_MS && known.rows[0]?.place !== WORKERS_PLACE,
   );
   const free = OWN_ALERTS_MAX - recent.filter(({ known }) => !known.isShared).length;
   const capped = fresh.filter(({ name }) => name !== WORKERS_PLACE);

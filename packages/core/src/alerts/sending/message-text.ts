@@ -13,8 +13,7 @@ export function incidentFields({ kind, incident }: AlertMessage): Readonly<Recor
   if (incident === undefined) return {};
   const { saga, parents, step, isCompensation, cause, impact, action } = incident;
   const fields = {
-    [step === "" ? "Component" : "Saga"]:
-      parents.length === 0 ? saga : `${saga}, a child of ${parents.join(", ")}`,
+    Saga: parents.length === 0 ? saga : `${saga}, a child of ${parents.join(", ")}`,
     Step: isCompensation && step !== "" ? `undo ${step}` : step,
     Cause: cause,
     Affected: impact,

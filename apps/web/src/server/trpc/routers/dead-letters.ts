@@ -68,6 +68,12 @@ const listInput = z.object({
   limit: z.int().min(1).max(PAGE_MAX).default(50),
 });
 
+const sendInput = commandInput.extend({
+  dryRun: z.boolean().default(true),
+  reason: optionalReason,
+  force: z.boolean().default(false),
+});
+
 export const deadLettersRouter = router({
   list: readProcedure()
     .input(listInput)
@@ -132,13 +138,7 @@ export const deadLettersRouter = router({
    * console would ignore the option.
    */
   replayOriginal: protectedProcedure("replay")
-    .input(
-      commandInput.extend({
-        dryRun: z.boolean().default(true),
-        reason: optionalReason,
-        force: z.boolean().default(false),
-      }),
-    )
+    .input(sendInput)
     .mutation(({ ctx, input: { id: letterId, ...request } }) =>
       runLetterCommand(ctx, ctx.actor, { kind: "replay", original: true, letterId, ...request }),
     ),
@@ -159,13 +159,7 @@ export const deadLettersRouter = router({
 
   /** Return an imported message to the queue it came from. A dry run by default. */
   putBack: protectedProcedure("replay")
-    .input(
-      commandInput.extend({
-        dryRun: z.boolean().default(true),
-        reason: optionalReason,
-        force: z.boolean().default(false),
-      }),
-    )
+    .input(sendInput)
     .mutation(({ ctx, input: { id: letterId, ...request } }) =>
       runLetterCommand(ctx, ctx.actor, { kind: "put-back", letterId, ...request }),
     ),
