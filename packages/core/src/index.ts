@@ -397,6 +397,7 @@ export type {
 } from "./runtime/single-runs/run-result.ts";
 export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-types.ts";
 export { fromSaga } from "./sagas/child-saga.ts";
+export { defineSaga } from "./sagas/define-saga.ts";
 export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";
 export { recommendedOptions } from "./sagas/recommended-options.ts";
 export type { RequestOptions } from "./sagas/request-types.ts";

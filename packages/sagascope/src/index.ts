@@ -55,6 +55,7 @@ export { fromXState } from "../../core/src/projects/from-xstate.ts";
 export type { XStateTypes } from "../../core/src/projects/machine-types.ts";
 export type { SagaOptions } from "../../core/src/sagas/builder-types.ts";
 export { fromSaga } from "../../core/src/sagas/child-saga.ts";
+export { defineSaga } from "../../core/src/sagas/define-saga.ts";
 export type { ForEachOptions, ItemCall } from "../../core/src/sagas/for-each.ts";
 export { recommendedOptions } from "../../core/src/sagas/recommended-options.ts";
 export type { RequestOptions } from "../../core/src/sagas/request-types.ts";

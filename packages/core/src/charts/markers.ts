@@ -27,6 +27,8 @@ export interface MarkedState {
   readonly id: string;
   /** The type of the event published on entry; undefined if the state is not tagged `publish`. */
   readonly publishes: string | undefined;
+  /** See `publishedResultsOf`. */
+  readonly results?: readonly string[] | undefined;
 }
 
 const MARK = Symbol("sagascope.mark");

@@ -1,9 +1,26 @@
-import type { JsonValue } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { type ChartProblems, joinPath } from "./chart-problems.ts";
 import { isRecord } from "./parse-values.ts";
 
 /** Entering a state with this tag publishes an event with the whole context. */
 export const PUBLISH_TAG = "publish";
+
+/** The fields of a saga's context that its end event carries, besides the results that it names. */
+export const END_EVENT_FIELDS = [
+  "input",
+  "compensated",
+  "skipped",
+  "error",
+  "cancellation",
+] as const;
+
+/** The steps whose results a saga's final state publishes; undefined if a state publishes the whole context. */
+export function publishedResultsOf(
+  state: { readonly meta?: JsonObject } | undefined,
+): readonly string[] | undefined {
+  const names = state?.meta?.publishResults;
+  return Array.isArray(names) ? names.map(String) : undefined;
+}
 
 /** A transition's parsed `meta.publish`, before `true` is resolved to an event type. */
 export type PublishDeclaration =

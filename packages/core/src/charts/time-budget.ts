@@ -6,6 +6,8 @@ import type { RepeatedWait } from "./logic.ts";
 export interface TimeLimits {
   /** The maximum number of repetitions and the total duration of each named delay. */
   readonly waits: Readonly<Record<string, RepeatedWait>>;
+  /** By the path of a transient state that closes a loop: how often the states of that loop may run. */
+  readonly loops?: ReadonlyMap<string, Pick<RepeatedWait, "timesMax">>;
   /** The maximum duration of a call, including retries and backoff; undefined if unknown. */
   callMs(invoke: GraphInvoke): number | undefined;
 }
@@ -21,11 +23,11 @@ const DELAY_PREFIX = "after.";
  * The maximum time until an instance finishes or starts compensating: the sum, over all non-transient states, of the
  * time that timers, calls and step retries allow. The initial idle state and compensation have no timeout, so they are
  * excluded. Returns undefined if there is no bound: another state waits for an event without a timer, a delay is
- * computed, or the chart has a cycle other than a bounded retry.
+ * computed, or the chart has a cycle other than a bounded retry or loop.
  */
 export function timeBudgetMs(graph: ChartGraph, limits: TimeLimits): number | undefined {
   const chart = walkable(graph);
-  const retries = retriesOf(chart, limits);
+  const retries = new Map([...retriesOf(chart, limits), ...(limits.loops ?? [])]);
   if (hasCycle(chart, new Set(retries.keys()))) return undefined;
   const stableStates = chart.states.filter(
     (state) => !isIdle(chart, state) && isStable(chart, state),
@@ -107,7 +109,7 @@ function hasCycle(chart: WalkableChart, retries: ReadonlySet<string>): boolean {
 function visitsMax(
   chart: WalkableChart,
   { path }: GraphState,
-  retries: ReadonlyMap<string, RepeatedWait>,
+  retries: ReadonlyMap<string, Pick<RepeatedWait, "timesMax">>,
 ): number {
   return [...retries].reduce((visits, [retry, { timesMax }]) => {
     const again = retry !== path && reaches(chart, retry, path) && reaches(chart, path, retry);

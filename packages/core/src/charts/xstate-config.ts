@@ -4,7 +4,7 @@ import type { Chart, ChartGuard, ChartTransition } from "./chart.ts";
 import { graphTransition, transitionEventType } from "./graph.ts";
 import type { MachineLogic } from "./logic.ts";
 import { createMarker, type MarkedState, takenTransition } from "./markers.ts";
-import { PUBLISH_TAG } from "./publish-declaration.ts";
+import { PUBLISH_TAG, publishedResultsOf } from "./publish-declaration.ts";
 import { findTarget, type IndexedState, type StateIndex } from "./state-index.ts";
 import { type TransitionGroup, transitionGroupsOf } from "./state-transitions.ts";
 
@@ -57,6 +57,7 @@ function stateConfig(
     publishes: state.tags?.includes(PUBLISH_TAG)
       ? transitionEventType(chart.id, indexed.path)
       : undefined,
+    results: publishedResultsOf(state),
   };
   const children = indexed.children.map((child) => [
     child.keys.at(-1),

@@ -15,9 +15,7 @@ import type { StepOutcome } from "./client.ts";
 import type { AcceptedCall, InstanceReading } from "./client-store.ts";
 import { isSaga, stateOf } from "./instance-outcome.ts";
 
-type Context = SagaContext<unknown, Readonly<Record<string, unknown>>> & {
-  readonly failures?: Readonly<Record<string, SagaFailure>>;
-};
+type Context = SagaContext<unknown, Readonly<Record<string, unknown>>>;
 
 type Position = Pick<InstanceRecord, "snapshot" | "states">;
 

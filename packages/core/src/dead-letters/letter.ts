@@ -65,6 +65,8 @@ export interface ErrorRecord {
   readonly refusal?: "definite" | "inconclusive";
   /** Set if a lookup found the call's key refused. That also settles every earlier attempt with the key. */
   readonly found?: "refused";
+  /** For the last error of a step with `continueOn` or `rounds`: whether its key's history proves a refusal. */
+  readonly isKeyRefused?: boolean;
   /** Set if the attempt ran on code with a lookup, and so sent the reference that the lookup searches for. */
   readonly hasLookup?: true;
   /** The delay that the service asked for before its next attempt. */

@@ -8,6 +8,7 @@ import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
+import { ownerOfCall } from "../ledger/entries/ledger-of.ts";
 import { UnstorableResultError } from "../planner/errors.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -17,6 +18,7 @@ import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
 import { callLabel } from "../sagas/call-labels.ts";
 import { stepOfCompensation } from "../sagas/saga-names.ts";
+import { roundOf, type SagaRound } from "../sagas/saga-round.ts";
 import { findLimit } from "./call-admission.ts";
 import type { CallControl } from "./call-control.ts";
 import type { CallLog } from "./call-log.ts";
@@ -161,6 +163,22 @@ function resultToUndo(
   };
 }
 
+/** For a call that belongs to a step with `rounds`: its round, and the data of the event that began it. */
+function roundOfCall(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+): Pick<SagaRound, "round" | "received"> | undefined {
+  const lookup = versionOf(machines, effect);
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  if (saga === undefined) return undefined;
+  const { ref, call } = effect;
+  const step = saga.calls.get(ownerOfCall(saga, call.asks ?? { ref }).step);
+  const name = step?.rounds === undefined ? step?.betweenRoundsOf : step.name;
+  if (name === undefined) return undefined;
+  const { round, received } = roundOf(call.context, name);
+  return { round, received };
+}
+
 function toCall(
   { machines, firstSentAtMs, saveProgress: save }: CallDependencies,
   effect: EffectRecord,
@@ -178,6 +196,7 @@ function toCall(
     attempt,
     ...argumentsOf(call),
     ...resultToUndo(machines, effect),
+    ...roundOfCall(machines, effect),
     [SAVE_PROGRESS]: save,
   });
 }

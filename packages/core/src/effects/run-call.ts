@@ -21,6 +21,7 @@ import {
 import { WORKER_DIED } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { hasOneCall } from "../sagas/step-facts.ts";
 import type { CallControl } from "./call-control.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService, errorOf, spanOf } from "./call-service.ts";
@@ -315,7 +316,7 @@ export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): E
   const declared = definition.services?.[src];
   const retry = definition.logic.retries?.[src];
   const timeoutMs = definition.logic.timeouts?.[src];
-  const own = step?.kind === "call" && step.canPause && definition.logic.steps?.[step.name];
+  const own = step?.kind === "call" && hasOneCall(step) && definition.logic.steps?.[step.name];
   const policy = effectPolicyOf(
     { declared, retry, timeoutMs, ...own },
     answered && !step?.isAfterPivot,

@@ -51,6 +51,8 @@ export interface ErrorFacts {
   readonly retryAfterMs?: number;
   /** Whether the call was stopped because another step of its `parallel` group had failed. */
   readonly isStopped?: boolean;
+  /** Whether the call's key is proven to have had no effect. */
+  readonly isKeyRefused?: boolean | undefined;
   readonly child?: { readonly failure?: ChildFailure } | undefined;
 }
 
@@ -80,6 +82,7 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
     ...(nonRetryable ? { nonRetryable } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
     ...(error.isStopped && { isStopped: true }),
+    ...(error.isKeyRefused && { isKeyRefused: true }),
     ...(child?.failure && { child: child.failure }),
   };
   return { type: `xstate.error.actor.${ref}`, error: facts, actorId: ref };

@@ -1,5 +1,6 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { GraphPublication } from "../charts/graph.ts";
+import { END_EVENT_FIELDS } from "../charts/publish-declaration.ts";
 import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
@@ -66,12 +67,20 @@ export function announce(
 ): Publication[] {
   return [
     ...transitions.map((publication) => transitionPublication(publication, context)),
-    ...states.map(({ publishes, path }) => ({
+    ...states.map(({ publishes, path, results }) => ({
       type: publishes ?? path,
-      data: internals.redact(json()),
+      data: internals.redact(results ? endEventData(context, results) : json()),
       source: "state" as const,
     })),
   ];
+}
+
+/** The other results are left out before anything is copied or masked, because they may be large. */
+function endEventData(context: object, names: readonly string[]): JsonObject {
+  const pick = (from: object, keys: readonly string[]): object =>
+    Object.fromEntries(Object.entries(from).filter(([key]) => keys.includes(key)));
+  const results = pick((context as { readonly results?: object }).results ?? {}, names);
+  return toJsonValue({ results, ...pick(context, END_EVENT_FIELDS) }) as JsonObject;
 }
 
 function transitionPublication(

@@ -4,10 +4,13 @@ import { isCancelling } from "../instances/cancel-saga.ts";
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { isKeyRefused } from "../ledger/entries/call-attempts.ts";
 import type { EndedGroup } from "../ledger/kept-keys.ts";
 import { leavesEffects } from "../ports/child-calls.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { type EventWrite, type Settlement, settleOnly } from "../ports/step-commit.ts";
+import type { CallStep } from "../sagas/saga-model.ts";
+import { maySurviveFailure } from "../sagas/step-facts.ts";
 import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
 import { concluded, concludedAudit, doneSettlements, resolved } from "./conclude-call.ts";
 import { deadLetterCallPlan } from "./dead-letter-call.ts";
@@ -19,6 +22,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { pausesSaga, wasPaused } from "./saga/pause-saga.ts";
 import { compensatedByReplay, withoutCompensated } from "./saga/saga-events.ts";
 import { isStoppedBySibling } from "./saga/stop-steps.ts";
+import { survivesFailure } from "./saga/survive-failure.ts";
 import { leavesNoDoubt, unconfirmedOf } from "./saga/unknown-outcome-letter.ts";
 import { type EffectResultWork, quotableDataOf } from "./work/effect-result-work.ts";
 import { correlationIdOf } from "./work-correlation.ts";
@@ -82,21 +86,30 @@ function failedPlan(
   error: unknown,
 ): Plan {
   const { effect } = work;
+  const declared = runtime.saga?.calls.get(effect.ref);
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
-  if (work.mustGiveUp || isUnstorable(error))
+  if (work.mustGiveUp || (isUnstorable(error) && declared?.continueOn !== "any-error"))
     return deadLetterCallPlan(env, work, runtime, instance, error);
-  if (!handlesError(runtime, effect)) {
-    const reason = runtime.saga?.calls.get(effect.ref)?.isAfterPivot && "paused";
-    return deadLetterCallPlan(env, work, runtime, instance, error, reason);
-  }
-  const errors = [...effect.errors, effectError(env, effect, error, quotableDataOf(work))];
-  const { name, message, code, retryAfterMs, child } = errors[errors.length - 1] as ErrorRecord;
+  const record = lastErrorOf(env, work, declared, error);
+  const { name, message, code, retryAfterMs, child, isKeyRefused } = record;
+  const goesOn = declared && survivesFailure(runtime, declared, instance, { error, isKeyRefused });
+  if (!goesOn && (declared?.isAfterPivot || !handlesError(runtime, effect)))
+    return deadLetterCallPlan(
+      env,
+      work,
+      runtime,
+      instance,
+      error,
+      declared?.isAfterPivot && "paused",
+    );
+  const errors = [...effect.errors, record];
   const failed = serviceFailed(effect.ref, {
     name,
     message,
     code,
     retryAfterMs,
     child,
+    isKeyRefused,
     ...(endsAttempts(error) ? { nonRetryable: true } : {}),
     isStopped: isStoppedBySibling(runtime, instance, effect.ref),
   });
@@ -106,16 +119,16 @@ function failedPlan(
     const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
     const scrub = (text: string) => env.capture.scrub(text, effect.machineId, quotableDataOf(work));
     const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
-    if (pausesSaga(runtime, { ...effect, errors }, instance, step, error))
+    if (!goesOn && pausesSaga(runtime, { ...effect, errors }, instance, step, error))
       return deadLetterCallPlan(env, work, runtime, instance, error, "paused");
     const cause = { ...causeOf(effect, instance, `error.platform.${effect.ref}`), errors };
     const unconfirmed = unconfirmedOf(effect, errors);
     const isPaused = wasPaused(runtime, effect);
-    // The cancellation was waiting for this step to end, so a failure without an effect is what the operator wanted.
+    // The saga was only waiting for this step to end, so a failure without an effect is what the operator wanted.
     const isWanted =
       isPaused &&
-      leavesNoDoubt(runtime.saga?.calls.get(effect.ref), unconfirmed) &&
-      isCancelling(runtime.compiled, instance.snapshot);
+      leavesNoDoubt(declared, unconfirmed) &&
+      (goesOn || isCancelling(runtime.compiled, instance.snapshot));
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
       ...(isPaused ? resolved(effect) : []),
@@ -140,6 +153,20 @@ function failedPlan(
   } catch (stepError) {
     return deadLetterCallPlan(env, work, runtime, instance, stepError);
   }
+}
+
+/** It records the refusal where the chart depends on it, so that the step can be taken again from the history. */
+function lastErrorOf(
+  env: PlanEnvironment,
+  work: EffectResultWork,
+  declared: CallStep | undefined,
+  error: unknown,
+): ErrorRecord {
+  const { effect } = work;
+  const record = effectError(env, effect, error, quotableDataOf(work));
+  if (declared === undefined || !maySurviveFailure(declared)) return record;
+  const errors = [...effect.errors, record];
+  return { ...record, isKeyRefused: work.wasKeyRefused ?? isKeyRefused({ ...effect, errors }) };
 }
 
 function endedGroupOf({ effect, outcome }: EffectResultWork): EndedGroup | undefined {

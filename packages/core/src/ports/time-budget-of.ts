@@ -4,6 +4,8 @@ import { BUDGET_MAX_MS, timeBudgetMs } from "../charts/time-budget.ts";
 import { hasLimits } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
+import { nextRoundState } from "../sagas/saga-names.ts";
+import { hasOneCall } from "../sagas/step-facts.ts";
 import { effectPolicyOf, longestCallMs, REQUESTS_WITH_LOOKUP } from "./effect-policy.ts";
 
 /**
@@ -24,6 +26,11 @@ export function timeBudgetOf(machine: MachineDefinition): number | undefined {
   const saga = sagaModelOf(parseChart(chart));
   const budgetMs = timeBudgetMs(graph, {
     waits: logic.waits ?? {},
+    loops: new Map(
+      saga?.steps.flatMap(({ state, rounds }) =>
+        rounds ? [[nextRoundState(state), { timesMax: rounds }]] : [],
+      ),
+    ),
     callMs: ({ id, src }) =>
       (logic.keys?.[id]?.lookup ? REQUESTS_WITH_LOOKUP : 1) *
       longestCallMs(
@@ -32,14 +39,14 @@ export function timeBudgetOf(machine: MachineDefinition): number | undefined {
             declared: services?.[src],
             retry: logic.retries?.[src],
             timeoutMs: logic.timeouts?.[src],
-            ...(saga?.calls.get(id)?.canPause && logic.steps?.[id]),
+            ...(hasOneCall(saga?.calls.get(id) ?? {}) && logic.steps?.[id]),
           },
           answered.has(`error.platform.${id}`),
         ),
       ),
   });
-  const pendingMs = [...(saga?.calls.keys() ?? [])].map(
-    (id) => logic.keys?.[id]?.pending?.limitMs ?? 0,
+  const pendingMs = [...(saga?.calls.values() ?? [])].map(
+    ({ name, rounds = 1 }) => rounds * (logic.keys?.[name]?.pending?.limitMs ?? 0),
   );
   const totalMs = pendingMs.reduce((sum, ms) => sum + ms, budgetMs ?? Infinity);
   return totalMs <= BUDGET_MAX_MS ? totalMs : undefined;

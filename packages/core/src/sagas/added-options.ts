@@ -2,7 +2,14 @@ import type { Chart } from "../charts/chart.ts";
 import { indexStates } from "../charts/state-index.ts";
 import type { ChartRequest } from "./chart-requests.ts";
 import { omittedEventsOf } from "./omitted-events.ts";
-import { findStep, type ModelCompensation, type ModelStep, sagaModelOf } from "./saga-model.ts";
+import {
+  findStep,
+  type ModelCompensation,
+  type ModelStep,
+  namedStepsOf,
+  sagaModelOf,
+} from "./saga-model.ts";
+import { hasOneCall } from "./step-facts.ts";
 import type { OptionWith } from "./step-options.ts";
 
 /** A step or compensation in the current chart, and in the stored chart if that has it. */
@@ -37,8 +44,9 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
   readOnly: ({ before, now }) => now.isReadOnly && !before?.isReadOnly && "'readOnly'",
   when: ({ before, now }) => now.choiceState && !before?.choiceState && "'when'",
   retry({ before, now }) {
-    // The engine retries a call that can pause by the policy of the current code.
-    const hasRetry = before && (isRetried(before) || (before.kind === "call" && before.canPause));
+    // The engine retries a step with one call by the policy of the current code.
+    const hasRetry =
+      before && (isRetried(before) || (before.kind === "call" && hasOneCall(before)));
     return isRetried(now) && !hasRetry && "'retry'";
   },
   pivot: ({ before, now }) => now.isPivot && !before?.isPivot && "'pivot'",
@@ -66,6 +74,13 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
       pausesOnRefusal(stored, before.request) !== pausesOnRefusal(chart, now.request);
     return hasChanged && "the change to 'pauseOn'";
   },
+  continueOn: ({ before, now }) =>
+    before && now.continueOn && now.continueOn !== before.continueOn && "'continueOn'",
+  rounds({ stored, before, chart, now }) {
+    if (before === undefined || now.rounds === undefined) return undefined;
+    if (before.rounds !== now.rounds) return before.rounds ? "the change to 'rounds'" : "'rounds'";
+    return betweenOf(stored, now) !== betweenOf(chart, now) && "the change to 'between'";
+  },
   tolerate: ({ before, now }) =>
     before &&
     JSON.stringify(before.tolerate) !== JSON.stringify(now.tolerate) &&
@@ -78,18 +93,24 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
  */
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   const saga = sagaModelOf(stored);
-  const { steps = [], compensations = [] } = sagaModelOf(chart) ?? {};
+  const { steps = [], compensations = [], publishResults } = sagaModelOf(chart) ?? {};
   const storedStep = (name: string) => saga && findStep(saga, name);
   const ofCompensations = compensations.flatMap((now) => {
     const before = storedStep(now.step)?.compensation;
     return applyRules(COMPENSATION_RULES, now.step, { stored, before, chart, now });
   });
-  const ofSteps = steps.flatMap((now) =>
+  const ofSteps = namedStepsOf({ steps }).flatMap((now) =>
     applyRules(STEP_RULES, now.name, { stored, before: storedStep(now.name), chart, now }),
   );
   const addsEvents =
     saga && omittedEventsOf(stored).length > 0 && omittedEventsOf(chart).length === 0;
-  return [...ofCompensations, ...ofSteps, ...(addsEvents ? ["'stepEvents'"] : [])];
+  const changesResults = saga && `${saga.publishResults}` !== `${publishResults}`;
+  return [
+    ...ofCompensations,
+    ...ofSteps,
+    ...(addsEvents ? ["'stepEvents'"] : []),
+    ...(changesResults ? ["the change to 'publishResults'"] : []),
+  ];
 }
 
 function applyRules<Part>(
@@ -100,6 +121,11 @@ function applyRules<Part>(
   return Object.values(rules)
     .flatMap((rule) => rule(versions) || [])
     .map((name) => `${name} of step '${step}'`);
+}
+
+function betweenOf(chart: Chart, { name }: ModelStep): string {
+  const steps = sagaModelOf(chart)?.steps.filter((one) => one.betweenRoundsOf === name);
+  return `${steps?.map((one) => one.name)}`;
 }
 
 function isRetried(step: ModelStep): boolean {

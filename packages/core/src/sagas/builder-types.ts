@@ -2,17 +2,24 @@ import type { MachineLogic } from "../charts/logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { StandardSchema } from "../schemas/standard-schema.ts";
 import type { Saga } from "./child-saga.ts";
+import type { ContinueOn } from "./continue-on.ts";
 import type { ForEachOptions, Tolerant } from "./for-each.ts";
 import type { RequestOptions } from "./request-types.ts";
 import type { SagaStep } from "./saga-step.ts";
 import type {
+  CallRounds,
   Conditional,
+  Continuing,
+  Loaded,
+  RoundCall,
+  SagaCall,
   SagaContext,
   SagaEvent,
+  SentKey,
   SleepOptions,
   StepOptions,
-  Stored,
   WaitOptions,
+  WaitRounds,
 } from "./saga-types.ts";
 import type { StepDefaults } from "./step-defaults.ts";
 import type { ItemOutcome, Tolerance } from "./tolerance.ts";
@@ -36,12 +43,13 @@ export interface SagaOptions<Input = never> {
   /**
    * Errors that pause the saga with a dead letter, instead of failing it, once a step's attempts are exhausted.
    * `programming-error` matches a `TypeError`, `ReferenceError`, `RangeError` or `SyntaxError` that is not a network
-   * failure. Default: none.
+   * failure. Default: `programming-error` with `defineSaga`, and none with `sagaBuilder`.
    */
   readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
   /**
    * What an error means if it shows neither a refusal nor a lost response, such as a plain `Error`. With `unknown`, the
-   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `assume-no-effect`.
+   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `unknown` with `defineSaga`, and
+   * `assume-no-effect` with `sagaBuilder`.
    */
   readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
   /**
@@ -51,8 +59,13 @@ export interface SagaOptions<Input = never> {
    */
   readonly stepEvents?: boolean;
   /**
-   * The retries, timeouts and key lifetimes of every service call and compensation that sets none of its own. They do not apply to a
-   * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. Default: none.
+   * The steps whose results the saga's end events carry. `client.result` returns all results either way. Default: none
+   * with `defineSaga`, and the whole context with `sagaBuilder`.
+   */
+  readonly publishResults?: readonly string[];
+  /**
+   * The retries, timeouts, key lifetimes and `pauseOn` of every service call and compensation that sets none of its own. They do not apply to a
+   * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. `defineSaga` merges them with its own.
    */
   readonly defaults?: StepDefaults;
   /**
@@ -61,6 +74,16 @@ export interface SagaOptions<Input = never> {
    */
   readonly input?: StandardSchema<unknown, Input>;
 }
+
+/** The options of a saga whose input has a schema. */
+export type OptionsWithSchema<Schema> = Omit<SagaOptions, "input"> & {
+  readonly input: Schema extends StandardSchema ? Schema : never;
+};
+
+/** The builder of a saga whose input has a schema. The condition keeps this name out of users' declaration files. */
+export type BuilderOfSchema<Schema, Event extends SagaEvent> = [Schema] extends [unknown]
+  ? SagaBuilder<Loaded<ParsedOf<Schema>>, Event, unknown, GivenOf<Schema>>
+  : never;
 
 /** A saga as an entry of a project's `machines`. */
 export interface SagaMachine<Input, Event extends SagaEvent, Results, Given = Input> {
@@ -93,11 +116,33 @@ export interface SagaBuilder<
    *
    * @throws {InvalidSagaError} if the name or an option is invalid, or conflicts with an earlier step
    */
-  step<Name extends string, Result = unknown, Holds extends boolean = never, ChildInput = unknown>(
+  step<
+    Name extends string,
+    Result = unknown,
+    Holds extends boolean = never,
+    ChildInput = unknown,
+    GoesOn extends ContinueOn = never,
+    Count extends number = never,
+    Next extends Event["type"] = never,
+  >(
     name: Name,
-    options: StepOptions<Input, Results, Name, Result, ChildInput> &
-      Conditional<Input, Results, Holds>,
-  ): SagaBuilder<Input, Event, WithResult<Results, Name, Stored<Result>, NoInfer<Holds>>, Given>;
+    options: StepOptions<
+      Input,
+      Results,
+      Name,
+      Result,
+      ChildInput,
+      NoInfer<RoundOf<Event, Count, Next>>
+    > &
+      Conditional<Input, Results, Holds> &
+      Continuing<GoesOn> &
+      CallRounds<Input, Results, Count, Next>,
+  ): SagaBuilder<
+    Input,
+    Event,
+    WithResult<Results, Name, Loaded<Result>, NoInfer<Holds | GoesOn>>,
+    Given
+  >;
   /**
    * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
    * those that succeeded.
@@ -143,8 +188,8 @@ export interface SagaBuilder<
       Results,
       Name,
       readonly ([NoInfer<Tolerated>] extends [never]
-        ? Stored<Result>
-        : ItemOutcome<Stored<Result>>)[],
+        ? Loaded<Result>
+        : ItemOutcome<Loaded<Result>>)[],
       NoInfer<Holds>
     >,
     Given
@@ -170,6 +215,7 @@ export interface SagaBuilder<
       OnTimeout,
       NoInfer<Received<Event, Awaited, OnTimeout>>
     > &
+      WaitRounds<Input, Results> &
       Conditional<Input, Results, Holds>,
   ): SagaBuilder<
     Input,
@@ -202,11 +248,16 @@ export interface SagaBuilder<
     options: SleepOptions<Input, Results>,
   ): SagaBuilder<Input, Event, Results, Given>;
   /**
-   * Side-effect actions to run once the saga has failed and compensation is complete.
+   * Functions, or the names of actions, to run once the saga has failed or was cancelled, and compensation is complete.
    *
    * @throws {InvalidSagaError} if a name is blank
    */
-  onFailure(...actions: readonly string[]): SagaBuilder<Input, Event, Results, Given>;
+  onFailure(
+    ...actions: readonly (
+      | string
+      | ((call: SagaCall<Input, Partial<Results>> & SentKey) => unknown)
+    )[]
+  ): SagaBuilder<Input, Event, Results, Given>;
   /**
    * A new builder with the options and steps declared so far. Steps that are added to either do not affect the other.
    *
@@ -215,7 +266,7 @@ export interface SagaBuilder<
    */
   branch(
     name?: string,
-    options?: Pick<SagaOptions, "version">,
+    options?: Pick<SagaOptions, "version" | "publishResults">,
   ): SagaBuilder<Input, Event, Results, Given>;
   /**
    * The saga as chart JSON.
@@ -242,7 +293,15 @@ export interface SagaBuilder<
 
 // The types below are not exported, so that a user's declaration file spells them out instead of importing them.
 
+type GivenOf<Schema> = Schema extends StandardSchema<infer Given> ? Given : never;
+type ParsedOf<Schema> = Schema extends StandardSchema<unknown, infer Parsed> ? Parsed : never;
+
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
+
+/** What `rounds` adds to the arguments of a step's functions. */
+type RoundOf<Event extends SagaEvent, Count, Next> = [Count] extends [never]
+  ? unknown
+  : RoundCall<[Next] extends [never] ? undefined : DataOf<Event, Next>>;
 
 /** The result of a `waitFor` that has received an event. */
 type Received<Event extends SagaEvent, Awaited, OnTimeout> = unknown extends Awaited
@@ -263,7 +322,7 @@ type WaitResult<Event extends SagaEvent, Awaited, OnTimeout> =
   | ("continue" extends OnTimeout ? { readonly event: "timeout" } : never);
 
 /**
- * The results after a step. A conditional step's result is optional. They stay an intersection, because 50 nested mapped
+ * The results after a step. The result is optional if the step has `when` or `continueOn`. They stay an intersection, because 50 nested mapped
  * types exceed TypeScript's depth limit.
  */
 type WithResult<Results, Name extends string, Result, Holds> = Results &
@@ -296,8 +355,8 @@ type Returned<Branches, Invoked> = unknown extends Invoked
 
 /** The results of parallel steps, of which those in `Optional` may be absent. */
 type BranchResults<Branches, Optional> = {
-  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Stored<Branches[Name]>;
-} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Stored<Branches[Name]> };
+  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Loaded<Branches[Name]>;
+} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Loaded<Branches[Name]> };
 
 /** Flattens an intersection into a single object type. */
 type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};

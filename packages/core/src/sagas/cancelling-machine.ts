@@ -6,6 +6,7 @@ import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { type ChartRequest, requestsOf } from "./chart-requests.ts";
 import type { SagaModel } from "./saga-model.ts";
 import { findStep } from "./saga-model.ts";
+import { maySurviveFailure } from "./step-facts.ts";
 
 const variants = new WeakMap<CompiledMachine, CompiledMachine>();
 
@@ -114,7 +115,12 @@ function cancellingChart(chart: Chart, saga: SagaModel): Chart {
     const [invoke] = state.invoke ?? [];
     if (invoke === undefined) return { ...state, always: undoLatest };
     const onDone = undoAfter(invoke.id, invoke.onDone?.[0]);
-    return { ...state, invoke: [{ ...invoke, onDone }] };
+    // A failure starts neither another round nor the next step.
+    const meta = invoke.onError?.at(-1)?.meta;
+    const onError = maySurviveFailure(saga.calls.get(invoke.id) ?? {})
+      ? undoLatest.map((target) => ({ meta, ...target }))
+      : invoke.onError;
+    return { ...state, invoke: [{ ...invoke, onDone, onError }] };
   };
 
   return {

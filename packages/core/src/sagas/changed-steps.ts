@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
-import { findStep, type ModelStep, sagaModelOf } from "./saga-model.ts";
+import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "./saga-model.ts";
+import { betweenStepsOf } from "./saga-names.ts";
 import type { OptionWith } from "./step-options.ts";
 
 /** The builder method that declares each kind of step. */
@@ -35,6 +36,15 @@ const REMOVALS: Readonly<Record<OptionWith<"isCheckedWhenRemoved">, Removal>> = 
     isRemoved: (before, after) => before.compensation?.canPend && !after.compensation?.canPend,
     problem: "no longer has 'compensatePendingMs', but its instances may have pending calls",
   },
+  continueOn: {
+    isRemoved: (before, after) => before.continueOn && after.continueOn !== before.continueOn,
+    problem:
+      "no longer has the same 'continueOn', but its instances would go on without its result",
+  },
+  rounds: {
+    isRemoved: (before, after) => before.rounds !== undefined && after.rounds === undefined,
+    problem: "no longer has 'rounds', but its instances would repeat it",
+  },
   pivot: {
     isRemoved: (before, after) => before.isPivot && !after.isPivot,
     problem: "is no longer the pivot, but its instances would not compensate after it",
@@ -47,12 +57,27 @@ const REMOVALS: Readonly<Record<OptionWith<"isCheckedWhenRemoved">, Removal>> = 
  */
 export function findChangedStep(stored: Chart, chart: Chart): string | undefined {
   const model = sagaModelOf(chart);
-  for (const before of sagaModelOf(stored)?.steps ?? []) {
+  const earlier = sagaModelOf(stored);
+  for (const before of earlier?.steps ?? []) {
     const after = model && findStep(model, before.name);
     const change = after && changeOf(before, after);
     if (change !== undefined) return `step '${before.name}' ${change}`;
   }
-  return undefined;
+  return earlier && model && changeOfBetween(earlier, model);
+}
+
+/** The event decides whether the code of a later round gets `received`. */
+function changeOfBetween(stored: SagaModel, model: SagaModel): string | undefined {
+  const lacks = (one: SagaModel, { name }: ModelStep): boolean =>
+    findStep(one, betweenStepsOf(name).wait) === undefined;
+  const changed = stored.steps.find(
+    (step) =>
+      step.rounds && findStep(model, step.name) && lacks(stored, step) !== lacks(model, step),
+  );
+  return (
+    changed &&
+    `step '${changed.name}' has gained or lost 'between.event', which its instances would not follow`
+  );
 }
 
 function changeOf(before: ModelStep, after: ModelStep): string | undefined {

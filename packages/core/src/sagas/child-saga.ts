@@ -12,6 +12,7 @@ const OWN_OPTIONS = [
   ...["compensateTimeoutMs", "compensateOnFailure", "compensateLimit"],
   ...["keyLifetimeMs", "compensateKeyLifetimeMs", "lookup", "compensateLookup"],
   ...["pendingMs", "compensatePendingMs", "abort", "abortAfterMs"],
+  ...["continueOn", "rounds", "between"],
 ];
 
 /** The result of a builder's `machine()`, used as a child. */
@@ -107,5 +108,5 @@ export function withChildCalls<Options extends object>(
 
 function idOf(caller: string, saga: Saga<unknown, unknown>): string {
   if (hasSagaLogic(saga?.logic) && typeof saga.chart?.id === "string") return saga.chart.id;
-  throw new InvalidSagaError(`${caller} needs a saga: the result of sagaBuilder(…).machine()`);
+  throw new InvalidSagaError(`${caller} needs a saga: the result of defineSaga(…).machine()`);
 }

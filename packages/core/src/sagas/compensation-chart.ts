@@ -1,5 +1,6 @@
 import type { JsonObject } from "../kernel/json.ts";
 import { pastSkipped } from "./conditions.ts";
+import { pastContinued } from "./continue-on.ts";
 import { compensatesItems } from "./for-each.ts";
 import { pendingMarksOf } from "./pending-options.ts";
 import { undoRequestState } from "./request-chart.ts";
@@ -32,11 +33,15 @@ function compensationState(
   const mayHaveTimedOut = saga.stages.some(
     (stage) => stage.kind === "wait" && stage.name === step.name && stage.continuesOnTimeout,
   );
+  const mayHaveContinued = saga.stages.some(({ steps }) =>
+    steps.some((one) => one === step && one.continueOn !== undefined),
+  );
   const passes = [
     ...(mayHaveTimedOut
       ? [{ guard: { type: "sagaHasTimedOut", params: { step: step.name } }, target }]
       : []),
     ...(saga.conditions.has(step.name) ? [pastSkipped(step.name, target)] : []),
+    ...(mayHaveContinued ? [pastContinued(step.name, target)] : []),
     ...(mayHaveFailed && !step.compensateOnFailure ? [{ guard, target }] : []),
   ];
   const failed = `#${saga.name}.compensationFailed`;

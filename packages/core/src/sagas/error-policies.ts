@@ -39,12 +39,12 @@ export function pausesOnAnyError(pauseOn: MachineLogic["pauseOn"]): boolean {
   return pauseOn === PAUSE_TESTS["any-error"];
 }
 
-/** @throws {InvalidSagaError} if a step's `pauseOn` is invalid */
-export function pauseTestOf(step: string, pauseOn: PauseOn | undefined): MachineLogic["pauseOn"] {
+/** @throws {InvalidSagaError} if the `pauseOn` of a step, or of the defaults, is invalid */
+export function pauseTestOf(option: string, pauseOn: PauseOn | undefined): MachineLogic["pauseOn"] {
   if (pauseOn === undefined || typeof pauseOn === "function") return pauseOn;
   if (Object.hasOwn(PAUSE_TESTS, pauseOn)) return PAUSE_TESTS[pauseOn];
   throw new InvalidSagaError(
-    `pauseOn of step '${step}' must be '${Object.keys(PAUSE_TESTS).join("', '")}' or a function, got ${JSON.stringify(pauseOn)}`,
+    `${option} must be '${Object.keys(PAUSE_TESTS).join("', '")}' or a function, got ${JSON.stringify(pauseOn)}`,
   );
 }
 

@@ -7,7 +7,15 @@ import { InvalidSagaError } from "./errors.ts";
 import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
-import type { Limits, SagaCall, SagaContext, SentKey, Stored, UndoKeys } from "./saga-types.ts";
+import type {
+  Limits,
+  Loaded,
+  ResultToUndo,
+  SagaCall,
+  SagaContext,
+  SentKey,
+  UndoKeys,
+} from "./saga-types.ts";
 import { optionsOf } from "./step-options.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -16,7 +24,7 @@ const CONCURRENCY_MAX = 1_000;
 
 /** The arguments of an item's call. All items share one frozen `context`. */
 export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
-  readonly item: Stored<Item>;
+  readonly item: Loaded<Item>;
   /** The item's zero-based index. */
   readonly index: number;
 }
@@ -37,7 +45,7 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
       ItemCall<Input, Results, Item> & SentKey,
       NoInfer<Result>,
       ItemCall<Input, Results, Item> &
-        UndoKeys & { readonly result: Stored<NoInfer<Result>> | undefined }
+        UndoKeys & { readonly result: ResultToUndo<NoInfer<Result>> | undefined }
     >,
     ChildOptions<ItemArguments<Input, Results, Item>, ChildInput> {
   /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
@@ -71,7 +79,7 @@ export type ForEachOptions<Input, Results, Item, Result, ChildInput = unknown> =
          * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
          * If an operator replays an unknown outcome, `result` is undefined despite its type.
          */
-        readonly compensate?: ItemCompensation<Input, Results, Item, Stored<NoInfer<Result>>>;
+        readonly compensate?: ItemCompensation<Input, Results, Item, ResultToUndo<NoInfer<Result>>>;
         readonly compensateOnFailure?: false;
       }
     | {
@@ -84,7 +92,7 @@ export type ForEachOptions<Input, Results, Item, Result, ChildInput = unknown> =
           Input,
           Results,
           Item,
-          Stored<NoInfer<Result>> | undefined
+          ResultToUndo<NoInfer<Result>> | undefined
         >;
       }
   );

@@ -1,6 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import { changeOfResult } from "./changed-steps.ts";
-import { type ModelStep, sagaModelOf } from "./saga-model.ts";
+import { type ModelStep, namedStepsOf, sagaModelOf } from "./saga-model.ts";
 
 /** A step whose code may read a result that instances of an earlier chart do not have. */
 export interface MissingResult {
@@ -28,7 +28,7 @@ export function findMissingResult(
 /** The first result of a saga that instances of its stored chart lack, or have in another shape. A parent may read any. */
 export function findChangedResult(stored: Chart, chart: Chart): string | undefined {
   const { steps = [] } = sagaModelOf(stored) ?? {};
-  return sagaModelOf(chart)?.steps.find((step) => {
+  return namedStepsOf(sagaModelOf(chart) ?? { steps: [] }).find((step) => {
     const before = steps.find(({ name }) => name === step.name);
     return step.kind !== "sleep" && (before === undefined || changeOfResult(before, step));
   })?.name;
@@ -38,8 +38,7 @@ export function findChangedResult(stored: Chart, chart: Chart): string | undefin
 function resultsBeforeSteps(chart: Chart): ReadonlyMap<string, readonly string[]> {
   const { steps = [] } = sagaModelOf(chart) ?? {};
   const resultsBefore = (step: ModelStep): readonly string[] =>
-    steps
-      .slice(0, steps.indexOf(step))
+    namedStepsOf({ steps: steps.slice(0, steps.indexOf(step)) })
       .filter(
         ({ kind, group }) => kind !== "sleep" && (group === undefined || group !== step.group),
       )

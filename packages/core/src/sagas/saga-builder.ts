@@ -2,10 +2,15 @@ import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
-import type { StandardSchema } from "../schemas/standard-schema.ts";
-import type { SagaBuilder, SagaOptions } from "./builder-types.ts";
+import type {
+  BuilderOfSchema,
+  OptionsWithSchema,
+  SagaBuilder,
+  SagaOptions,
+} from "./builder-types.ts";
 import { childLogic, withChildCalls } from "./child-saga.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
+import { refuseInParallel, withContinueOn } from "./continue-on.ts";
 import { pauseLogic, unrecognizedErrorLogic } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import {
@@ -16,21 +21,27 @@ import {
 } from "./for-each.ts";
 import { describeInput } from "./input-schema.ts";
 import { keyPoliciesOf } from "./key-options.ts";
+import { type FailureAction, failureActionsOf, failureLogic } from "./on-failure.ts";
 import { withPendingMarks } from "./pending-options.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
+import { checkPublishedResults, PUBLISHED_RESULTS_LOGIC } from "./published-results.ts";
+import { describeDroppedRetries } from "./recommended-options.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
+import { betweenOf } from "./rounds.ts";
 import { buildSagaChart } from "./saga-chart.ts";
 import { sagaLogic } from "./saga-logic.ts";
+import { betweenStepsOf } from "./saga-names.ts";
 import { checkReplyTypes, checkStageNames, compensationsOf, type SagaStage } from "./saga-stage.ts";
 import {
   checkEventName,
   checkIdentifier,
   checkSharedCompensation,
   checkText,
+  type DerivedFacts,
   declareStep,
   type SagaStep,
 } from "./saga-step.ts";
-import type { Limits, SagaEvent, StepOptions, Stored } from "./saga-types.ts";
+import type { Limits, SagaEvent, StepOptions } from "./saga-types.ts";
 import { type SleepDeclaration, sleepStage } from "./sleep-stage.ts";
 import { checkDefaults, DEFAULTABLE_OPTIONS, withDefaults } from "./step-defaults.ts";
 import { type ServiceLimits, withStageLimits } from "./step-limits.ts";
@@ -45,6 +56,7 @@ const SAGA_OPTIONS = [
     pauseOn: true,
     unrecognizedErrors: true,
     stepEvents: true,
+    publishResults: true,
     defaults: true,
     input: true,
   }),
@@ -55,7 +67,7 @@ const SAGA_OPTIONS = [
 /** What a builder has declared. It is replaced and never changed, so that branches can share it. */
 interface Declared {
   readonly stages: readonly SagaStage[];
-  readonly onFailure: readonly string[];
+  readonly onFailure: readonly FailureAction[];
   readonly functions: Readonly<Record<string, Service>>;
   readonly warnings: readonly string[];
   readonly itemLogic: readonly ForEachLogic[];
@@ -82,9 +94,6 @@ type AnyWaitOptions = Omit<WaitDeclaration, "compensate"> &
   Pick<AnyStepOptions, "compensate" | "compensateLimit" | "when">;
 type NamedCode = Pick<MachineLogic, "services" | "actions">;
 
-type GivenOf<Schema> = Schema extends StandardSchema<infer Given> ? Given : never;
-type ParsedOf<Schema> = Schema extends StandardSchema<unknown, infer Parsed> ? Parsed : never;
-
 /**
  * Start declaring a saga whose input has a schema, from which its type is inferred.
  *
@@ -92,12 +101,10 @@ type ParsedOf<Schema> = Schema extends StandardSchema<unknown, infer Parsed> ? P
  */
 export function sagaBuilder<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,
-  options: Omit<SagaOptions, "input"> & {
-    readonly input: Schema extends StandardSchema ? Schema : never;
-  },
-): SagaBuilder<Stored<ParsedOf<Schema>>, Event, unknown, GivenOf<Schema>>;
+  options: OptionsWithSchema<Schema>,
+): BuilderOfSchema<Schema, Event>;
 /**
- * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
+ * Start declaring a saga without the defaults of `defineSaga`: a step gets one attempt, and any failure compensates.
  *
  * @typeParam Input - the data that starts the saga
  * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
@@ -119,6 +126,7 @@ function createBuilder(
   inherited: Declared,
 ): object {
   const { startEvent, version, stepEvents = true, defaults = {}, input } = sagaOptions;
+  const { publishResults } = sagaOptions;
   checkIdentifier("saga", name);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
   if (version !== undefined) checkText("version", version);
@@ -152,7 +160,7 @@ function createBuilder(
     const owner = `step '${step}' of saga '${name}'`;
     if (kind !== "forEach") warn(describeUnknownOptions(owner, options, optionsOf(kind)));
     warn(unknownPolicyOptionsOf(owner, options));
-    return withDefaults(options, defaults);
+    return withDefaults(kind === "step" ? withContinueOn(step, options) : options, defaults);
   };
   const addKeys = (keys: Declared["keys"]): object => {
     declared = { ...declared, keys: { ...declared.keys, ...keys } };
@@ -162,7 +170,10 @@ function createBuilder(
     kind: "step" | "parallel",
     stageName: string,
     given: Readonly<Record<string, AnyStepOptions>>,
-    ofItems?: Pick<SagaStep, "child" | "tolerate">,
+    {
+      ofItems,
+      betweenRoundsOf,
+    }: { readonly ofItems?: DerivedFacts; readonly betweenRoundsOf?: string } = {},
   ): object => {
     const steps: SagaStep[] = [];
     const services: Record<string, Service> = {};
@@ -175,13 +186,31 @@ function createBuilder(
         invoke: nameOf(invoke as string | Service, step, services),
         compensate: nameOf(compensate, `compensate_${step}`, services),
       };
-      const facts = ofItems ?? { child: childOf(invoke)?.machineId };
+      const facts = ofItems ?? { child: childOf(invoke)?.machineId, betweenRoundsOf };
       steps.push(declareStep(step, { ...options, ...named }, [...allSteps(), ...steps], facts));
     }
     if (steps.length === 0)
       throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
     push({ kind, name: stageName, steps } as SagaStage, services, given);
     return addKeys(keys);
+  };
+  const addWait = (step: string, given: AnyWaitOptions, betweenRoundsOf?: string): object => {
+    const { compensate, ...options } = prepare("waitFor", step, given);
+    const services: Record<string, Service> = {};
+    const named = { compensate: nameOf(compensate, `compensate_${step}`, services) };
+    const keys = keyPoliciesOf(step, { ...options, compensate }, defaults);
+    push(waitStage(step, { ...options, ...named }, betweenRoundsOf), services, { [step]: options });
+    return addKeys(keys);
+  };
+  /** Add the steps that run between the rounds of a step, which is added next. */
+  const addBetween = (step: string, kind: "step" | "waitFor", options: object): void => {
+    const { notify, event, timeoutMs } = betweenOf(step, kind, options);
+    const names = betweenStepsOf(step);
+    // No step reads its result, which therefore need not be storable.
+    const invoke = async (call: unknown): Promise<void> => void (await notify?.(call as never));
+    const notifying = { invoke, continueOn: "any-error" } as AnyStepOptions;
+    if (notify) add("step", names.notify, { [names.notify]: notifying }, { betweenRoundsOf: step });
+    if (event !== undefined) addWait(names.wait, { event, timeoutMs }, step);
   };
   /** @param given - the options of the stage's steps, by name */
   const push = (
@@ -209,9 +238,14 @@ function createBuilder(
   };
   const logic = (): MachineLogic => {
     const { stages, conditions, functions, limits, keys, itemLogic } = declared;
-    const warnings = [...ownWarnings, ...declared.warnings];
+    const dropped = describeDroppedRetries(name, sagaOptions, stages);
+    const warnings = [...ownWarnings, ...declared.warnings, ...dropped];
+    const parts = [
+      failureLogic(declared.onFailure, defaults),
+      ...(publishResults ? [PUBLISHED_RESULTS_LOGIC] : []),
+    ];
     const merged = itemLogic.reduce<MachineLogic>(mergeForEachLogic, {
-      ...sagaLogic(stages, conditions),
+      ...sagaLogic(stages, conditions, parts),
       ...policies,
       ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
       ...(Object.keys(limits).length === 0 ? {} : { limits }),
@@ -222,35 +256,42 @@ function createBuilder(
   };
   const build = (): JsonObject => {
     if (declared.stages.length === 0) throw new InvalidSagaError("a saga needs at least one step");
+    checkPublishedResults(publishResults, declared.stages);
     isBuilt = true;
     const inputSchema = described.jsonSchema;
-    return buildSagaChart({ ...declared, name, version, startEvent, stepEvents, inputSchema });
+    const onFailure = failureActionsOf(declared.onFailure);
+    const own = { name, version, startEvent, stepEvents, publishResults, inputSchema, onFailure };
+    return buildSagaChart({ ...declared, ...own });
   };
 
   const builder = {
     step(stepName: string, options: AnyStepOptions) {
       checkIdentifier("step", stepName);
+      addBetween(stepName, "step", options);
       return add("step", stepName, { [stepName]: options });
     },
-    parallel: (stageName: string, steps: Record<string, AnyStepOptions>) =>
-      add("parallel", stageName, steps),
+    parallel(stageName: string, steps: Record<string, AnyStepOptions>) {
+      for (const [step, options] of Object.entries(steps)) refuseInParallel(step, options);
+      return add("parallel", stageName, steps);
+    },
     forEach(stepName: string, given: AnyForEachOptions & When) {
       const options = prepare("forEach", stepName, given);
       const ofItems = declareForEach(stepName, options);
       const keys = keyPoliciesOf(stepName, options, defaults);
       const { when, limit, compensateLimit, tolerate, invoke } = options;
       const step = { ...ofItems.step, when, limit, compensateLimit } as AnyStepOptions;
-      add("step", stepName, { [stepName]: step }, { child: childOf(invoke)?.machineId, tolerate });
+      add(
+        "step",
+        stepName,
+        { [stepName]: step },
+        { ofItems: { child: childOf(invoke)?.machineId, tolerate } },
+      );
       declared = { ...declared, itemLogic: [...declared.itemLogic, ofItems.logic] };
       return addKeys(keys);
     },
-    waitFor(stepName: string, given: AnyWaitOptions) {
-      const { compensate, ...options } = prepare("waitFor", stepName, given);
-      const services: Record<string, Service> = {};
-      const named = { compensate: nameOf(compensate, `compensate_${stepName}`, services) };
-      const keys = keyPoliciesOf(stepName, { ...options, compensate }, defaults);
-      push(waitStage(stepName, { ...options, ...named }), services, { [stepName]: options });
-      return addKeys(keys);
+    waitFor(stepName: string, options: AnyWaitOptions) {
+      addBetween(stepName, "waitFor", options);
+      return addWait(stepName, options);
     },
     request(stepName: string, options: RequestDeclaration & When) {
       const stage = requestStage(stepName, options);
@@ -259,13 +300,18 @@ function createBuilder(
     },
     sleep: (stepName: string, options: SleepDeclaration & When = {}) =>
       push(sleepStage(stepName, options), {}, { [stepName]: options }),
-    onFailure(...actions: readonly string[]) {
-      for (const action of actions) checkText("onFailure", action);
+    onFailure(...actions: readonly FailureAction[]) {
+      for (const action of actions)
+        if (typeof action !== "function") checkText("onFailure", action);
       declared = { ...declared, onFailure: [...declared.onFailure, ...actions] };
       return builder;
     },
-    branch: (ownName = name, options: Pick<SagaOptions, "version"> = {}) =>
-      createBuilder(ownName, { ...sagaOptions, ...options }, declared),
+    branch: (ownName = name, options: Pick<SagaOptions, "version" | "publishResults"> = {}) =>
+      createBuilder(
+        ownName,
+        { ...sagaOptions, ...options, publishResults: options.publishResults ?? publishResults },
+        declared,
+      ),
     build,
     logic,
     machine(named: NamedCode = {}) {

@@ -2,16 +2,19 @@ import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { compensationStates } from "./compensation-chart.ts";
 import { choice, choiceState } from "./conditions.ts";
+import { continuation } from "./continue-on.ts";
 import { pendingMarksOf } from "./pending-options.ts";
 import { followsPivot } from "./pivot.ts";
+import { endStateOf } from "./published-results.ts";
 import { requestState } from "./request-chart.ts";
+import { nextRoundStates, roundEnd } from "./rounds.ts";
 import type { SagaDeclaration } from "./saga-declaration.ts";
-import { attemptField } from "./saga-names.ts";
-import { compensationsOf, type SagaStage } from "./saga-stage.ts";
+import { attemptField, nextRoundState } from "./saga-names.ts";
+import { compensationsOf, isBetweenRounds, roundFactsOf, type SagaStage } from "./saga-stage.ts";
 import { retryingState, retryPrefix, type SagaStep, type Targets } from "./saga-step.ts";
 import { sleepState } from "./sleep-stage.ts";
 import { announce } from "./step-events.ts";
-import { type StepFacts, stepMeta } from "./step-facts.ts";
+import { hasOneCall, type StepFacts, stepMeta } from "./step-facts.ts";
 import { waitState } from "./wait-stage.ts";
 
 /** Build a saga's chart as plain JSON. Returns a new object on each call. */
@@ -33,7 +36,7 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
     ...(Object.keys(meta).length === 0 ? {} : { meta }),
     states: {
       ...idleState(saga),
-      steps: { initial: entryOf(saga, saga.stages[0]?.name ?? ""), states: stepStates(saga) },
+      steps: { initial: entryOf(saga, stageFrom(saga, 0)?.name ?? ""), states: stepStates(saga) },
       ...(compensable.length === 0
         ? {}
         : {
@@ -42,13 +45,18 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
               states: compensationStates(saga, compensable),
             },
           }),
-      completed: { type: "final", tags: ["publish"] },
+      completed: { type: "final", tags: ["publish"], ...endStateOf(saga.publishResults, true) },
       failed: {
         type: "final",
         tags: ["publish"],
+        ...endStateOf(saga.publishResults),
         ...(saga.onFailure.length === 0 ? {} : { entry: [...saga.onFailure] }),
       },
-      compensationFailed: { type: "final", tags: ["dead-letter", "publish"] },
+      compensationFailed: {
+        type: "final",
+        tags: ["dead-letter", "publish"],
+        ...endStateOf(saga.publishResults),
+      },
     },
   };
 }
@@ -59,7 +67,7 @@ function stepsOf(stages: readonly SagaStage[]): SagaStep[] {
 
 function initialContext({ stages }: SagaDeclaration): JsonObject {
   const counters = stepsOf(stages.filter((stage) => !followsPivot(stages, stage)))
-    .filter(({ retry, pivot, pauseOn }) => retry !== undefined && !pivot && !pauseOn)
+    .filter((step) => step.retry !== undefined && !hasOneCall(factsOf(step, true)))
     .map((step) => [attemptField(step), 0]);
   return {
     results: {},
@@ -88,7 +96,10 @@ interface StepPlace extends Targets {
 function stepStates(saga: SagaDeclaration): JsonObject {
   const states = saga.stages.map((stage, at) => {
     const { name } = stage;
-    const own = stageStates(saga, stage, at);
+    const own = {
+      ...stageStates(saga, stage, at),
+      ...(roundFactsOf(stage).rounds && nextRoundStates(name)),
+    };
     if (!saga.conditions.has(name)) return own;
     const decide = choice(saga, name, `#${saga.name}.steps.${name}`, nextTarget(saga, at));
     return { [choiceState(name)]: decide, ...own };
@@ -101,20 +112,36 @@ function entryOf({ conditions }: SagaDeclaration, stage: string): string {
   return conditions.has(stage) ? choiceState(stage) : stage;
 }
 
+/** The stage at or after this index that the saga enters first. */
+function stageFrom({ stages }: SagaDeclaration, at: number): SagaStage | undefined {
+  return stages.slice(at).find((stage) => !isBetweenRounds(stage));
+}
+
 function nextTarget(saga: SagaDeclaration, at: number): string {
-  const next = saga.stages[at + 1];
+  const next = stageFrom(saga, at + 1);
   return `#${saga.name}.${next === undefined ? "completed" : `steps.${entryOf(saga, next.name)}`}`;
+}
+
+/** The next state on the way to a step's next round, among the stages from this index on. */
+function roundTarget(saga: SagaDeclaration, step: string, at = 0): string {
+  const next = saga.stages.slice(at).find((one) => roundFactsOf(one).betweenRoundsOf === step);
+  return `#${saga.name}.steps.${next?.name ?? nextRoundState(step)}`;
 }
 
 function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonObject {
   const within = `#${saga.name}.steps.`;
-  const succeeded = nextTarget(saga, at);
+  const { rounds, betweenRoundsOf } = roundFactsOf(stage);
+  const succeeded = betweenRoundsOf
+    ? roundTarget(saga, betweenRoundsOf, at + 1)
+    : nextTarget(saga, at);
+  const again = rounds === undefined ? undefined : roundTarget(saga, stage.name);
   const undoesItself =
     stage.kind === "parallel" || compensationsOf([stage])[0]?.compensateOnFailure;
   const failed = followsPivot(saga.stages, stage)
     ? undefined
     : giveUpTarget(saga, undoesItself ? at + 1 : at);
-  if (stage.kind === "wait") return { [stage.name]: waitState(saga, stage, { succeeded, failed }) };
+  if (stage.kind === "wait")
+    return { [stage.name]: waitState(saga, stage, { succeeded, failed, again }) };
   if (stage.kind === "sleep")
     return { [stage.name]: sleepState(saga, stage, { succeeded, failed }) };
   if (stage.kind === "request")
@@ -123,7 +150,7 @@ function stageStates(saga: SagaDeclaration, stage: SagaStage, at: number): JsonO
     return { [stage.name]: parallelState(saga, stage, { succeeded, failed }) };
   const [step] = stage.steps;
   const names = { state: step.name, retryState: retryingState(step), within };
-  return callStates(saga, step, { ...names, succeeded, failed, failAction: "sagaFail" });
+  return callStates(saga, step, { ...names, succeeded, failed, again, failAction: "sagaFail" });
 }
 
 /**
@@ -174,15 +201,20 @@ function parallelState(
 
 type FailingPlace = StepPlace & { readonly failed: string };
 
-/**
- * A step that can pause has no timeout or backoff in the chart. The engine applies both to its one call, so that the
- * call is still there to be replayed, with the evidence of all its attempts.
- */
+/** The facts that decide what a failed call leads to. */
+function factsOf(step: SagaStep, canFail: boolean): StepFacts {
+  const { pivot, pauseOn, continueOn, rounds, betweenRoundsOf } = step;
+  const canPause = continueOn !== "any-error" && (!canFail || pivot || pauseOn);
+  return { canPause: canPause ? true : undefined, continueOn, rounds, betweenRoundsOf };
+}
+
+/** A step that {@link hasOneCall} has no timeout or backoff in the chart. */
 function callStates(saga: SagaDeclaration, step: SagaStep, place: StepPlace): JsonObject {
   const { failed } = place;
-  if (failed === undefined || step.pivot || step.pauseOn) {
+  const ofFailure = factsOf(step, failed !== undefined);
+  if (failed === undefined || hasOneCall(ofFailure)) {
     const { retry, timeoutMs, ...once } = step;
-    const facts = { canPause: true, timeoutMs, isRetried: retry && true } as const;
+    const facts = { ...ofFailure, timeoutMs, isRetried: retry && true } as const;
     return { [place.state]: { ...metaOf(step, facts), ...stepState(saga, once, place) } };
   }
   return {
@@ -199,6 +231,12 @@ function metaOf({ readOnly, pivot, child, tolerate }: SagaStep, more?: StepFacts
 function stepState(saga: SagaDeclaration, step: SagaStep, place: StepPlace): JsonObject {
   const { failed } = place;
   const failing = failed === undefined ? undefined : { ...place, failed };
+  const { name, rounds, continueOn } = step;
+  const onError = [
+    ...(rounds && place.again ? [roundEnd(saga, { name, rounds }, "error", place.again)] : []),
+    ...(continueOn ? [continuation(saga, name, continueOn, place.succeeded)] : []),
+    ...(failing && continueOn !== "any-error" ? [failure(saga, step, failing, "error")] : []),
+  ];
   return {
     invoke: {
       id: step.name,
@@ -212,7 +250,7 @@ function stepState(saga: SagaDeclaration, step: SagaStep, place: StepPlace): Jso
         ],
         ...announce(saga, step.name, "completed"),
       },
-      ...(failing && { onError: failure(saga, step, failing, "error") }),
+      ...(onError[0] && { onError: onError.length === 1 ? onError[0] : onError }),
     },
     ...(step.timeoutMs === undefined || failing === undefined
       ? {}

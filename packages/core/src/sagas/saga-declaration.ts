@@ -14,4 +14,5 @@ export interface SagaDeclaration extends SagaEvents {
   readonly conditions: Conditions;
   readonly keys: MachineLogic["keys"];
   readonly onFailure: readonly string[];
+  readonly publishResults: readonly string[] | undefined;
 }

@@ -2,15 +2,18 @@ import { assign } from "xstate";
 import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import { type Conditions, conditionLogic, wasSkipped } from "./conditions.ts";
+import { CONTINUE_LOGIC } from "./continue-on.ts";
 import { compensatesItems } from "./for-each.ts";
 import { followsPivot } from "./pivot.ts";
 import { rejectionData, requestLogic } from "./request-chart.ts";
 import { retryLogic } from "./retry-logic.ts";
+import { ROUND_LOGIC } from "./rounds.ts";
 import { attemptField } from "./saga-names.ts";
-import { type Compensable, compensationsOf, type SagaStage } from "./saga-stage.ts";
+import { type Compensable, compensationsOf, roundFactsOf, type SagaStage } from "./saga-stage.ts";
 import { retryPrefix, type SagaStep } from "./saga-step.ts";
 import type { SagaFailure } from "./saga-types.ts";
 import { timerLogic } from "./sleep-stage.ts";
+import { failureOfCall } from "./step-failure.ts";
 import { waitLogic } from "./wait-stage.ts";
 
 /**
@@ -31,8 +34,16 @@ interface GroupParams {
   readonly steps: readonly string[];
 }
 
-/** The pure logic that a saga's chart refers to. The user supplies the services and `onFailure` actions. */
-export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions): MachineLogic {
+/**
+ * The logic that a saga's chart refers to, without its services.
+ *
+ * @param ofSaga - the logic of the options that belong to no stage
+ */
+export function sagaLogic(
+  stages: readonly SagaStage[],
+  conditions: Conditions,
+  ofSaga: readonly MachineLogic[],
+): MachineLogic {
   const steps: SagaStep[] = stages.flatMap((stage) => stage.steps);
   const has = (kind: SagaStage["kind"]) => stages.some((stage) => stage.kind === kind);
   const retries = steps.flatMap((step) =>
@@ -42,16 +53,24 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
   );
   const parts = [
     ...retries,
+    ...ofSaga,
     conditionLogic(conditions),
+    ...(steps.some(({ continueOn }) => continueOn) ? [CONTINUE_LOGIC] : []),
+    ...(stages.some((stage) => roundFactsOf(stage).rounds) ? [ROUND_LOGIC] : []),
     ...stages.flatMap((stage) => stageLogic(stage, !followsPivot(stages, stage))),
   ];
   const compensations = compensationsOf(stages);
-  const undoing = Object.fromEntries(
-    compensations.flatMap(({ compensate, compensateRetry }) =>
-      compensateRetry === undefined ? [] : [[compensate, compensateRetry] as const],
+  const retryPolicies = Object.assign(
+    {},
+    ...compensations.map(
+      ({ compensate, compensateRetry }) => compensateRetry && { [compensate]: compensateRetry },
     ),
+    ...ofSaga.map((part) => part.retries),
   );
-  const timeouts = timeoutsOf(steps, compensations);
+  const timeouts = Object.assign(
+    timeoutsOf(steps, compensations),
+    ...ofSaga.map((part) => part.timeouts),
+  );
   const keyPerAttempt = steps.filter((step) => step.keyPerAttempt).map(({ name }) => name);
   const policies = steps.flatMap(({ name, retry, timeoutMs, pauseOn }) =>
     (retry ?? timeoutMs ?? pauseOn) ? [[name, { retry, timeoutMs, pauseOn }]] : [],
@@ -92,7 +111,7 @@ export function sagaLogic(stages: readonly SagaStage[], conditions: Conditions):
     ),
     delays: Object.assign({}, ...parts.map(({ delays }) => delays)),
     waits: Object.assign({}, ...retries.map(({ waits }) => waits)),
-    ...(Object.keys(undoing).length === 0 ? {} : { retries: undoing }),
+    ...(Object.keys(retryPolicies).length === 0 ? {} : { retries: retryPolicies }),
     ...(Object.keys(timeouts).length === 0 ? {} : { timeouts }),
     ...(keyPerAttempt.length === 0 ? {} : { keyPerAttempt }),
     ...(policies.length === 0 ? {} : { steps: Object.fromEntries(policies) }),
@@ -133,14 +152,9 @@ function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWai
   const late = isWait ? "timed out waiting for its event" : "did not answer in time";
   const timedOut = { name: "TimeoutError", message: `step '${step}' ${late}` };
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
-  const { name, message, code, child } =
-    reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
-  const details = {
-    ...(code === undefined ? {} : { code }),
-    ...(child && { child }),
-    ...(reason === "rejected" && rejectionData(event)),
-  };
-  return { error: { step, reason, type: name, message, ...details } };
+  const error = reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
+  const data = reason === "rejected" && rejectionData(event);
+  return { error: { ...failureOfCall(step, error, reason), ...data } };
 }
 
 function recordEvent(

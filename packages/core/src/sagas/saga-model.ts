@@ -1,6 +1,7 @@
 import type { Chart, ChartInvoke, ChartTransition } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { MachineLogic } from "../charts/logic.ts";
+import { publishedResultsOf } from "../charts/publish-declaration.ts";
 import {
   findTarget,
   type IndexedState,
@@ -10,8 +11,14 @@ import {
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import { isJsonObject } from "../kernel/json.ts";
 import { type ChartRequest, requestsOf } from "./chart-requests.ts";
-import { pendingMarkOf, SAGA_STATES, serviceOfGroup, TIMED_OUT } from "./saga-names.ts";
-import type { StepFacts } from "./step-facts.ts";
+import {
+  betweenStepsOf,
+  pendingMarkOf,
+  SAGA_STATES,
+  serviceOfGroup,
+  TIMED_OUT,
+} from "./saga-names.ts";
+import { hasOneCall, type StepFacts } from "./step-facts.ts";
 
 /** What a saga's author declared. It is read from the chart, so it is known for every stored version, without its code. */
 export interface SagaModel {
@@ -25,6 +32,8 @@ export interface SagaModel {
   readonly pivot?: ModelStep;
   /** The compensations, in the order in which they run. */
   readonly compensations: readonly ModelCompensation[];
+  /** The steps whose results the end events carry. Absent if they carry the whole context. */
+  readonly publishResults?: readonly string[];
 }
 
 /** A declared step. */
@@ -117,6 +126,11 @@ export function hasRequestLogic(logic: MachineLogic | undefined): boolean {
   return logic?.actions?.sagaFailRequest !== undefined;
 }
 
+/** The steps that the saga's author has named, without those that run between rounds. */
+export function namedStepsOf({ steps }: Pick<SagaModel, "steps">): readonly ModelStep[] {
+  return steps.filter(({ betweenRoundsOf }) => betweenRoundsOf === undefined);
+}
+
 /** The step with this name, of any kind. */
 export function findStep({ steps }: SagaModel, name: string): ModelStep | undefined {
   return steps.find((step) => step.name === name);
@@ -158,19 +172,32 @@ function readModel(chart: Chart): SagaModel | undefined {
   const hasContext = "results" in context && "compensated" in context;
   if (steps.length === 0 || (calls.size === 0 && !hasContext)) return undefined;
   const [startEvent] = Object.keys(states[SAGA_STATES.idle]?.on ?? {});
-  return { startEvent, steps, calls, compensations, ...(pivot && { pivot }) };
+  const publishResults = publishedResultsOf(states[SAGA_STATES.failed]);
+  const optional = { ...(pivot && { pivot }), ...(publishResults && { publishResults }) };
+  return { startEvent, steps, calls, compensations, ...optional };
 }
 
 /** All states, with those of the steps in the order in which they run. A stored chart's key order is not relied on. */
 function statesInOrder(source: Source): readonly IndexedState[] {
   const stages = chainOf(source, SAGA_STATES.steps).flatMap((stage) => {
     const params = stage.state.onDone?.[0]?.guard?.params ?? stage.state.meta?.sagaGroup;
-    if (!isJsonObject(params) || !Array.isArray(params.steps)) return stage;
+    if (!isJsonObject(params) || !Array.isArray(params.steps))
+      return [...statesBetweenRounds(source, stage), stage];
     return params.steps.flatMap(
       (name) => source.index.byPath.get(`${stage.path}.${name}`)?.children ?? [],
     );
   });
   return [...new Set([...stages, ...source.index.all])];
+}
+
+/** They are listed before their step, because that step is still ahead while they run. */
+function statesBetweenRounds({ index }: Source, at: IndexedState): readonly IndexedState[] {
+  if (factsOf(at).rounds === undefined) return [];
+  return Object.values(betweenStepsOf(at.path)).flatMap((path) => index.byPath.get(path) ?? []);
+}
+
+function factsOf({ state }: IndexedState): StepFacts {
+  return (state.meta?.sagaStep ?? {}) as StepFacts;
 }
 
 /** The children of a state that the saga passes through if each one succeeds. */
@@ -223,7 +250,7 @@ function readStep(
     (one) => runs(one.state.always, "sagaSkip") && successorOf(source, one) === at,
   );
   const step: StepBase = {
-    ...(state.meta?.sagaStep as StepFacts | undefined),
+    ...factsOf(at),
     name,
     group: parent?.parent?.kind === "parallel" ? parent.parent.keys.at(-1) : undefined,
     state: at.path,
@@ -234,7 +261,8 @@ function readStep(
   };
   if (invoke !== undefined) {
     const failed = targetOf(source, at, invoke.onError?.[0]);
-    const isRetry = failed?.parent === parent && failed?.state.after !== undefined;
+    const isRetry =
+      !hasOneCall(step) && failed?.parent === parent && failed?.state.after !== undefined;
     const kind = serviceOfGroup(invoke.src) === name ? "forEach" : "call";
     const retry = isRetry && { retryState: failed.path, retryTimer: timerOf(failed)?.ref };
     return { ...step, kind, src: invoke.src, ...retry, ...pendingFactOf(invoke) };

@@ -43,6 +43,16 @@ export function pendingMarkOf(callId: string): string {
   return `sagaPending_${callId}`;
 }
 
+/** The names of the steps that may run between two rounds of a step. */
+export function betweenStepsOf(step: string): { readonly notify: string; readonly wait: string } {
+  return { notify: `${step}_notify`, wait: `${step}_wait` };
+}
+
+/** The name of the transient state that begins a step's next round. */
+export function nextRoundState(step: string): string {
+  return `${step}Again`;
+}
+
 /** The prefix of the ref of an operator's lookup. No step has a name with this prefix. */
 export const LOOKUP_PREFIX = "lookup#";
 

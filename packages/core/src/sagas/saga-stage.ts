@@ -2,6 +2,7 @@ import { replyTypesOf } from "./chart-requests.ts";
 import { type Conditions, choiceState } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
+import { betweenStepsOf, nextRoundState } from "./saga-names.ts";
 import { type Compensation, checkIdentifier, retryingState, type SagaStep } from "./saga-step.ts";
 import type { SleepStage } from "./sleep-stage.ts";
 import type { WaitStage } from "./wait-stage.ts";
@@ -29,6 +30,17 @@ export function compensationsOf(stages: readonly SagaStage[]): Compensable[] {
     .filter((step): step is Compensable => step.compensate !== undefined);
 }
 
+/** The rounds of a stage, and the step between whose rounds it runs. */
+export function roundFactsOf(stage: SagaStage): Pick<SagaStep, "rounds" | "betweenRoundsOf"> {
+  if (stage.kind === "wait") return stage;
+  return stage.kind === "step" ? stage.steps[0] : {};
+}
+
+/** Whether `between` has declared a stage. It precedes its step, and only the end of a round leads to it. */
+export function isBetweenRounds(stage: SagaStage): boolean {
+  return roundFactsOf(stage).betweenRoundsOf !== undefined;
+}
+
 /** @throws {InvalidSagaError} if a stage would share a state name or a result name with one before it */
 export function checkStageNames(
   stage: SagaStage,
@@ -36,9 +48,15 @@ export function checkStageNames(
   conditions: Conditions,
 ): void {
   checkIdentifier("step", stage.name);
+  // Each round deletes the results under these names, even if `between` does not use them.
+  const reservedBy = ({ name }: SagaStage): readonly string[] =>
+    Object.values(betweenStepsOf(name)).filter(
+      (step) => !before.some((one) => one.name === step && isBetweenRounds(one)),
+    );
   const allNamesOf = (one: SagaStage) => [
     ...namesOf(one),
     ...(conditions.has(one.name) ? [choiceState(one.name)] : []),
+    ...(roundFactsOf(one).rounds ? [nextRoundState(one.name), ...reservedBy(one)] : []),
   ];
   const taken = new Set(before.flatMap(allNamesOf));
   const names = allNamesOf(stage);

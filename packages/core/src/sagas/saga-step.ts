@@ -1,5 +1,6 @@
 import { isReservedEventName } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import type { ContinueOn } from "./continue-on.ts";
 import { type PauseOn, pauseTestOf } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { RetryPolicy } from "./retry-policy.ts";
@@ -23,8 +24,8 @@ export interface SagaStepOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * Retry policy for the step. When its attempts are exhausted, the saga compensates. The attempts share one
-   * idempotency key, and each is visible in the chart.
+   * Retry policy for the step. When its attempts are exhausted, the saga pauses or compensates, as `pauseOn` says. The
+   * attempts share one idempotency key.
    */
   readonly retry?: RetryPolicy;
   /** Give each attempt its own idempotency key, for a service that answers a repeated key with the same failure. */
@@ -45,7 +46,7 @@ export interface SagaStepOptions {
    * and then pause, and a cancellation is too late. If the pivot's own outcome is unknown, the saga pauses.
    */
   readonly pivot?: boolean;
-  /** The errors that pause the saga at this step with a dead letter, instead of compensating. Default: none. */
+  /** The errors that pause the saga at this step with a dead letter, instead of compensating. Default: `retryable-error` with `defineSaga`. */
   readonly pauseOn?: PauseOn;
 }
 
@@ -65,7 +66,14 @@ export interface SagaStep {
   /** The id of the saga that the step, or each of its items, runs. */
   readonly child?: string;
   readonly tolerate?: Tolerance;
+  readonly continueOn?: ContinueOn;
+  readonly rounds?: number;
+  /** For a `between.notify`: the name of the step that has the rounds. */
+  readonly betweenRoundsOf?: string;
 }
+
+/** The facts of a step that its builder has derived from its options. */
+export type DerivedFacts = Pick<SagaStep, "child" | "tolerate" | "betweenRoundsOf">;
 
 /** The compensation of a step or wait. */
 export type Compensation = Pick<
@@ -83,6 +91,8 @@ export type CompensationOptions = Pick<
 export interface Targets {
   readonly succeeded: string;
   readonly failed: string | undefined;
+  /** Set for a step with `rounds`: where it goes when a round has ended that is not its last. */
+  readonly again?: string | undefined;
 }
 
 const IDENTIFIER = /^[\p{ID_Start}_][\p{ID_Continue}]*$/u;
@@ -123,13 +133,13 @@ export function checkEventName(option: string, name: unknown): void {
  */
 export function declareStep(
   name: string,
-  options: SagaStepOptions & CompensationOptions,
+  options: SagaStepOptions & CompensationOptions & Pick<SagaStep, "continueOn" | "rounds">,
   before: readonly SagaStep[],
-  { child, tolerate }: Pick<SagaStep, "child" | "tolerate"> = {},
+  { child, tolerate, betweenRoundsOf }: DerivedFacts = {},
 ): SagaStep {
   checkIdentifier("step", name);
-  const { invoke, timeoutMs, retry, keyPerAttempt, pivot } = options;
-  const pauseOn = pauseTestOf(name, options.pauseOn);
+  const { invoke, timeoutMs, retry, keyPerAttempt, pivot, continueOn, rounds } = options;
+  const pauseOn = pauseTestOf(`pauseOn of step '${name}'`, options.pauseOn);
   checkFlag("pivot", pivot);
   checkText("invoke", invoke);
   checkTimeout(timeoutMs);
@@ -146,6 +156,9 @@ export function declareStep(
     ...(pauseOn && { pauseOn }),
     ...(child && { child }),
     ...(tolerate && { tolerate }),
+    ...(continueOn && { continueOn }),
+    ...(rounds && { rounds }),
+    ...(betweenRoundsOf && { betweenRoundsOf }),
   });
   checkCollisions(step, before);
   return step;

@@ -43,6 +43,8 @@ export interface SagaContext<Input, Results> {
   /** The steps whose `when` was false; absent until a step is skipped. */
   readonly skipped?: readonly string[];
   readonly error: SagaFailure | null;
+  /** By step name: why a step with `continueOn` failed, or why the round that has just ended was refused. */
+  readonly failures?: Readonly<Record<string, SagaFailure | undefined>>;
   /** Set once the saga has accepted a cancellation, with the step that it was at. */
   readonly cancellation?: { readonly step: string; readonly reason?: string };
 }
@@ -91,6 +93,30 @@ type StoredField<Value> = JsonValue extends Value
     ? undefined
     : Stored<Value>;
 
+/** As {@link Stored}, but a list that is not declared `readonly` stays so, and can be passed to any function of its type. */
+export type Loaded<Value> = unknown extends Value
+  ? JsonValue
+  : Value extends { toJSON(): unknown } | Uint8Array
+    ? Stored<Value>
+    : Value extends readonly unknown[]
+      ? { [Key in keyof Value]: LoadedField<Value[Key]> }
+      : Value extends object
+        ? { readonly [Key in keyof Value]: LoadedField<Value[Key]> }
+        : Stored<Value>;
+
+type LoadedField<Value> = JsonValue extends Value
+  ? StoredField<Value>
+  : Value extends undefined
+    ? undefined
+    : Loaded<Value>;
+
+/**
+ * A step's result as its compensation receives it. TypeScript checks a named function before it has inferred `Result`,
+ * and again afterwards.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: only `any` passes that first check for every function
+export type ResultToUndo<Result> = unknown extends Result ? any : Loaded<Result>;
+
 /** The limits of a step. `Call` is what their key functions receive. */
 export interface Limits<Call> {
   /** Limits the step's calls. Time spent waiting for the limit does not count towards the timeout. */
@@ -108,14 +134,20 @@ export interface CompensationCall<Input, Results, Result> extends SagaCall<Input
 }
 
 /** A step whose code is given as functions, or by the names of services. */
-export interface TypedStepOptions<Input, Results, Name extends string, Result, ChildInput = unknown>
-  extends Omit<SagaStepOptions, "invoke" | "compensate">,
+export interface TypedStepOptions<
+  Input,
+  Results,
+  Name extends string,
+  Result,
+  ChildInput = unknown,
+  Round = unknown,
+> extends Omit<SagaStepOptions, "invoke" | "compensate">,
     StepLimits<Input, Results>,
     KeyLifetimes,
     Lookups<
-      SagaCall<Input, Results> & SentKey,
+      SagaCall<Input, Results> & SentKey & Round,
       NoInfer<Result>,
-      CompensationCall<Input, Results, Stored<NoInfer<Result>>> & UndoKeys
+      CompensationCall<Input, Results, ResultToUndo<NoInfer<Result>>> & UndoKeys & Round
     >,
     ChildOptions<Pick<SagaCall<Input, Results>, "subject" | "context">, ChildInput> {
   /**
@@ -124,7 +156,7 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
    */
   readonly invoke:
     | string
-    | ((call: SagaCall<Input, Results> & SentKey) => Promise<Result>)
+    | ((call: SagaCall<Input, Results> & SentKey & Round) => Promise<Result>)
     | Saga<ChildInput, Result>;
   /**
    * The name of a service, or a function, which is registered as the service `compensate_<step>`. Read the step's own result
@@ -136,10 +168,11 @@ export interface TypedStepOptions<Input, Results, Name extends string, Result, C
     | ((
         call: CompensationCall<
           Input,
-          Results & { readonly [Key in Name]: Stored<NoInfer<Result>> },
-          Stored<NoInfer<Result>>
+          Results & { readonly [Key in Name]: ResultToUndo<NoInfer<Result>> },
+          ResultToUndo<NoInfer<Result>>
         > &
-          UndoKeys,
+          UndoKeys &
+          Round,
       ) => Promise<unknown>);
   readonly compensateOnFailure?: false;
 }
@@ -166,16 +199,23 @@ export interface AlwaysCompensatedStepOptions<
     | ((
         call: CompensationCall<
           Input,
-          Results & { readonly [Key in Name]?: Stored<NoInfer<Result>> },
-          Stored<NoInfer<Result>>
+          Results & { readonly [Key in Name]?: ResultToUndo<NoInfer<Result>> },
+          ResultToUndo<NoInfer<Result>>
         > &
           UndoKeys,
       ) => Promise<unknown>);
 }
 
 /** The options of a step that calls a service. */
-export type StepOptions<Input, Results, Name extends string, Result, ChildInput = unknown> =
-  | TypedStepOptions<Input, Results, Name, Result, ChildInput>
+export type StepOptions<
+  Input,
+  Results,
+  Name extends string,
+  Result,
+  ChildInput = unknown,
+  Round = unknown,
+> =
+  | TypedStepOptions<Input, Results, Name, Result, ChildInput, Round>
   | AlwaysCompensatedStepOptions<Input, Results, Name, Result, ChildInput>;
 
 /** The options of `waitFor`, including how to compensate what its event represents, such as a payment. */
@@ -235,6 +275,51 @@ export interface Conditional<Input, Results, Holds> {
    * result and is never compensated.
    */
   readonly when?: OfContext<Input, Results, Holds>;
+}
+
+/** The option that lets a saga go on without a step. `Given` is inferred only if it is set. */
+export interface Continuing<Given> {
+  /**
+   * The failures after which the saga goes on without the step's result, once its attempts are exhausted. `refusal` needs
+   * proof that the call had no effect. `any-error` is for a step with nothing to undo, and implies `readOnly`.
+   */
+  readonly continueOn?: Given;
+}
+
+/** What the functions of a step with `rounds` also receive. */
+export interface RoundCall<Received> {
+  /** The current round. The first is 1. */
+  readonly round: number;
+  /** The data of the `between.event` that began this round. Undefined in the first round. */
+  readonly received: Received | undefined;
+}
+
+/** The options that repeat a wait. */
+export interface WaitRounds<Input, Results> {
+  /** How often the step waits for `timeoutMs`, from 2 to 20. Only the last timeout ends the step. */
+  readonly rounds?: number;
+  /** What happens after each round but the last. */
+  readonly between?: Notifying<Input, Results>;
+}
+
+/** The options that repeat a call. `Count` is inferred only if `rounds` is set. */
+export interface CallRounds<Input, Results, Count, Awaited> {
+  /** How often the step may run, from 2 to 20. A refusal ends a round, and the next one has a new idempotency key. */
+  readonly rounds?: Count;
+  /** What happens after each refused round but the last: `notify` runs, and then the saga waits for `event`. */
+  readonly between?: Notifying<Input, Results> & {
+    /** The event that starts the next round, which gets its data as `received`. The wait is the step `<step>_wait`. */
+    readonly event?: Awaited;
+    /** How long to wait for the event before the saga fails, in milliseconds. By default it waits indefinitely. */
+    readonly timeoutMs?: number | OfContext<Input, Results, number>;
+  };
+}
+
+interface Notifying<Input, Results> {
+  /** Runs as the step `<step>_notify`, whose failure does not stop the saga. `round` is the round that has just ended. */
+  readonly notify?: (
+    call: SagaCall<Input, Results> & SentKey & { readonly round: number },
+  ) => unknown;
 }
 
 /** How long a saga sleeps. An invalid duration or date fails the step, unless the saga pauses on bugs. */

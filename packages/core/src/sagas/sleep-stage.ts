@@ -73,7 +73,7 @@ export function sleepState(
 export function timerState(
   saga: SagaEvents,
   { name, end }: Pick<SleepStage, "name" | "end">,
-  wake: JsonObject,
+  wake: JsonObject | readonly JsonObject[],
   failed: Targets["failed"],
 ): JsonObject {
   if (typeof end === "number") return { after: { [String(end)]: wake } };

@@ -1,4 +1,5 @@
 import { childOf } from "../charts/child-mark.ts";
+import { pauseTestOf } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { checkLifetime, type KeyLifetimes } from "./key-options.ts";
 import { checkPolicy, checkTimeout, type SagaStepOptions } from "./saga-step.ts";
@@ -8,7 +9,7 @@ import { refuseUnknownOptions } from "./unknown-options.ts";
 /** The options that a saga sets for all of its service calls. */
 export type StepDefaults = Pick<
   SagaStepOptions,
-  "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs"
+  "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs" | "pauseOn"
 > &
   KeyLifetimes;
 
@@ -26,6 +27,7 @@ export function checkDefaults(defaults: StepDefaults): void {
   refuseUnknownOptions("defaults", defaults, DEFAULTABLE_OPTIONS);
   checkPolicy("defaults.retry", defaults.retry);
   checkPolicy("defaults.compensateRetry", defaults.compensateRetry);
+  pauseTestOf("defaults.pauseOn", defaults.pauseOn);
   checkTimeout(defaults.timeoutMs, "defaults.timeoutMs");
   checkTimeout(defaults.compensateTimeoutMs, "defaults.compensateTimeoutMs");
   checkLifetime("defaults.keyLifetimeMs", defaults.keyLifetimeMs);
@@ -37,11 +39,14 @@ export function withDefaults<Options extends object>(
   options: Options,
   defaults: StepDefaults,
 ): Options {
-  const given: StepDefaults & { readonly invoke?: unknown; readonly compensate?: unknown } =
-    options;
+  const given: StepDefaults &
+    Partial<Record<"invoke" | "compensate" | "tolerate" | "continueOn", unknown>> = options;
   if (childOf(given.invoke) !== undefined) return options;
+  // A pause would stop these steps at the very failures that they are declared to pass.
+  const passesFailures = given.tolerate !== undefined || given.continueOn === "any-error";
+  const ofInvoke = OF_INVOKE.filter((option) => option !== "pauseOn" || !passesFailures);
   const applied = [
-    ...(given.invoke === undefined ? [] : OF_INVOKE),
+    ...(given.invoke === undefined ? [] : ofInvoke),
     ...(given.compensate ? OF_COMPENSATE : []),
   ].filter((option) => given[option] === undefined && defaults[option] !== undefined);
   return { ...options, ...Object.fromEntries(applied.map((option) => [option, defaults[option]])) };

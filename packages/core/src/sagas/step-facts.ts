@@ -1,4 +1,5 @@
 import type { JsonObject } from "../kernel/json.ts";
+import type { ContinueOn } from "./continue-on.ts";
 import type { FactName } from "./step-options.ts";
 import type { Tolerance } from "./tolerance.ts";
 
@@ -20,6 +21,23 @@ interface FactValues {
   /** The id of the saga that the step, or each of its items, runs. */
   readonly child: string;
   readonly tolerate: Tolerance;
+  readonly continueOn: ContinueOn;
+  readonly rounds: number;
+  /** Set for a step that `between` declares: the name of the step whose next round it prepares. */
+  readonly betweenRoundsOf: string;
+}
+
+/** Whether a failure of a step's call may leave its saga running. */
+export function maySurviveFailure({ continueOn, rounds }: StepFacts): boolean {
+  return (continueOn ?? rounds) !== undefined;
+}
+
+/**
+ * Whether the engine applies a step's retries and timeout to one call, instead of the chart. That call then holds the
+ * evidence of all attempts, and is still there to be replayed.
+ */
+export function hasOneCall(step: StepFacts): boolean {
+  return step.canPause === true || maySurviveFailure(step);
 }
 
 /** The `meta` of a step's state; empty for a step without any of these options. */

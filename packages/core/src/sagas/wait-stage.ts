@@ -6,6 +6,7 @@ import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { roundEnd } from "./rounds.ts";
 import { TIMED_OUT } from "./saga-names.ts";
 import {
   type Compensation,
@@ -17,6 +18,7 @@ import {
 } from "./saga-step.ts";
 import { type SleepStage, timerLogic, timerState } from "./sleep-stage.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
+import { stepMeta } from "./step-facts.ts";
 import { wakeTimeAfter } from "./wake-time.ts";
 
 /** A step that waits for the first of its events. */
@@ -31,6 +33,9 @@ export interface WaitStage {
   /** Whether the result is `{ event, data }`, instead of the event's data. */
   readonly namesEvent: boolean;
   readonly compensation: Compensation;
+  readonly rounds?: number | undefined;
+  /** For a `between.event`: the name of the step that has the rounds. */
+  readonly betweenRoundsOf?: string | undefined;
 }
 
 /** The options of `waitFor`, without their generic type parameters. */
@@ -39,12 +44,14 @@ export interface WaitDeclaration extends CompensationOptions {
   readonly rejectEvent?: string;
   readonly timeoutMs?: number | FromContext;
   readonly onTimeout?: "fail" | "continue";
+  readonly rounds?: number;
 }
 
 /** @throws {InvalidSagaError} if an option is invalid */
 export function waitStage(
   name: string,
-  { event, rejectEvent, timeoutMs, onTimeout = "fail", ...options }: WaitDeclaration,
+  { event, rejectEvent, timeoutMs, onTimeout = "fail", rounds, ...options }: WaitDeclaration,
+  betweenRoundsOf?: string,
 ): WaitStage {
   const refuse = (problem: string): never => {
     throw new InvalidSagaError(`step '${name}' ${problem}`);
@@ -73,6 +80,8 @@ export function waitStage(
     continuesOnTimeout,
     namesEvent: continuesOnTimeout || Array.isArray(event),
     compensation: declareCompensation(name, { ...options, compensateOnFailure: false }),
+    rounds,
+    betweenRoundsOf,
   };
 }
 
@@ -89,7 +98,7 @@ function timeoutOf(name: string, timeoutMs: WaitDeclaration["timeoutMs"]): WaitS
 export function waitState(
   saga: SagaEvents,
   stage: WaitStage,
-  { succeeded, failed }: Targets,
+  { succeeded, failed, again }: Targets,
 ): JsonObject {
   const { name: step, events, rejectEvent, timeout, continuesOnTimeout, namesEvent } = stage;
   const fail = (reason: string) => ({
@@ -106,8 +115,14 @@ export function waitState(
     event,
     complete("sagaReceive", namesEvent ? { event } : {}),
   ]);
-  const timedOut = continuesOnTimeout ? complete("sagaTimeOut") : fail("timeout");
+  const last = continuesOnTimeout ? complete("sagaTimeOut") : fail("timeout");
+  const { rounds, betweenRoundsOf } = stage;
+  const timedOut =
+    rounds && again ? [roundEnd(saga, { name: step, rounds }, "timeout", again), last] : last;
   return {
+    ...((rounds ?? betweenRoundsOf)
+      ? { meta: stepMeta(undefined, { rounds, betweenRoundsOf }) }
+      : {}),
     on: {
       ...Object.fromEntries(received),
       ...(rejectEvent && { [rejectEvent]: fail("rejected") }),

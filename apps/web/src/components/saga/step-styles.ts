@@ -140,6 +140,10 @@ const CLAUSES: Record<OptionWith<"isDescribed">, Clause> = {
     delay
       ? step.kind !== "sleep" && `with a timeout of ${delay}`
       : step.kind === "wait" && step.timer && "with a computed timeout",
+  rounds: ({ rounds }) => rounds !== undefined && `in up to ${rounds} rounds`,
+  continueOn: ({ continueOn }) =>
+    continueOn &&
+    `and the saga continues ${continueOn === "refusal" ? "if it is refused" : "if it fails"}`,
   onTimeout: (step) =>
     step.kind === "wait" && step.continuesOnTimeout && "after which the saga continues",
   tolerate: ({ tolerate }) => tolerate && `and tolerates errors in ${toleranceText(tolerate)}`,

@@ -109,6 +109,11 @@ const FACT_WORDS: Record<FactName, (facts: StepFacts) => string | 0 | undefined>
   child: ({ child }) => child && `runs the saga ${child}`,
   tolerate: ({ tolerate }) => tolerate && `tolerates errors in ${toleranceText(tolerate)}`,
   canPause: ({ canPause }) => canPause && "can pause",
+  continueOn: ({ continueOn }) =>
+    continueOn && `continues after ${continueOn === "refusal" ? "a refusal" : "any error"}`,
+  rounds: ({ rounds }) => rounds && `up to ${rounds} rounds`,
+  betweenRoundsOf: ({ betweenRoundsOf }) =>
+    betweenRoundsOf && `between the rounds of ${betweenRoundsOf}`,
   isRetried: ({ isRetried }) => isRetried && "is retried",
   timeoutMs: ({ timeoutMs }) => timeoutMs && `timeout of ${formatDuration(timeoutMs)}`,
 };

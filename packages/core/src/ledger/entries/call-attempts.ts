@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
-import type { PastCall } from "../../ports/records.ts";
+import type { EffectRecord, PastCall } from "../../ports/records.ts";
 import { type KeyOutcome, keyOutcomeOf } from "../key-history.ts";
 import { isAnswered } from "../key-statements.ts";
 import type { Attempts } from "./evidence.ts";
@@ -61,14 +61,29 @@ function outcomeOf(
   // A call that is running again asks its provider once more.
   if (settled.isRefused && calls.at(-1)?.status !== "pending") return "refused";
   if (calls.some(mayHaveTakenEffect)) return "unknown";
-  // The service's decision on a key also covers the earlier requests with that key, but no later one.
-  const refusals = calls
-    .flatMap(({ errors }) => errors)
-    .filter(({ code }) => !NOT_MADE.includes(code))
-    .map(refusalOf);
-  return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined)
-    ? "refused"
-    : "assumed";
+  return areRefusals(calls.flatMap(({ errors }) => errors)) ? "refused" : "assumed";
+}
+
+/** The service's decision on a key also covers the earlier requests with that key, but no later one. */
+function areRefusals(errors: readonly ErrorRecord[]): boolean {
+  const refusals = errors.filter(({ code }) => !NOT_MADE.includes(code)).map(refusalOf);
+  return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined);
+}
+
+/**
+ * Whether a provider has refused a call that has just failed, so that the ledger will list its key as `refused`. A call
+ * that repeats the key of an earlier one lacks that call's evidence, so only a lookup decides it.
+ */
+export function isKeyRefused(effect: Pick<EffectRecord, "errors" | "deaths" | "call">): boolean {
+  const { errors, call } = effect;
+  const last = errors.at(-1);
+  if (last?.found === "refused") return true;
+  if (last === undefined || NOT_MADE.includes(last.code) || call.repeatsKey) return false;
+  return !leavesDoubt(effect) && areRefusals(errors);
+}
+
+function leavesDoubt({ deaths, errors }: Pick<PastCall, "deaths" | "errors">): boolean {
+  return deaths > 0 || errors.length === 0 || errors.some(({ outcomeUnknown }) => outcomeUnknown);
 }
 
 /** The call of a restarted child saga also stands for that child's earlier runs. */
@@ -79,17 +94,12 @@ function wasNeverSent({ attempts, deaths, errors, startedAtMs, child }: PastCall
 }
 
 function mayHaveTakenEffect(call: PastCall): boolean {
-  const { status, deaths, errors } = call;
+  const { status, errors } = call;
   if (status === "cancelled" && wasNeverSent(call)) return false;
   // A call is also dead-lettered if it succeeded and the saga's next transition threw.
   const last = errors.at(-1);
   const hasFailed = status === "failed" || (status === "dead" && last && refusalOf(last));
-  return (
-    !hasFailed ||
-    deaths > 0 ||
-    errors.length === 0 ||
-    errors.some(({ outcomeUnknown }) => outcomeUnknown)
-  );
+  return !hasFailed || leavesDoubt(call);
 }
 
 /** A replay resets a call's counter, but keeps its errors. */

@@ -3,13 +3,13 @@ import { machineIdOf } from "../../projects/machine-names.ts";
 import type { MachineDefinition, ProjectDefinition } from "../../projects/project.ts";
 import { hasSagaLogic, sagaModelOf } from "../../sagas/saga-model.ts";
 
-/** One sentence that names the sagas which compensate and set none of the recommended options; undefined if there are none. */
+/** One sentence that names the sagas which compensate and set no retry or error policy; undefined if there are none. */
 export function describeUnguardedSagas({ machines }: ProjectDefinition): string | undefined {
   const names = machines.filter(isUnguarded).map((saga) => `'${machineIdOf(saga)}'`);
   if (names.length === 0) return undefined;
   const who =
     names.length === 1 ? `saga ${names[0]} compensates` : `sagas ${names.join(", ")} compensate`;
-  return `${who} after one failed attempt, even if it was a bug or may have taken effect; consider sagaBuilder(name, recommendedOptions)`;
+  return `${who} after one failed attempt, even if it was a bug or may have taken effect; consider defineSaga instead of sagaBuilder`;
 }
 
 function isUnguarded({ chart, logic, services = {} }: MachineDefinition): boolean {

@@ -1,6 +1,7 @@
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import type { SentEvent } from "../../instances/machine-events.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
+import { isKeyRefused } from "../../ledger/entries/call-attempts.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { Plan } from "../../planner/plan.ts";
 import { planDelivery } from "../../planner/plan-delivery.ts";
@@ -50,7 +51,8 @@ export function repeatStep(
       error === undefined
         ? { kind: "answered" as const, output: effect.output, sent }
         : { kind: "failed" as const, error, sent };
-    return planEffectResult(version.env, { effect, outcome, instance });
+    const wasKeyRefused = effect.errors.at(-1)?.isKeyRefused ?? isKeyRefused(effect);
+    return planEffectResult(version.env, { effect, outcome, instance, wasKeyRefused });
   });
 }
 

@@ -6,6 +6,7 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
 import { pausesOnAnyError } from "../../sagas/error-policies.ts";
+import { maySurviveFailure } from "../../sagas/step-facts.ts";
 import {
   bugOf,
   ChildStartError,
@@ -97,12 +98,12 @@ export function pauseRuleOf(
   inheritsPause = false,
 ): PauseRule {
   const step = saga?.calls.get(groupRefOf(call.ref));
-  if (step === undefined) return "never";
+  if (step === undefined || step.continueOn === "any-error") return "never";
   if (step.isPivot && step.child === undefined && unconfirmedBecause(call) !== undefined)
     return "pivot-in-doubt";
   const own = compiled.logic.steps?.[step.name]?.pauseOn;
   if ((step.isAfterPivot && step.tolerate === undefined) || pausesOnAnyError(own))
-    return "any-error";
+    return maySurviveFailure(step) ? "some-errors" : "any-error";
   return step.isPivot || own || compiled.logic.pauseOn || inheritsPause ? "some-errors" : "never";
 }
 

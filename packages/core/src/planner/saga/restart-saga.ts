@@ -1,6 +1,7 @@
 import { startInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { keptKeysOf } from "../../ledger/kept-keys.ts";
 import { keysToReuse } from "../../ledger/reused-keys.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
@@ -12,6 +13,7 @@ import {
   type CarriedKeys,
   findStepCall,
   ownUndoOf,
+  reusedKeysOf,
   runOf,
   type SkipAnswers,
   skipAnswersOf,
@@ -20,10 +22,12 @@ import type { StepCommit } from "../../ports/step-commit.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { RESTART_EVENT } from "../../sagas/saga-names.ts";
+import { roundOf } from "../../sagas/saga-round.ts";
 import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { startAndStep } from "../take-step.ts";
+import { keyOfStepCall } from "./saga-calls.ts";
 
 /** A saga that has ended, and what its next run starts from. */
 export interface SagaRestart {
@@ -54,15 +58,33 @@ export function restartSaga(
     type === undefined
       ? startInstance(compiled, input)
       : startAndStep(compiled, { type, payload: input });
+  const carried = saga && carriedKeys(saga, instance, ledger, records);
+  const context = { ...first.context, ...(saga && keptRounds(saga, instance, carried)) };
   // An empty `stepCalls` discards the failed run's calls.
-  const step = { ...first, snapshot: { ...(first.snapshot as JsonObject), stepCalls: {} } };
+  const snapshot = { ...(first.snapshot as JsonObject), context, stepCalls: {} };
+  const step = { ...first, context, snapshot };
   const restart = { ...cause, event: RESTART_EVENT };
   const commit = buildStepCommit(env, runtime, instance.subject, instance, step, restart, [], {
-    carried: saga && carriedKeys(saga, instance, ledger, records),
+    carried,
     answers: saga && compensatedRequests(saga, instance, ledger),
     parent,
   });
   return { step, commit };
+}
+
+/** A step whose key is repeated returns to that key's round, so that its provider receives the same arguments again. */
+function keptRounds(
+  saga: SagaModel,
+  instance: InstanceRecord,
+  carried: CarriedKeys | undefined,
+): JsonObject {
+  const rounds = [...saga.calls.values()].flatMap(({ name, rounds }) => {
+    const [key] = reusedKeysOf(carried, name) ?? [];
+    const { left: _left, ...round } = roundOf(contextOf(instance.snapshot), name);
+    const isOfRound = key !== undefined && key === (keyOfStepCall(instance, name) ?? key);
+    return rounds && isOfRound && round.round > 1 ? [[name, round] as const] : [];
+  });
+  return rounds.length === 0 ? {} : { rounds: Object.fromEntries(rounds) };
 }
 
 function carriedKeys(

@@ -124,13 +124,13 @@ export function trackCalls(
     const doubt = findDoubt(declared, instance, step, facts);
     if (doubt === undefined) continue;
     const { own, why, revision } = doubt;
-    if (facts.refusedRef === declared.name && own !== undefined) {
-      const { unconfirmed: _cleared, ...settled } = own;
-      calls = { ...calls, [declared.name]: settled };
-      continue;
-    }
     const isLatestCall =
       own !== undefined && firstRevisionOf(findCallIn(calls, declared.name)) === revision;
+    if (facts.refusedRef === declared.name && own !== undefined) {
+      const { unconfirmed: _cleared, ...settled } = own;
+      if (isLatestCall) calls = { ...calls, [declared.name]: settled };
+      continue;
+    }
     if (isLatestCall) {
       calls = { ...calls, [declared.name]: withDoubtWhileOpen(own, why, declared, step) };
       if (isKept(declared, step) || declared.compensation?.isOnFailure) continue;

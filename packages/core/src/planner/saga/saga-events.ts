@@ -1,4 +1,5 @@
 import type { Publication, StepResult } from "../../instances/step-result.ts";
+import { END_ROUND } from "../../sagas/rounds.ts";
 import type { ModelStep } from "../../sagas/saga-model.ts";
 import { stepEventType } from "../../sagas/saga-names.ts";
 import { retryPrefix } from "../../sagas/saga-step.ts";
@@ -20,9 +21,11 @@ export function publicationsOfStep(
     const failed = saga.steps.find(
       ({ name }) => type === stepEventType(compiled.id, name, "failed"),
     );
-    return failed
-      ? { ...publication, data: { willRetry: willRetry(runtime, failed, step) } }
-      : publication;
+    if (failed === undefined) return publication;
+    const endsRound = step.transitions.some(
+      ({ from, actions }) => from === failed.state && actions.includes(END_ROUND),
+    );
+    return { ...publication, data: { willRetry: endsRound || willRetry(runtime, failed, step) } };
   });
 }
 

@@ -14,6 +14,8 @@ export interface EffectResultWork {
    * dead-lettered.
    */
   readonly mustGiveUp?: boolean;
+  /** Set if a recorded failure is planned again, because its rebuilt error no longer shows whether it was a refusal. */
+  readonly wasKeyRefused?: boolean;
 }
 
 /**

@@ -1,0 +1,67 @@
+import { isJsonObject } from "../kernel/json.ts";
+import type {
+  BuilderOfSchema,
+  OptionsWithSchema,
+  SagaBuilder,
+  SagaOptions,
+} from "./builder-types.ts";
+import { RetryPolicy } from "./retry-policy.ts";
+import { sagaBuilder } from "./saga-builder.ts";
+import type { SagaEvent } from "./saga-types.ts";
+import type { StepDefaults } from "./step-defaults.ts";
+
+const TEN_MINUTES = new RetryPolicy({ maxElapsedMs: 600_000, baseMs: 500 });
+
+const OPTIONS: SagaOptions<unknown> = {
+  unrecognizedErrors: "unknown",
+  pauseOn: "programming-error",
+  publishResults: [],
+};
+
+const DEFAULTS: StepDefaults = {
+  retry: TEN_MINUTES,
+  compensateRetry: TEN_MINUTES,
+  pauseOn: "retryable-error",
+};
+
+type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
+
+/**
+ * Start declaring a saga whose input has a schema, from which its type is inferred.
+ *
+ * @typeParam Schema - `typeof schema`; needed only to declare `Event`
+ */
+export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
+  name: string,
+  options: OptionsWithSchema<Schema>,
+): BuilderOfSchema<Schema, Event>;
+/**
+ * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
+ *
+ * Calls and compensations are retried for ten minutes. A call that throws `NonRetryableError` fails the saga, which then
+ * compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are merged with these by key.
+ * The end event carries only the results that `publishResults` names.
+ *
+ * @typeParam Input - the data that starts the saga
+ * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
+ * @param name - the machine id, which also prefixes the event types that the saga publishes
+ * @throws {InvalidSagaError} if the name is not an identifier, or an option is invalid
+ */
+export function defineSaga<Input = unknown, Event extends SagaEvent = AnyEvent>(
+  name: string,
+  options?: SagaOptions<NoInfer<Input>>,
+): SagaBuilder<Input, Event>;
+export function defineSaga(name: string, options: SagaOptions<unknown> = {}): unknown {
+  const { defaults = {} } = options;
+  return sagaBuilder(name, {
+    ...merged(OPTIONS, options),
+    // `sagaBuilder` refuses anything but an object.
+    defaults: isJsonObject(defaults) ? merged(DEFAULTS, defaults) : defaults,
+  });
+}
+
+/** An option that is `undefined` counts as absent, so that it cannot remove a safe default. */
+function merged<Options extends object>(base: Options, own: Options): Options {
+  const given = Object.entries(own).filter(([, value]) => value !== undefined);
+  return { ...base, ...Object.fromEntries(given) };
+}
