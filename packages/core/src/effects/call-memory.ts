@@ -3,6 +3,7 @@ import type { Timers } from "../kernel/clock.ts";
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { type EffectOutcome, laneKey } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { isFirstLease } from "./first-lease.ts";
 import { type CallChain, createSagaGrowth, DECAY } from "./saga-growth.ts";
 
 /** Smaller results and `forEach` contexts are not tracked. The number of calls already limits their memory. */
@@ -53,7 +54,7 @@ export interface CallMemory {
 }
 
 /** A tracked call, while it runs or until its result is committed. */
-interface Held {
+interface MemoryReservation {
   readonly effect: EffectRecord;
   /** What it counts in the calls' half of the budget. */
   readonly bytes: number;
@@ -72,15 +73,15 @@ export function createCallMemory(deps: {
   readonly uncommittedIds: () => readonly string[];
   /** Whether a call is a step of a saga. Only those form chains, because another machine's could be endless. */
   readonly isSagaStep: (effect: EffectRecord) => boolean;
-  /** Called when time alone has made room. */
+  /** Called when `PRESUMED_MS` has passed without a service's first result, so that more of its calls may start. */
   readonly onRoom: () => void;
 }): CallMemory {
   const { inFlightBytes, concurrency, uncommittedIds } = deps;
   const [runningBytesMax, resultBytesMax] = [inFlightBytes / 2, inFlightBytes / 8];
   const smallBytesMax = inFlightBytes / 8 / concurrency;
   const presumedMax = Math.max(PRESUMED_CALLS_MIN, runningBytesMax / PRESUMED_BYTES);
-  const calls = new Map<string, Held>();
-  const results = new Map<string, Held & { readonly endedAtMs: number }>();
+  const calls = new Map<string, MemoryReservation>();
+  const results = new Map<string, MemoryReservation & { readonly endedAtMs: number }>();
   const growth = createSagaGrowth();
   /** The expected size of a result, by service. */
   const expected = new Map<string, number>();
@@ -129,7 +130,7 @@ export function createCallMemory(deps: {
     return false;
   };
 
-  const countResult = (held: Held | undefined, change: 1 | -1): void => {
+  const countResult = (held: MemoryReservation | undefined, change: 1 | -1): void => {
     if (held === undefined) return;
     resultBytes += change * held.bytes;
     excessBytes += change * held.excessBytes;
@@ -229,7 +230,7 @@ export function createCallMemory(deps: {
       const sharedBytes = new Map<string, number>();
       // A call that was claimed has its own copy of the context.
       for (const { effect, bytes } of [...calls.values(), ...results.values()])
-        if (effect.token === "1") sharedBytes.set(laneKey(effect), bytes);
+        if (isFirstLease(effect)) sharedBytes.set(laneKey(effect), bytes);
       return { sharedBytes, spareBytes: Math.max(0, freeBytes()) };
     },
   };

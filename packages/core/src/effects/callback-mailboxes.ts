@@ -2,6 +2,7 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import { laneKey } from "../planner/work/work.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { EffectRecord, OpenCall } from "../ports/records.ts";
+import { isFirstLease } from "./first-lease.ts";
 import { isSuspectCall } from "./suspect-calls.ts";
 
 /**
@@ -68,9 +69,9 @@ export function createCallbackMailboxes(deps: MailboxDependencies): CallbackMail
   const open = (callback: EffectRecord): void => {
     const box = mailboxOf(callback);
     box.callbackId = callback.id;
-    box.isStarting = isNew(callback);
+    box.isStarting = isFirstLease(callback);
     box.lastId = 0n;
-    box.completeRevision = isNew(callback) ? callback.revision : undefined;
+    box.completeRevision = isFirstLease(callback) ? callback.revision : undefined;
   };
 
   const take = (box: Mailbox, message: EffectRecord): EffectRecord => {
@@ -179,14 +180,9 @@ function isKnownToBeNext(
   { waiting, completeRevision, ownSteps }: Mailbox,
   message: EffectRecord,
 ): boolean {
-  if (waiting.size > 0 || completeRevision === undefined || !isNew(message)) return false;
+  if (waiting.size > 0 || completeRevision === undefined || !isFirstLease(message)) return false;
   const isUnbroken = ownSteps !== undefined && ownSteps.first <= completeRevision + 1;
   return message.revision <= Math.max(completeRevision, isUnbroken ? ownSteps.last : 0) + 1;
-}
-
-/** Whether a call comes from this worker's own commit, rather than from a claim. */
-function isNew({ token }: EffectRecord): boolean {
-  return token === "1";
 }
 
 function isMessage({ call }: EffectRecord): boolean {

@@ -1,5 +1,5 @@
 import { keyOutcomeOf } from "../ledger/key-history.ts";
-import { isAnswered } from "../ledger/key-statements.ts";
+import { hasServiceResult } from "../ledger/key-statements.ts";
 import { wasUndoneByHand } from "../ledger/step-history/undone-by-hand.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { CALL_INTERRUPTED } from "../ports/errors.ts";
@@ -36,7 +36,7 @@ export async function continueFollowUp(
     return { kind: "failed", error: control.reason };
   if (hasSucceeded) {
     // After a crash or a stop, the stored success may be this follow-up's own, and still unreported.
-    if (wasInterrupted(effect) && !calls.some(isAnswered)) {
+    if (wasInterrupted(effect) && !calls.some(hasServiceResult)) {
       const isLate = calls.some((call) => call.hasSucceededLate && !call.isOnlyFound);
       await whenAvailable(signal, () =>
         reportLateSuccess(deps, accepted, { kind: isLate ? "late" : "found" }),

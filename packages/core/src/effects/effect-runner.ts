@@ -18,6 +18,7 @@ import { createCallMemory } from "./call-memory.ts";
 import { createCallbackMailboxes } from "./callback-mailboxes.ts";
 import { endsWithoutAttempt } from "./cancelled-while-queued.ts";
 import { StateLeftError, WorkerStoppingError } from "./errors.ts";
+import { isFirstLease } from "./first-lease.ts";
 import { createHeldDelay } from "./held-delay.ts";
 import { createItemCalls } from "./item-calls.ts";
 import { noteLate } from "./record-late.ts";
@@ -209,7 +210,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
 
   /** Whether a call that cannot start waits in the store, and not in memory. A saga's call does, so that it is provably unsent. */
   const waitsInStore = (effect: EffectRecord, isLarge: boolean): boolean => {
-    const { kind, call, token } = effect;
+    const { kind, call } = effect;
     // An XState machine's callbacks and actions must start in the order of their step.
     if (call.actor !== undefined && (kind !== "invoke" || isCallback(call))) return false;
     if (isWithdrawn(effect)) return false; // every claim would return it first
@@ -217,7 +218,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
       const lookup = versionOf(deps.env.machines, effect);
       if (isLarge || lookup.kind === "missing" || lookup.runtime.saga !== undefined) return true;
     }
-    if (deps.onBacklog === undefined || token !== "1") return false;
+    if (deps.onBacklog === undefined || !isFirstLease(effect)) return false;
     return backlog.isAhead(isLarge) || isWaitingFull() || waiting.count() >= WAITING_MAX;
   };
 
@@ -238,7 +239,7 @@ export function createEffectRunner(given: EffectRunnerDependencies): EffectRunne
     // Sagas that have begun finish first, unless slots are short too: small calls that wait for one must get it.
     const isFirst = isLarge && memory.continuesSaga(effect) && running.size < deps.concurrency / 2;
     const overtakes =
-      effect.token === "1" && ((backlog.isAhead(isLarge) && !isFirst) || !hasUnreservedSlot());
+      isFirstLease(effect) && ((backlog.isAhead(isLarge) && !isFirst) || !hasUnreservedSlot());
     const mayStart = freeSlots() > 0 && memory.roomFor(need) > 0;
     if (mayStart && !overtakes && mayPassWaiting(effect, isLarge))
       return void launch(effect, bytes);

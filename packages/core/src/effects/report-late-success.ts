@@ -2,7 +2,7 @@ import { readLine } from "../dispatcher/batches/read-line.ts";
 import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
 import { findKeyHistory, keyOutcomeOf } from "../ledger/key-history.ts";
-import { isAnswered } from "../ledger/key-statements.ts";
+import { hasServiceResult } from "../ledger/key-statements.ts";
 import {
   judgeFinding,
   judgeLateRefusal,
@@ -226,7 +226,7 @@ async function outcomeOfCompensation(
       ? undefined
       : { call, evidence: { kind: "undo-spent" } };
   }
-  if (own.some((one) => one.status === "pending" || isAnswered(one))) return undefined;
+  if (own.some((one) => one.status === "pending" || hasServiceResult(one))) return undefined;
   const isAbove = await isUndoneAbove(lanes, instance);
   const history = stepHistoryOf({ instance, records }, entry, { confirms, isUndoneAbove: isAbove });
   const judged = judgeLateUndo(history, entry, records.letters);

@@ -107,7 +107,7 @@ function statementsOf(call: KeyCall): readonly KeyStatement[] {
 function responsesOf(call: KeyCall): readonly KeyStatement[] {
   const { isSupplied, hasSucceededLate, hasLateResult, isOnlyFound } = call;
   const output = isSupplied ? undefined : call.output;
-  if (isAnswered(call)) return [{ kind: "response", isLate: false, hasResult: true, output }];
+  if (hasServiceResult(call)) return [{ kind: "response", isLate: false, hasResult: true, output }];
   if (!hasSucceededLate) return [];
   const result = { hasResult: hasLateResult === true && !isSupplied, output };
   return [
@@ -136,7 +136,7 @@ function statementOfNote(note: KeyNote): readonly KeyStatement[] {
 }
 
 /** Whether the service, and not an operator, gave the call's result. */
-export function isAnswered({ status, isSupplied }: PastCall): boolean {
+export function hasServiceResult({ status, isSupplied }: PastCall): boolean {
   return status === "done" && !isSupplied;
 }
 

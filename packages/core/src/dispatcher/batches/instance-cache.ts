@@ -6,7 +6,7 @@ import { isNextStep, type StepCommit } from "../../ports/step-commit.ts";
 import { DEFAULT_LIMITS } from "../dispatcher-limits.ts";
 
 const INSTANCES_MAX = 2_000;
-/** Calls do not track the memory of smaller instances. */
+/** A smaller instance stays in the cache's budget during its call. Must equal `TRACKED_BYTES_MIN`. */
 const CALLING_BYTES_MIN = 65_536;
 /** A call that holds this part of an instance's size shares its data. The rest is the state around the context. */
 const SHARED_PART_MIN = 3 / 4;

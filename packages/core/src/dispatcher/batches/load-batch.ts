@@ -82,7 +82,7 @@ export async function load(
   return withLedgers(deps, lanesWithLedgers(prepared, work), work);
 }
 
-/** The sagas with a late reply, and those that must not send a request if they are contradicted. */
+/** Instances whose ledger the planner needs, to judge a late reply or to stop a request after a contradicted step. */
 function lanesWithLedgers(
   prepared: readonly PreparedWork[],
   loaded: LoadedWork,

@@ -4,7 +4,7 @@ import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { EffectRecord, PastCall } from "../../ports/records.ts";
 import { type KeyOutcome, keyOutcomeOf } from "../key-history.ts";
-import { isAnswered } from "../key-statements.ts";
+import { hasServiceResult } from "../key-statements.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
 
@@ -106,7 +106,7 @@ function mayHaveTakenEffect(call: PastCall): boolean {
 function countAttempts(call: PastCall): number {
   return Math.max(
     call.attempts,
-    call.errors.length + Number(isAnswered(call) || call.pending !== undefined),
+    call.errors.length + Number(hasServiceResult(call) || call.pending !== undefined),
   );
 }
 

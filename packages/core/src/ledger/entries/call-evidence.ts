@@ -9,7 +9,7 @@ import type { ModelStep } from "../../sagas/saga-model.ts";
 import { hasTimedOut } from "../../sagas/saga-model.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { hasLostResult, keyOutcomeOf } from "../key-history.ts";
-import { isAnswered } from "../key-statements.ts";
+import { hasServiceResult } from "../key-statements.ts";
 import { attemptsOfCalls } from "./call-attempts.ts";
 import { type Attempts, type Evidence, errorOfFailure, latestAnswer } from "./evidence.ts";
 import type { StepProgress } from "./saga-progress.ts";
@@ -81,7 +81,7 @@ export function callEvidence(records: StepRecords): readonly Evidence[] {
       answer,
       isReused: reuse !== undefined,
       blocker: dead && lettersByCall.get(dead.id)?.[0],
-      isAnswered: calls.filter(isSince).some(isAnswered),
+      hasServiceResult: calls.filter(isSince).some(hasServiceResult),
       isConfirmed:
         step.outcome === "succeeded" || (step.outcome !== "refused" && hasLostResult(calls)),
       isOwnedByRun:
@@ -181,7 +181,7 @@ function withoutCall(records: StepRecords): readonly Evidence[] {
         : { outcome: "unknown", attempts: 0, error: errorOfFailure(failure) },
       compensation,
       answer: isOfRun ? latestAnswer(undefined, ofSkip) : undefined,
-      isAnswered: hasResult,
+      hasServiceResult: hasResult,
       isConfirmed,
       isCurrent: true,
     },

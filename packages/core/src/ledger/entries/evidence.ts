@@ -19,7 +19,7 @@ export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
   /** The open dead letter of a call or compensation that has stopped retrying. */
   readonly blocker?: PastLetter;
   /** Whether the saga received a result for this key in time. */
-  readonly isAnswered: boolean;
+  readonly hasServiceResult: boolean;
   /** Whether the service has reported the step's success, in time or late. */
   readonly isConfirmed: boolean;
   /** Whether the key's latest run got a result for it, even from an operator, or has a failed compensating call for it. */
@@ -60,14 +60,14 @@ export function latestAnswer(
 
 /** The only place that decides the state of a ledger entry. */
 export function verdictOf(evidence: Evidence): Verdict {
-  const { step, compensation, letter, isAnswered, answer } = evidence;
+  const { step, compensation, letter, hasServiceResult, answer } = evidence;
   // An open dead letter outranks a successful compensation, because an attempt may have landed after it.
   if (letter?.resolution === null) return { state: "unknown" };
   if (letter?.resolution === "compensated") return { state: "undone" };
   const isFoundRefused = step.outcome === "refused" && step.source === "lookup";
   if (answer !== undefined && !isFoundRefused) return verdictOfAnswer(evidence, answer);
   // A restart repeats the key, and the service's answer then replaces the operator's resolution.
-  const isRepeated = compensation === undefined && (isAnswered || step.isPending);
+  const isRepeated = compensation === undefined && (hasServiceResult || step.isPending);
   if (letter !== undefined && !isRepeated && step.outcome !== "refused")
     return { state: "declared", declared: "resolved" };
   if (compensation?.outcome === "succeeded") return { state: "undone" };
@@ -83,14 +83,22 @@ export function verdictOf(evidence: Evidence): Verdict {
 
 /** What a service has reported overrides the answer. */
 function verdictOfAnswer(
-  { step, compensation, isAnswered, isConfirmed, isOwnedByRun, isUndoneLate, isReused }: Evidence,
+  {
+    step,
+    compensation,
+    hasServiceResult,
+    isConfirmed,
+    isOwnedByRun,
+    isUndoneLate,
+    isReused,
+  }: Evidence,
   { answer, declared, isCompensated }: GivenAnswer,
 ): Verdict {
   if (isReused) {
     if (compensation?.outcome === "succeeded") return { state: "undone" };
     if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
     if (compensation?.outcome === "unknown" || isUndoneLate) return { state: "unknown" };
-    if (isAnswered) return { state: "applied" };
+    if (hasServiceResult) return { state: "applied" };
     if (step.isPending) return { state: "unknown" };
     // The operator kept the effect of an earlier run, which does not settle this run's compensation.
     if (isOwnedByRun && answer === "kept")

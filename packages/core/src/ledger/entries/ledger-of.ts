@@ -139,7 +139,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
   const verdict = verdictOf(evidence);
   // A read-only step that failed had no effect, whatever became of its call.
   const isHarmless = records.step?.isReadOnly && verdict.state === "unknown" && !step.isPending;
-  const wasCompensated = evidence.isAnswered && compensation?.outcome === "succeeded";
+  const wasCompensated = evidence.hasServiceResult && compensation?.outcome === "succeeded";
   const twice = evidence.isUndoneTwice ? LATE_COMPENSATION : undefined;
   const isUnordered = letter?.resolution === null && reports(letter, "undone-unordered");
   const report = isUnordered

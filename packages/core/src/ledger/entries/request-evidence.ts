@@ -40,23 +40,23 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
     const answer = latestAnswer(letter, recorded);
     const isCurrent = key === currentId;
     const step: Attempts = isCurrent ? commandOf(records) : { outcome: ofEarlier, attempts: 1 };
-    const isAnswered = step.outcome === "succeeded";
+    const hasServiceResult = step.outcome === "succeeded";
     // With a dead letter, the command once went unanswered. Only a failure reply that resolved it clears that doubt.
     const isRefusedLate = letter?.resolution === "failure reply";
     const outcome = isRefusedLate ? "refused" : "unknown";
     return {
       key,
-      step: letter === undefined || isAnswered ? step : { ...step, outcome },
+      step: letter === undefined || hasServiceResult ? step : { ...step, outcome },
       compensation: isCurrent ? compensationOf(records) : undefined,
       letter,
       answer,
       isReused:
         isCurrent && answer && (firstRevisionOf(records.progress.call) ?? 0) > answer.revision,
       blocker: records.letters.find((one) => key !== undefined && pausedRequestIdOf(one) === key),
-      isAnswered,
+      hasServiceResult,
       isConfirmed:
-        isAnswered || recorded?.hasSucceeded || own.some(({ undo }) => undo === "undo-late"),
-      isOwnedByRun: isAnswered || step.outcome === "skipped",
+        hasServiceResult || recorded?.hasSucceeded || own.some(({ undo }) => undo === "undo-late"),
+      isOwnedByRun: hasServiceResult || step.outcome === "skipped",
       isCurrent,
     };
   });

@@ -2,7 +2,7 @@ import { groupBy } from "../../kernel/group-by.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
 import { hasResult, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import { type KeyHistory, keyHistoryOf, keyOutcomeOf } from "../key-history.ts";
-import { isAnswered } from "../key-statements.ts";
+import { hasServiceResult } from "../key-statements.ts";
 import type { Undo } from "./step-decision.ts";
 import type { StoredStep, StoredUndos } from "./stored-step.ts";
 
@@ -49,7 +49,7 @@ function undoOf(
   const wasOpen = history?.isAccepted || own.some(isInDoubt);
   const isConfirmed = hasSucceeded || (key === stored.confirms && !isRefused);
   const unconfirmed = mayHaveTakenEffect ? (wasOpen ? "open" : "assumed") : "refused";
-  const isLate = own.some((call) => call.hasSucceededLate) && !own.some(isAnswered);
+  const isLate = own.some((call) => call.hasSucceededLate) && !own.some(hasServiceResult);
   const isKeptSince = key !== stored.confirms && wasConfirmedBefore(stored.kept, own);
   // The answer to a repeat may be the stored one of an attempt that preceded the step.
   const mayBeStored = wasOpen && !isLate && isRepeatedAfterStep(calls, own);
@@ -104,7 +104,7 @@ function orderOf(
     const known = first.replays.lateResponseCount ?? Math.max(1, countBefore);
     return count > known ? "overtaken" : "after";
   }
-  if (calls.some((call) => isAnswered(call) && call.revision < (first?.revision ?? 0)))
+  if (calls.some((call) => hasServiceResult(call) && call.revision < (first?.revision ?? 0)))
     return count > countBefore ? "overtaken" : "after";
   const step = keyHistoryOf(calls);
   const wasMissed = step?.statements.some(

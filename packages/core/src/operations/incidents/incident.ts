@@ -67,7 +67,7 @@ export type Part = {
       readonly lookup?: "open" | "found-nothing" | undefined;
     }
   | {
-      /** `failed`: a compensation has failed, and the reader sees no dead letter for it. `lookups`: those of pending calls keep missing. */
+      /** `failed`: a compensation has failed, and the reader sees no dead letter for it. `lookups`: the lookups of pending calls keep throwing or finding nothing. */
       readonly kind: "retrying" | "compensated" | "failed" | "lookups";
       readonly filter: SagaFilter;
       /** One of the instances. */

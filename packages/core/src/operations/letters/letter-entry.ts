@@ -2,7 +2,7 @@ import { keyOfLetter } from "../../ledger/entries/call-evidence.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { findKeyHistory } from "../../ledger/key-history.ts";
-import { isAnswered } from "../../ledger/key-statements.ts";
+import { hasServiceResult } from "../../ledger/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
@@ -52,7 +52,7 @@ export function letterEntryOf(
   const hasResult =
     step.kind === "request"
       ? !entry.isSuperseded && progressOf(step, instance).result !== undefined
-      : calls.some((call) => call.idempotencyKey === entry.key && isAnswered(call));
+      : calls.some((call) => call.idempotencyKey === entry.key && hasServiceResult(call));
   const undoKeys = calls
     .filter(({ stepIdempotencyKey }) => stepIdempotencyKey === entry.key)
     .map(({ idempotencyKey }) => idempotencyKey);

@@ -24,7 +24,7 @@ export const LEASE = `
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
 
 /** The assignments that undo {@link LEASE} for call `e`. A call that was never sent has no `started_at` afterwards. */
-export const UNDO_LEASE = `
+export const REVERT_LEASE_SQL = `
   leased_by = NULL, leased_until = NULL, alone = false, attempts = greatest(0, e.attempts - 1),
   started_at = CASE WHEN e.attempts > 1 OR e.deaths > 0 OR e.accepted_at IS NOT NULL OR e.errors::text <> '[]'
                       OR e.progress IS NOT NULL THEN e.started_at END`;

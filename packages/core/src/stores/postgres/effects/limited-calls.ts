@@ -10,7 +10,13 @@ import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limit
 import { NOW } from "../now.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { CLAIMABLE, callsWithin, type EffectOwner, LEASE, UNDO_LEASE } from "./lease-effects.ts";
+import {
+  CLAIMABLE,
+  callsWithin,
+  type EffectOwner,
+  LEASE,
+  REVERT_LEASE_SQL,
+} from "./lease-effects.ts";
 import { countInFlight, countInWindow, windowStart } from "./permit-counts.ts";
 
 /**
@@ -107,7 +113,7 @@ const REPORT_PERMITS = `
 const QUEUE_CALLS = `
   WITH queued AS (
     UPDATE sagascope.effect e
-    SET queue = c.queue, ${UNDO_LEASE}
+    SET queue = c.queue, ${REVERT_LEASE_SQL}
     FROM unnest($1::bigint[], $2::bigint[], $3::text[], $4::text[]) AS c (id, token, queue, timer_ref)
     WHERE e.id = ANY ($1) AND e.id = c.id AND e.token = c.token AND e.leased_by = $5 AND e.finished_at IS NULL
     RETURNING e.machine_id, e.subject, e.ref, c.timer_ref

@@ -8,13 +8,19 @@ import type { SqlPool } from "../sql.ts";
 import {
   CALL_COLUMNS,
   pauseTimeouts,
-  restartTimeouts,
+  restartTimeoutsSql,
   startTimeouts,
 } from "../timers/step-timeouts.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { CLAIMABLE, callsWithin, type EffectOwner, LEASE, UNDO_LEASE } from "./lease-effects.ts";
+import {
+  CLAIMABLE,
+  callsWithin,
+  type EffectOwner,
+  LEASE,
+  REVERT_LEASE_SQL,
+} from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
@@ -49,7 +55,7 @@ const CLAIM_EFFECTS = `
 const DEFER_CALLS = `
   WITH deferred AS (
     UPDATE sagascope.effect e
-    SET queue = CASE WHEN c.is_large AND e.queue = '' THEN '${LARGE_QUEUE}' ELSE e.queue END, ${UNDO_LEASE}
+    SET queue = CASE WHEN c.is_large AND e.queue = '' THEN '${LARGE_QUEUE}' ELSE e.queue END, ${REVERT_LEASE_SQL}
     FROM unnest($1::bigint[], $2::bigint[], $3::boolean[]) AS c (id, token, is_large)
     WHERE e.id = ANY ($1) AND e.id = c.id AND e.token = c.token AND e.leased_by = $4 AND e.finished_at IS NULL
     RETURNING ${CALL_COLUMNS}
@@ -69,7 +75,7 @@ const RECLAIM_EFFECTS = `
     SELECT max(p.id) FROM sagascope.call_permit p
     WHERE p.machine_id = e.machine_id AND p.src = e.src AND p.effect_id = e.id AND p.worker_id = $1
       AND p.held_until > ${NOW}) AS permit_id
-  ), restarted AS (${restartTimeouts("reclaimed")})
+  ), restarted AS (${restartTimeoutsSql("reclaimed")})
   SELECT * FROM reclaimed`;
 
 const MARK_ALONE = `

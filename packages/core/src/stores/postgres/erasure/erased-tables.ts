@@ -1,7 +1,7 @@
 import type { ErasedKind } from "../../../operations/erasure/erasure.ts";
 import { ERASED } from "../../../operations/erasure/mentions.ts";
 import { escapedJson, unescapedJson } from "../escaped-json.ts";
-import { hadStarted, isInLife, isOwnEvent, isOwnLetter } from "../instances/life-sql.ts";
+import { hadStartedSql, isInLife, isOwnEvent, isOwnLetter } from "../instances/life-sql.ts";
 import { mentions } from "./named-query.ts";
 
 /** The rows `x` of one table that an erasure changes. */
@@ -49,9 +49,9 @@ export const ofEarlierLife = (table: keyof typeof IS_EARLIER): string =>
 
 /** Whether an operator acted on a reused subject before any of its current instances started. */
 const isEarlierAction = (subject: string, at: string): string => `(${subject} = ANY (:reused)
-  AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = ${subject} AND ${hadStarted("i", at)}))`;
+  AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = ${subject} AND ${hadStartedSql("i", at)}))`;
 
-export const IS_STEP = `x.machine_id = ANY (:machines) AND (${OF_SUBJECT} OR ${ofEarlierLife("history")})`;
+export const HISTORY_TO_ERASE_SQL = `x.machine_id = ANY (:machines) AND (${OF_SUBJECT} OR ${ofEarlierLife("history")})`;
 export const IS_RESULT = `(${OF_SUBJECT} OR ${ofEarlierLife("history_result")})`;
 export const IS_EVENT = `(${OF_SUBJECT} OR x.seq = ANY (:eventSeqs))`;
 export const IS_LETTER = `(${OF_SUBJECT} OR x.id = ANY (:letterIds))`;
@@ -196,7 +196,7 @@ export const RECORDS: readonly ErasedRows[] = [
   { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
   { table: "instance", kind: "instances", where: OF_SUBJECT },
   { table: "instance_field_change", where: OF_INSTANCE },
-  { table: "history", kind: "history", where: IS_STEP },
+  { table: "history", kind: "history", where: HISTORY_TO_ERASE_SQL },
   { table: "history_result", where: IS_RESULT },
   { table: "dead_letter", kind: "deadLetters", where: IS_LETTER },
   { table: "event", kind: "events", where: IS_EVENT },

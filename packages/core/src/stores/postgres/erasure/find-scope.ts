@@ -10,13 +10,13 @@ import { fieldPattern, mentionPatterns } from "../../../operations/erasure/menti
 import { fieldEntriesOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 import {
+  HISTORY_TO_ERASE_SQL,
   IS_EARLIER,
   IS_EVENT,
   IS_LETTER,
   IS_OUTBOX_MESSAGE,
   IS_RESULT,
   IS_SCHEDULED,
-  IS_STEP,
   isKeyedBySubject,
   OF_INSTANCE,
   ofEarlierLife,
@@ -81,7 +81,7 @@ const LIST_EVENTS = `
   WHERE subject <> ALL (:subjects) AND (${isKeyedBySubject("x")} OR (subject = '' AND ${mentions(TEXT_OF.event, ":ownPatterns")}))
   UNION SELECT event_seq::text FROM sagascope.delivery WHERE subject = ANY (:subjects)
   UNION SELECT seq::text FROM sagascope.event x WHERE ${ofEarlierLife("event")}
-  UNION SELECT cause_seq::text FROM sagascope.history x WHERE ${IS_STEP} AND cause_seq IS NOT NULL`;
+  UNION SELECT cause_seq::text FROM sagascope.history x WHERE ${HISTORY_TO_ERASE_SQL} AND cause_seq IS NOT NULL`;
 
 const LIST_LETTERS = `
   SELECT id AS found FROM sagascope.dead_letter WHERE subject = ANY (:subjects)
@@ -106,7 +106,7 @@ const mentioningOutbox = (table: string) => `
 const LIST_MENTIONS = `
   SELECT DISTINCT subject AS found FROM (
     ${mentioning("instance", OF_INSTANCE)}
-    UNION ALL ${mentioning("history", IS_STEP)}
+    UNION ALL ${mentioning("history", HISTORY_TO_ERASE_SQL)}
     UNION ALL ${mentioning("history_result", IS_RESULT)}
     UNION ALL ${mentioning("effect", OF_INSTANCE)}
     UNION ALL ${mentioning("event", IS_EVENT)}

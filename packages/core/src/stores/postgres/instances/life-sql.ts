@@ -44,7 +44,7 @@ export function isOwnEvent(event: string, instance: string): string {
 }
 
 /** Whether an operator who acted at this time meant this instance. Operators can act until the deletion, so no margin applies. */
-export function hadStarted(instance: string, at: string): string {
+export function hadStartedSql(instance: string, at: string): string {
   return `${instance}.started_at <= ${at}`;
 }
 
@@ -54,7 +54,7 @@ export function hadStarted(instance: string, at: string): string {
  */
 export function isOwnLetter(letter: string, instance: string): string {
   const resolvedAt = `${letter}.resolved_at + CASE WHEN ${letter}.revision > 0 THEN interval '0' ELSE ${MARGIN} END`;
-  return `(${letter}.resolved_at IS NULL OR ${hadStarted(instance, resolvedAt)})`;
+  return `(${letter}.resolved_at IS NULL OR ${hadStartedSql(instance, resolvedAt)})`;
 }
 
 /** Whether a dead letter's key now belongs to a later instance. */

@@ -2,7 +2,7 @@ import { splitAuditEntry } from "../../../operations/audit/erasable-audit.ts";
 import { instanceTarget } from "../../../operations/commands/command-request.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { PastAction } from "../../../ports/records.ts";
-import { hadStarted } from "../instances/life-sql.ts";
+import { hadStartedSql } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** The chain does not name an instance's subject, so only this many of the latest entries of its machine are searched. */
@@ -23,7 +23,7 @@ const LIST_ACTIONS = `
     CROSS JOIN LATERAL (SELECT * FROM sagascope.audit WHERE target = 'dead letter ' || l.id OFFSET 0) own
     WHERE own.detail -> 'force' IS NULL) a
   WHERE a.outcome <> 'refused' AND a.detail -> 'commandId' IS NOT NULL AND (
-    SELECT bool_or(${hadStarted("i", "a.at")}) FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
+    SELECT bool_or(${hadStartedSql("i", "a.at")}) FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject) CROSS JOIN LATERAL (
       SELECT started_at FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i) IS NOT FALSE
   ORDER BY a.seq DESC LIMIT ${ACTIONS_MAX}`;
 

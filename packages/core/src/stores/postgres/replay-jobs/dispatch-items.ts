@@ -3,7 +3,7 @@ import { withDispatchedItems } from "../../../operations/jobs/count-job.ts";
 import type { CommandRecord } from "../../../ports/records.ts";
 import { isBulkAction, type ReplayJobRecord } from "../../../ports/replay-jobs.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
-import { hadStarted } from "../instances/life-sql.ts";
+import { hadStartedSql } from "../instances/life-sql.ts";
 import { COMMAND_LEASE_MS, fenceOf } from "../operations/claim-commands.ts";
 import type { Sql } from "../sql.ts";
 import { releaseNextItems, type Turn } from "./pass-turns.ts";
@@ -31,7 +31,7 @@ const PICK_INSTANCES = `
   SELECT i.address, i.ordinal, i.lane, i.turn, i.subject, s.machine_id,
          EXISTS (SELECT FROM sagascope.instance n
                  WHERE n.machine_id = s.machine_id AND n.subject = i.subject AND n.revision = i.revision
-                   AND ${hadStarted("n", "s.created_at")}) AS is_open,
+                   AND ${hadStartedSql("n", "s.created_at")}) AS is_open,
          json_build_object('machineId', s.machine_id, 'subject', i.subject) AS target,
          (left(json_build_object('jobId', $5::text, 'ifRevision', i.revision)::text, -1)
            || CASE s.parameters::text WHEN '{}' THEN '}' ELSE ',' || substr(s.parameters::text, 2) END)::json AS parameters

@@ -3,7 +3,7 @@
 import { isBulkAction, type JobKind } from "../../../ports/replay-jobs.ts";
 import { escapedJson } from "../escaped-json.ts";
 import { descendantsOf } from "../instances/family-sql.ts";
-import { hadStarted, isOwnStep } from "../instances/life-sql.ts";
+import { hadStartedSql, isOwnStep } from "../instances/life-sql.ts";
 
 /**
  * A FROM list with the items `i` of job `$1` that match a condition, in order, and each one's selection `s`, command `c`,
@@ -17,7 +17,7 @@ export const itemsWhere = (condition: string): string => `
   LEFT JOIN LATERAL (SELECT * FROM sagascope.dead_letter WHERE id = i.letter_id OFFSET 0) l ON true
   LEFT JOIN LATERAL (
     SELECT machine_id, subject, revision, started_at FROM sagascope.instance selected
-    WHERE machine_id = s.machine_id AND subject = i.subject AND ${hadStarted("selected", "s.created_at")} OFFSET 0) n ON true`;
+    WHERE machine_id = s.machine_id AND subject = i.subject AND ${hadStartedSql("selected", "s.created_at")} OFFSET 0) n ON true`;
 
 /** Whether the item's instance, or a descendant, has such a row `r`. A repair may be passed on to a child saga. */
 const inFamily = (table: "effect" | "dead_letter", condition: string): string => `EXISTS (

@@ -48,5 +48,5 @@ export const startTimeouts = (calls: string): string =>
   );
 
 /** For calls that were leased without their worker's knowledge. */
-export const restartTimeouts = (calls: string): string =>
+export const restartTimeoutsSql = (calls: string): string =>
   moveTimeouts(calls, "e.deaths = 0 AND e.errors::text = '[]'", RESTARTED);
