@@ -258,6 +258,7 @@ export {
 } from "./stores/postgres/audit/search-audit.ts";
 export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
+export { throttleRejectedPasswords } from "./stores/postgres/connections/log-rejections.ts";
 export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";
 export { isPasswordRejected } from "./stores/postgres/connections/rejected-passwords.ts";
 export { whenReleaseIsRefused } from "./stores/postgres/connections/release-check.ts";

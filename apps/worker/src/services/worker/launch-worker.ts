@@ -6,6 +6,7 @@ import {
   projectOfShare,
   ReleaseTooOldError,
   sqlStateOf,
+  throttleRejectedPasswords,
   waitAtMost,
 } from "@sagascope/core/internal";
 import { shareText } from "@sagascope/core/internal/share";
@@ -50,8 +51,9 @@ export interface LaunchedWorker {
  * Run the project until the signal is aborted, across database outages and failovers. Has no process-wide side effects.
  */
 export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
-  const { project, logger, signal } = launch;
-  const { share } = launch.env;
+  const { project, signal } = launch;
+  const { share, databaseUrl, directDatabaseUrl } = launch.env;
+  const logger = throttleRejectedPasswords(launch.logger, [databaseUrl, directDatabaseUrl]);
   let engine: MonitoredEngine | undefined;
   let hasStarted = false;
   let hasEnded = false;
@@ -92,9 +94,11 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
     }
   };
 
-  const stopped = outsideTrace(() => withWorkerContext(launch, runEngines)).finally(() => {
-    hasEnded = true;
-  });
+  const stopped = outsideTrace(() => withWorkerContext({ ...launch, logger }, runEngines)).finally(
+    () => {
+      hasEnded = true;
+    },
+  );
   const started = Promise.race([firstStart, stopped.then(() => false)]);
   started.catch(() => undefined);
   return {

@@ -1,7 +1,14 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { createClient, defineProject, sagaBuilder, silentLogger } from "@sagascope/core";
+import { setTimeout as delay } from "node:timers/promises";
+import {
+  createClient,
+  defineProject,
+  jsonLogger,
+  sagaBuilder,
+  silentLogger,
+} from "@sagascope/core";
 import { isPasswordRejected } from "@sagascope/core/internal";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
@@ -94,6 +101,32 @@ it.each(["file", "function"])(
     expect(await operator.diagnose(source)).toMatchObject({ status: "finished" });
   },
 );
+
+it("a worker logs a rejected password once a minute, and names its file", async () => {
+  const lines: string[] = [];
+  const logger = jsonLogger((line) => lines.push(line), { level: "warn" });
+  const worker = await startWorker(project, { databaseUrl: followFile(), logger, env: {} });
+  onTestFinished(() => worker.stop());
+  await waitForListeners(1);
+  const rejections = () =>
+    lines.filter((line) => line.includes("authentication failed")).map((line) => JSON.parse(line));
+  const warning = { level: "warn", message: "the database rejected the password", file };
+
+  await rotate();
+  await vi.waitUntil(() => rejections().length > 0, 20_000);
+  await delay(3_000); // the suppressed lines cannot be observed until the next one counts them
+  expect(rejections()).toMatchObject([{ ...warning, suppressed: 0 }]);
+
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + 60_000);
+  await vi.waitUntil(() => rejections().length > 1, 20_000).finally(() => clock.mockRestore());
+  expect(rejections()).toMatchObject([warning, warning]);
+  expect(rejections()[1].suppressed).toBeGreaterThan(0);
+  expect(lines.join()).not.toContain("made-up");
+
+  writeFileSync(file, urlOf(currentPassword()));
+  await waitForListeners(1);
+});
 
 it("a file may change the user, and its last URL is kept while it is empty, missing or names another database", async () => {
   const url = followFile();

@@ -35,7 +35,13 @@ export function isPasswordRejected(...urls: readonly (string | undefined)[]): bo
   });
 }
 
-function isRejection(error: Error): boolean {
+/** Whether the server rejected the password of this process's latest connection to `url`. */
+export function wasLastLoginRejected(url: string): boolean {
+  return holder[REJECTIONS]?.has(url) === true;
+}
+
+/** Whether an error of the driver, or a store's error that it caused, is a rejected password. */
+export function isRejection(error: Error): boolean {
   const sqlState = sqlStateOf(error);
   if (sqlState === PROTOCOL_VIOLATION) return /authentication failed/.test(error.message);
   return sqlState === INVALID_PASSWORD;

@@ -10,9 +10,14 @@ export function followUrlFile(url: string, file: string): void {
   holder[URL_FILES].set(url, file);
 }
 
+/** The file that `url` was read from, if there is one. */
+export function findUrlFile(url: string): string | undefined {
+  return holder[URL_FILES]?.get(url);
+}
+
 /** The present content of the file that `url` was read from, if there is one and it can be read again. */
 export function findLatestUrl(url: string): string | undefined {
-  const file = holder[URL_FILES]?.get(url);
+  const file = findUrlFile(url);
   return file === undefined ? undefined : readUrlFile(file);
 }
 
