@@ -217,12 +217,12 @@ it("a resume refunds the current customer", async () => {
   expect(refunds).toEqual([EARLIER, CURRENT]);
 });
 
-it("the changelog's query lists the repair", async () => {
-  const changelog = readFileSync(
-    new URL("../../../../../../CHANGELOG.md", import.meta.url),
+it("the manual's query lists the repair", async () => {
+  const page = readFileSync(
+    new URL("../../../../../../docs/how-to/check-for-past-harm.md", import.meta.url),
     "utf8",
   );
-  const [, query = ""] = /### Subjects that are used again.*?```sql(.*?)```/s.exec(changelog) ?? [];
+  const [, query = ""] = /### Subjects that are used again.*?```sql(.*?)```/s.exec(page) ?? [];
   expect(await rows(query)).toMatchObject([{ subject: "unrefunded", what: "operator.resume" }]);
 });
 
