@@ -67,6 +67,7 @@ it.concurrent.for(SEEDS)(
       providers: services.providers,
       declarations: [],
       resumes: [],
+      lastCommandIds: new Map(),
       backend: { ...access, client: throughApplication(deployment, access.client) },
     };
     const families = { ...world, orders: familyOrders };

@@ -1,3 +1,4 @@
+import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import { descendsFrom } from "./children.ts";
 import { PROJECT, stepOfLetter } from "./project.ts";
@@ -92,9 +93,11 @@ export async function playOperator(
   for (const { order, letter } of tasks) {
     // Children come first. While the faults go on, the operator is hasty and ignores that.
     if (isAtRest && tasks.some((other) => descendsFrom(other.order, order))) continue;
-    if (isAtRest && (await shouldAbandonPivot(world, order, letter)))
-      await act(world, order, { kind: "compensate", abandonPivot: true });
-    else await handleLetter(world, order, letter);
+    const commandId =
+      isAtRest && (await shouldAbandonPivot(world, order, letter))
+        ? await act(world, order, { kind: "compensate", abandonPivot: true })
+        : await handleLetter(world, order, letter);
+    world.lastCommandIds.set(letter.id, commandId);
   }
   return tasks.length > 0;
 }
@@ -127,7 +130,22 @@ export function needsAction(order: Order, { source, reason }: Letter): boolean {
   return reason === "unknown_outcome" ? order.operator !== "neglects" : source !== "envelope";
 }
 
-async function handleLetter(world: World, order: Order, letter: Letter): Promise<unknown> {
+/** What an open dead letter reports, and what became of the operator's latest command about it. */
+export function describeAttempt({ errors, lastCommand }: Report["letters"][number]): string {
+  const error = `${errors.at(-1)?.name}: ${errors.at(-1)?.message}`;
+  if (lastCommand === undefined) return `${error}; the operator gave no command`;
+  const {
+    outcome = lastCommand.status,
+    refusals = [],
+    warnings = [],
+    error: failure,
+  } = Object(lastCommand.result);
+  const reasons = [...refusals, ...warnings, ...(failure ? [JSON.stringify(failure)] : [])];
+  return [`${error}; the operator's last command is '${outcome}'`, ...reasons].join("; ");
+}
+
+/** @returns the id of the last command */
+async function handleLetter(world: World, order: Order, letter: Letter): Promise<string> {
   const { id: letterId, reason } = letter;
   const name = stepOfLetter(letter);
   const request = (kind: "replay" | "resolve", force = false) =>
@@ -138,6 +156,9 @@ async function handleLetter(world: World, order: Order, letter: Letter): Promise
   }
   if (reason === "unknown_outcome") {
     const step = stepsOf(order.saga).find((one) => one.name === name);
+    // A further replay would only be confirmed, and reported, again.
+    if (order.operator === "repairs" && isUndoneTwice(world, order, letter))
+      return request("resolve");
     // A step that has been compensated once needs force.
     if (step?.compensation !== "none" && order.operator !== "dismisses")
       return request("replay", true);
@@ -154,27 +175,36 @@ async function handleLetter(world: World, order: Order, letter: Letter): Promise
   return resume(world, order, letterId);
 }
 
+/** Whether a dead letter reports a second compensation, and the provider confirms that. A false report thus stays open. */
+function isUndoneTwice({ providers }: World, order: Order, letter: Letter): boolean {
+  if (letter.errors.at(-1)?.name !== LATE_COMPENSATION) return false;
+  const keys = providers.requests
+    .filter((one) => one.order === order && one.step.name === stepOfLetter(letter))
+    .filter(({ isCompensation, key }) => isCompensation && providers.hasAccepted(key))
+    .map(({ key }) => key);
+  return new Set(keys).size > 1;
+}
+
 /** Resume a failed compensation. An operator who dismisses problems skips the first one: at once, or while its provider hangs. */
-async function resume(world: World, order: Order, letterId: string): Promise<void> {
+async function resume(world: World, order: Order, letterId: string): Promise<string> {
   const { providers, declarations } = world;
   const state = await world.backend.client.get(order.saga.name, order.subject);
   const { step: stage, message } = Object(Object(state?.context).error);
   if (stepsOf(order.saga).some(({ name, group = name, child }) => child && group === stage)) {
     const isFinal = /cannot be undone/.test(message);
     if (isFinal) declarations.push({ order, step: stage, declared: "undone" });
-    await act(world, order, isFinal ? { kind: "skip" } : { kind: "resume", letterId });
-    return;
+    return act(world, order, isFinal ? { kind: "skip" } : { kind: "resume", letterId });
   }
   const failed = providers.requests.findLast((one) => one.order === order && one.isCompensation);
   const hasSkipped = declarations.some((one) => one.order === order && one.declared === "undone");
   const skipped = order.operator === "dismisses" && !hasSkipped ? failed?.step : undefined;
-  if (skipped === undefined || world.orders.indexOf(order) % 2 === 0) {
-    if (skipped !== undefined) providers.hangNextRequest(order);
+  if (skipped === undefined) return act(world, order, { kind: "resume", letterId });
+  if (world.orders.indexOf(order) % 2 === 0) {
+    providers.hangNextRequest(order);
     await act(world, order, { kind: "resume", letterId });
   }
-  if (skipped === undefined) return;
   declarations.push({ order, step: skipped.name, declared: "undone" });
-  await act(world, order, { kind: "skip", call: `compensate_${skipped.name}` });
+  return act(world, order, { kind: "skip", call: `compensate_${skipped.name}` });
 }
 
 /** @returns the outcome of each order's command */

@@ -21,7 +21,7 @@ import {
   nothingWaitsInVain,
   toleratedItemsAreTrue,
 } from "./forward-rules.ts";
-import { needsAction, type Reports } from "./operator.ts";
+import { describeAttempt, needsAction, type Reports } from "./operator.ts";
 import { stepOfLetter } from "./project.ts";
 import {
   eventsMatchTheBooks,
@@ -166,7 +166,8 @@ function* resultsAreTrue(one: Case): Iterable<string> {
 function* nothingIsLeftToDo({ order, result, letters }: Case): Iterable<string> {
   if (!["completed", "failed", "cancelled"].includes(result)) yield `the result is '${result}'`;
   for (const letter of letters)
-    if (needsAction(order, letter)) yield `dead letter '${letter.reason}' is open`;
+    if (needsAction(order, letter))
+      yield `dead letter '${letter.reason}' is open: ${describeAttempt(letter)}`;
 }
 
 /**

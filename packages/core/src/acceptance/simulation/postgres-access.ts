@@ -13,7 +13,7 @@ import { postgresInspection } from "../../testing/fixtures/postgres/postgres-ins
 import type { Access } from "./world.ts";
 
 const OPEN_LETTERS = `
-  SELECT id, consumer, subject, source, reason, event_type AS "eventType", envelope_id AS "envelopeId", work_key AS "workKey",
+  SELECT id, consumer, subject, source, reason, errors, event_type AS "eventType", envelope_id AS "envelopeId", work_key AS "workKey",
          (SELECT ref FROM sagascope.effect e WHERE e.id = effect_id) AS "callRef"
   FROM sagascope.dead_letter WHERE resolved_at IS NULL ORDER BY captured_at, work_key`;
 

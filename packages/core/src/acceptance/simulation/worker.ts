@@ -80,6 +80,7 @@ export function createWorld(
     orders,
     declarations: [],
     resumes: [],
+    lastCommandIds: new Map(),
     backend,
     providers,
     remote,

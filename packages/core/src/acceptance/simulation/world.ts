@@ -4,6 +4,7 @@ import { START_EVENT } from "../../envelope/event-names.ts";
 import type { CommandRequest } from "../../operations/commands/command-request.ts";
 import type { SubjectDiagnosis } from "../../operations/diagnosis/diagnose.ts";
 import type {
+  CommandState,
   EngineInspection,
   LetterState,
   RecordedEvent,
@@ -15,7 +16,7 @@ import type { Message, Order } from "./scenario.ts";
 
 export type Letter = Pick<
   LetterState,
-  "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId"
+  "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId" | "errors"
 > & { readonly workKey: string; readonly callRef?: string | null | undefined };
 
 /** What applications and operators can see of Sagascope, and do with it. */
@@ -45,6 +46,8 @@ export interface World {
   readonly declarations: Declaration[];
   /** The operator's requests to resume a paused step. */
   readonly resumes: { readonly order: Order; readonly step: string }[];
+  /** By dead letter id, the id of the operator's latest command about it. */
+  readonly lastCommandIds: Map<string, string>;
 }
 
 /** What Sagascope reports about an order, and what the providers have recorded at that time. */
@@ -61,7 +64,8 @@ export interface Report {
   readonly declarations: readonly Declaration[];
   /** For a child, how often the operator asked to resume its parent's step. Each request may run it again once. */
   readonly resumeCount: number;
-  readonly letters: readonly Letter[];
+  /** The open dead letters. */
+  readonly letters: readonly (Letter & { readonly lastCommand?: CommandState | undefined })[];
   readonly entries: readonly Entry[];
   readonly requests: readonly Request[];
   /** How many lookups the providers have received. */
@@ -93,7 +97,7 @@ export async function sendMessage(
 
 /** @param wanted - by default all orders, including the children that have started */
 export async function readReports(
-  { orders, backend, providers, declarations, resumes }: World,
+  { orders, backend, providers, declarations, resumes, lastCommandIds }: World,
   wanted: readonly Order[] = orders,
 ): Promise<readonly Report[]> {
   if (wanted.length === 0) return [];
@@ -102,6 +106,10 @@ export async function readReports(
   for (const { type, subject, envelope } of events)
     if (type === START_EVENT) findOrder(orders, subject, JSON.parse(envelope).data);
   const statuses = await backend.statuses?.(orders);
+  const withCommand = async (letter: Letter): Promise<Report["letters"][number]> => {
+    const id = lastCommandIds.get(letter.id);
+    return id === undefined ? letter : { ...letter, lastCommand: await backend.findCommand(id) };
+  };
   const read = async (order: Order): Promise<Report> => ({
     order,
     state: await backend.client.get(order.saga.name, order.subject),
@@ -111,7 +119,9 @@ export async function readReports(
     )),
     status: statuses?.get(order.subject),
     events: events.filter(({ subject }) => subject === order.subject),
-    letters: letters.filter(({ subject }) => subject === order.subject),
+    letters: await Promise.all(
+      letters.filter(({ subject }) => subject === order.subject).map(withCommand),
+    ),
     declarations: declarations.filter((declaration) => declaration.order === order),
     resumeCount: resumes.filter(
       (one) => one.order === order.parent?.order && one.step === order.parent?.step.name,
