@@ -193,7 +193,9 @@ async function resume(world: World, order: Order, letterId: string): Promise<str
   if (stepsOf(order.saga).some(({ name, group = name, child }) => child && group === stage)) {
     const isFinal = /cannot be undone/.test(message);
     if (isFinal) declarations.push({ order, step: stage, declared: "undone" });
-    return act(world, order, isFinal ? { kind: "skip" } : { kind: "resume", letterId });
+    // Without `call`, a second skip that waited for a worker would pass over the next compensation.
+    const skip = { kind: "skip", call: `compensate_${stage}` } as const;
+    return act(world, order, isFinal ? skip : { kind: "resume", letterId });
   }
   const failed = providers.requests.findLast((one) => one.order === order && one.isCompensation);
   const hasSkipped = declarations.some((one) => one.order === order && one.declared === "undone");
