@@ -4,6 +4,7 @@ import { remainingOf } from "../dispatcher/batches/undone-step.ts";
 import { findKeyHistory, keyOutcomeOf } from "../ledger/key-history.ts";
 import { hasServiceResult } from "../ledger/key-statements.ts";
 import {
+  isReportedUndone,
   judgeFinding,
   judgeLateRefusal,
   judgeLateSuccess,
@@ -125,8 +126,10 @@ async function reportOnce(
   const { subject, revision } = instance;
   const position = isItem(effect) ? { subject, revision } : positionOf(instance);
   const deadLetters = reportUnknownOutcome(env, runtime, position, outcome);
+  // The report of a second compensation keeps its dead letter open, so the call's result publishes nothing.
+  const isSecondUndo = news.kind === "replayed" && entry !== undefined && !isReportedUndone(entry);
   const isUndone =
-    outcome.resolution !== undefined &&
+    (outcome.resolution !== undefined || isSecondUndo) &&
     effect.call.replays !== undefined &&
     remainingOf(ledger, entry?.step ?? "").every((one) => one === entry);
   const outgoing = compensatedByReplay(runtime, isUndone ? entry?.step : undefined);

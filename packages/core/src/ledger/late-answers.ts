@@ -60,6 +60,12 @@ export function judgeLateUndo(
   return kind === "undone-unordered" && isAsking ? undefined : { evidence: { kind } };
 }
 
+/** Whether an entry is `unknown` only because its open dead letter reports a confirmed compensation. */
+export function isReportedUndone(entry: LedgerEntry): boolean {
+  const isStepInFlight = entry.isPending === true && entry.compensation === undefined;
+  return awaitsOperator(entry) && !awaitsCompensation(entry) && !isStepInFlight;
+}
+
 /** Whether an entry's open dead letter waits for a compensation. One that reports a late compensation does not. */
 export function awaitsCompensation(entry: LedgerEntry): boolean {
   return awaitsOperator(entry) && entry.error?.name !== LATE_COMPENSATION;

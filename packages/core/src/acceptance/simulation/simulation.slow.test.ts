@@ -43,4 +43,18 @@ describe("random sagas in memory", () => {
       "saga8/o-218/compensate_warehouse0/late-3/1",
     );
   });
+
+  it("publishes .compensated when replays have undone two items a second time", async () => {
+    const scenario = buildScenario(12, 40);
+    const orders = scenario.orders.filter(({ subject }) => subject === "o-2");
+    const sagas = orders.map(({ saga }) => saga);
+    const run = await simulate({ ...scenario, sagas, orders }, await openMemoryBackend());
+    expect(findViolations(run)).toEqual([]);
+    expect(run.afterOperator[0]?.state?.ledger).toMatchObject(
+      [0, 1].map((item) => ({ item, state: "undone", error: { name: "LateCompensation" } })),
+    );
+    expect(run.published.filter(({ type }) => type === "saga3.payouts.compensated")).toHaveLength(
+      1,
+    );
+  });
 });

@@ -1,3 +1,4 @@
+import { isReportedUndone } from "../../ledger/late-answers.ts";
 import { remainsInEffect } from "../../ledger/ledger-standing.ts";
 import type { PreparedWork } from "../../planner/work/work.ts";
 import { leavesEffects } from "../../ports/child-calls.ts";
@@ -59,6 +60,9 @@ export function lastEffectOfStep(
 /** The entries that keep a step from being called compensated. */
 export function remainingOf(ledger: readonly LedgerEntry[], step: string): readonly LedgerEntry[] {
   return ledger.filter(
-    (entry) => entry.step === step && (entry.isPending || remainsInEffect(entry)),
+    (entry) =>
+      entry.step === step &&
+      (entry.isPending || remainsInEffect(entry)) &&
+      !isReportedUndone(entry),
   );
 }

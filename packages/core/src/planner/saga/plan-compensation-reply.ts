@@ -167,8 +167,10 @@ export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
     const evidence = { kind: "undone-after-restart" } as const;
     return reported(reply, { ...key, undo: "undo-unconfirmed" }, { evidence });
   }
-  if (entry && decideStep(confirmedHistoryOf(reply, entry)).isSecondUndo)
-    return reported(reply, key, { evidence: { kind: "undone-twice" } });
+  if (entry && decideStep(confirmedHistoryOf(reply, entry)).isSecondUndo) {
+    const plan = reported(reply, key, { evidence: { kind: "undone-twice" } });
+    return { ...plan, commit: plan.commit && { ...plan.commit, events: undone(reply) } };
+  }
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
 }
