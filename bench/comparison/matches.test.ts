@@ -9,6 +9,7 @@ const entrants = [
   { name: "restate", kind: "server" },
   { name: "ours from XState", kind: "xstate" },
   { name: "ours in two processes", kind: "variant" },
+  { name: "ours on sagaBuilder", kind: "builder" },
 ] as const;
 
 function sidesOf(...names: string[]) {
@@ -20,12 +21,13 @@ function sidesOf(...names: string[]) {
   );
 }
 
-it("matchesOf groups benchmark contenders by kind (library or server), and pairs Sagascope's XState variant with its saga builder", () => {
+it("matchesOf groups benchmark contenders by kind (library or server), and pairs Sagascope's other ways to write a saga with its default", () => {
   expect(sidesOf(...entrants.map(({ name }) => name))).toEqual([
     ["[ours]", "dbos"],
     ["[ours in two processes]", "dbos"],
     ["[ours over HTTP]", "restate"],
     ["[ours from XState]", "ours"],
+    ["[ours]", "ours on sagaBuilder"],
   ]);
 });
 

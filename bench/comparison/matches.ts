@@ -16,10 +16,11 @@ export function matchesOf(
     trials.filter(({ contender }) =>
       entrants.some((one) => one.name === contender && one.kind === kind),
     );
-  const builder = ofKind("library").flatMap((trial) =>
-    trial.isOurs ? { ...trial, isOurs: false } : [],
-  );
-  const xstate = ofKind("xstate");
+  const ours = ofKind("library").filter(({ isOurs }) => isOurs);
+  const against = (own: readonly Trial[], others: readonly Trial[]): readonly Trial[] =>
+    own.length === 0 || others.length === 0
+      ? []
+      : [...own, ...others.map((trial) => ({ ...trial, isOurs: false }))];
   const peers = ofKind("library").filter(({ isOurs }) => !isOurs);
   const variants = [...new Set(ofKind("variant").map(({ contender }) => contender))];
   return [
@@ -29,9 +30,7 @@ export function matchesOf(
       trials: [...trials.filter(({ contender }) => contender === title), ...peers],
     })),
     { title: "through a server's API", trials: ofKind("server") },
-    {
-      title: "fromXState against sagaBuilder",
-      trials: xstate.length === 0 ? [] : [...xstate, ...builder],
-    },
+    { title: "fromXState against defineSaga", trials: against(ofKind("xstate"), ours) },
+    { title: "defineSaga against sagaBuilder", trials: against(ours, ofKind("builder")) },
   ].filter((match) => match.trials.length > 0);
 }

@@ -7,7 +7,7 @@ export type Need = "REDIS_URL" | "ABSURD_SQL" | "RESTATE_SERVER" | "TEMPORAL_CLI
 /**
  * How an application reaches a contender, which determines the contenders that it is compared with; see `matchesOf`.
  */
-export type Kind = "library" | "variant" | "server" | "xstate";
+export type Kind = "library" | "variant" | "server" | "xstate" | "builder";
 
 /** A contender and the workloads (`figures`) that it takes part in. */
 export interface Entrant {
@@ -27,6 +27,7 @@ const OURS = [
   { variant: "", file: "sagascope.ts", kind: "library", figures: FIGURES },
   { variant: "over HTTP", file: "sagascope-http.ts", kind: "server", figures: WORKFLOWS },
   { variant: "from XState", file: "sagascope-xstate.ts", kind: "xstate", figures: WORKFLOWS },
+  { variant: "on sagaBuilder", file: "sagascope-builder.ts", kind: "builder", figures: WORKFLOWS },
   {
     variant: "without step events",
     file: "sagascope-no-step-events.ts",
