@@ -46,3 +46,17 @@ declare module "*/providers.js" {
   };
   export const carrier: { ship(address: string, key: string): Promise<{ tracking: string }> };
 }
+
+declare module "*/services.js" {
+  export const stock: {
+    reserve(sku: string, key: string): Promise<void>;
+    release(reservationKey: string): Promise<void>;
+  };
+  export const bank: {
+    charge(card: string, cents: number, key: string): Promise<{ approved: boolean }>;
+    refund(chargeKey: string): Promise<void>;
+  };
+  export const carrier: { ship(address: string, key: string): Promise<void> };
+  export const licences: { grant(sku: string, key: string): Promise<void> };
+  export const mail: { send(to: string, text: string): Promise<void> };
+}

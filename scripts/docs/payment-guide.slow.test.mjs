@@ -9,6 +9,7 @@ const DAY_MS = 24 * HOUR_MS;
 
 const UNPAID = { state: "failed", charges: 0, refunds: 0, parcels: [], letters: [] };
 const WAITING = { ...UNPAID, state: "steps.charge" };
+const ASKING = { ...UNPAID, state: "steps.charge_wait" };
 const SHIPPED = { ...UNPAID, state: "completed", charges: 1, parcels: ["home"] };
 const REFUNDING = { ...UNPAID, state: "compensating.charge", charges: 1 };
 const REFUNDED = { ...UNPAID, charges: 1, refunds: 1 };
@@ -33,9 +34,9 @@ describe("a card", () => {
   it.each([
     ["pm_card", undefined, "/paid", SHIPPED],
     ["pm_card", "500 after", "/paid", SHIPPED],
-    ["pm_declined", undefined, "/declined", UNPAID],
-    ["pm_declined", "500 after", "/declined", UNPAID],
-    ["pm_removed", undefined, "/declined", UNPAID],
+    ["pm_declined", undefined, "/another-card", ASKING],
+    ["pm_declined", "500 after", "/another-card", ASKING],
+    ["pm_removed", undefined, "/another-card", ASKING],
   ])("%s with the fault %s leads to %s after one request", async (method, fault, page, books) => {
     const shop = await placeOrder(method, { faults: { payment_intents: fault } });
     expect([shop.page, await shop.books()]).toEqual([page, books]);
@@ -91,7 +92,7 @@ describe("3-D Secure", () => {
 
   it.each([
     ["succeeded", "/paid", SHIPPED],
-    ["requires_payment_method", "/declined", UNPAID],
+    ["requires_payment_method", "/another-card", ASKING],
     ["requires_action", BANK, WAITING],
   ])("that is %s when the customer returns leads to %s", async (status, page, books) => {
     const shop = await placeOrder("pm_3ds");
@@ -121,7 +122,7 @@ describe("3-D Secure", () => {
     await shop.engine.advance(29 * MINUTE_MS);
     expect(await shop.books()).toEqual(WAITING);
     await shop.engine.advance(MINUTE_MS);
-    expect(await shop.books()).toEqual(UNPAID);
+    expect(await shop.books()).toEqual(ASKING);
     expect(shop.stripe.books.payment_intents).toMatchObject([{ status: "canceled" }]);
   });
 });
@@ -129,7 +130,7 @@ describe("3-D Secure", () => {
 describe("a SEPA debit", () => {
   it.each([
     ["succeeded", SHIPPED],
-    ["requires_payment_method", UNPAID],
+    ["requires_payment_method", ASKING],
   ])("waits for five days, and ends when it is %s", async (status, books) => {
     const shop = await placeOrder("pm_sepa");
     await shop.engine.advance(5 * DAY_MS);
@@ -182,6 +183,87 @@ describe("a SEPA debit", () => {
     shop.settle("payment_intents", "succeeded");
     await shop.notify();
     expect([await shop.books(), shop.stripe.posts.payment_intents]).toEqual([SHIPPED, 1]);
+  });
+});
+
+describe("another card", () => {
+  const paymentsOf = ({ stripe }) =>
+    stripe.books.payment_intents.map(({ metadata, status }) => `${metadata.key.at(-1)} ${status}`);
+
+  /** The ways in which a first payment is refused: at once, or after it was pending. */
+  const REFUSALS = {
+    "a decline": () => placeOrder("pm_declined"),
+    "a decline that only the lookup finds": () =>
+      placeOrder("pm_declined", { faults: { payment_intents: "500 after" } }),
+    async "an abandoned check"() {
+      const shop = await placeOrder("pm_3ds");
+      await shop.engine.advance(HOUR_MS);
+      return shop;
+    },
+    async "a refused debit"() {
+      const shop = await placeOrder("pm_sepa");
+      await shop.engine.advance(5 * DAY_MS);
+      expect(shop.cardRequests).toEqual([]);
+      shop.settle("payment_intents", "requires_payment_method");
+      await shop.notify();
+      return shop;
+    },
+  };
+
+  describe.each(Object.keys(REFUSALS))("after %s", (refusal) => {
+    it.each([undefined, "500 after", "503 before"])(
+      "pays once with the fault %s",
+      async (fault) => {
+        const shop = await REFUSALS[refusal]();
+        shop.stripe.faults.payment_intents = fault;
+        expect(await shop.payAgain("pm_card")).toBe("/paid");
+        await shop.engine.advance(HOUR_MS);
+        expect([await shop.books(), shop.cardRequests]).toEqual([SHIPPED, ["o-1"]]);
+        expect(paymentsOf(shop).slice(1)).toEqual(["2 succeeded"]);
+      },
+    );
+  });
+
+  it("may itself be pending, and is not failed by the first card's webhook", async () => {
+    const shop = await placeOrder("pm_declined");
+    expect(await shop.payAgain("pm_3ds")).toBe("https://bank.example/payment_intents_2");
+    await shop.notify(shop.stripe.events);
+    expect(await shop.books()).toEqual(WAITING);
+    shop.settle("payment_intents", "succeeded");
+    await shop.notify();
+    expect(await shop.books()).toEqual(SHIPPED);
+  });
+
+  it("uses one round if its form is sent twice, and the third decline ends the order", async () => {
+    const shop = await placeOrder("pm_declined");
+    const pages = [];
+    for (const form of ["a", "a", "b"]) pages.push(await shop.payAgain("pm_declined", form));
+    expect(pages).toEqual(["/another-card", "/another-card", "/declined"]);
+    expect([await shop.books(), paymentsOf(shop).length]).toEqual([UNPAID, 3]);
+  });
+
+  it("is awaited for three days", async () => {
+    const shop = await placeOrder("pm_declined");
+    await shop.engine.advance(3 * DAY_MS - MINUTE_MS);
+    expect(await shop.books()).toEqual(ASKING);
+    await shop.engine.advance(MINUTE_MS);
+    expect([await shop.guide.onReturn("o-1"), await shop.books()]).toEqual(["/declined", UNPAID]);
+  });
+
+  it("is not charged while a debit is pending, and becomes a dead letter if that succeeds", async () => {
+    const shop = await placeOrder("pm_sepa");
+    expect(await shop.payAgain("pm_card")).toBe("/processing");
+    shop.settle("payment_intents", "succeeded");
+    await shop.notify();
+    expect(await shop.books()).toEqual({ ...SHIPPED, letters: ["unused_event"] });
+  });
+
+  it("is the one that is refunded if the carrier refuses the parcel", async () => {
+    const shop = await placeOrder("pm_declined", { onShip: refuseParcel });
+    await shop.payAgain("pm_card");
+    await shop.engine.advance(HOUR_MS);
+    expect(await shop.books()).toEqual(REFUNDED);
+    expect(shop.stripe.books.refunds).toMatchObject([{ payment_intent: "payment_intents_2" }]);
   });
 });
 
@@ -280,8 +362,7 @@ describe("a payment that is taken back before it ships", () => {
 
   async function cancel(shop) {
     await shop.engine.client.cancel("order", "o-1");
-    await shop.engine.advance(1_000);
-    await shop.operate({ kind: "resume" });
+    await shop.engine.advance(HOUR_MS);
   }
 
   it.each([

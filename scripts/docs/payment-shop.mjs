@@ -61,7 +61,7 @@ function backUp({ project, clock, database }) {
 /** `onShip` runs before the carrier accepts a parcel, and may throw. `machines` are added to the guide's. */
 export function openShop({ onShip, machines = [] } = {}) {
   const stripe = createStripe(() => engine.clock.now().getTime());
-  const [parcels, reports] = [[], []];
+  const [parcels, reports, cardRequests] = [[], [], []];
   const keysBeforeRestore = new Set();
   const guide = loadGuide({
     stripe: stripe.client,
@@ -76,6 +76,7 @@ export function openShop({ onShip, machines = [] } = {}) {
         if (!keysBeforeRestore.has(key)) parcels.push({ address, key });
       },
     },
+    mail: { askForCard: async (id) => void cardRequests.push(id) },
     accounts: { report: async (type, id) => void reports.push(`${type} ${id}`) },
   });
   const project = sagascope.defineProject({
@@ -106,8 +107,10 @@ export function openShop({ onShip, machines = [] } = {}) {
     },
     stripe,
     reports,
+    cardRequests,
     deliver,
     checkOut: (method) => guide.checkOut("o-1", { customer: "cus_1", method, cents: 500 }),
+    payAgain: (method, formId = "form-1") => guide.payAgain("o-1", method, formId),
     /** Give the newest payment or refund a status. Its webhook is not delivered. */
     settle: (collection, status) => stripe.settle(stripe.books[collection].at(-1), status),
     /** Deliver webhooks, by default the newest, and let one second pass, which is less than any backoff. */

@@ -116,9 +116,9 @@ it("a ride goes to the first who accepts, and is refunded if nobody does", async
 });
 
 it("an order books every shipment, or is refunded", async () => {
-  const booked = await start("order", { cents: 5, skus: ["a", "b"] });
+  const booked = await start("basket", { cents: 5, skus: ["a", "b"] });
   expect(await booked.after()).toEqual(["book a", "book b", "charge 5", "reserve a", "reserve b"]);
-  const refunded = await start("order", { cents: 5, skus: ["a"] }, ["book a"]);
+  const refunded = await start("basket", { cents: 5, skus: ["a"] }, ["book a"]);
   expect(await refunded.after()).toEqual([]);
 });
 
@@ -156,24 +156,29 @@ it("a subscription passes verification", async () => {
 /** A run of each recipe that reaches all of its steps, and the call whose refusal undoes it. */
 const STORIES = {
   purchase: { input: { cents: 5, address: "home" }, undoneBy: "ship home" },
-  expense: { input: { iban: "DE1" }, event: { type: "APPROVE" }, eventDay: 5 },
+  expense: {
+    input: { iban: "DE1" },
+    event: { type: "APPROVE" },
+    eventDay: 5,
+    optional: "send reminder",
+  },
   payouts: { input: { ibans: ["a", "b"] }, undoneBy: "pay b" },
   ride: {
     input: { cents: 5, waitMs: 60_000 },
     event: { type: "DRIVER_ACCEPTED", plate: "B-1" },
     undoneBy: "dispatch B-1",
   },
-  order: { input: { cents: 5, skus: ["a"] }, undoneBy: "book a" },
+  basket: { input: { cents: 5, skus: ["a"] }, undoneBy: "book a" },
   subscription: { undoneBy: EXTENSIONS[0] },
 };
 
-it("has a story for every recipe", () => {
+it("has a story for every recipe but the order, which order-recipe.test.mjs runs", () => {
   const titles = [...page.matchAll(/title="(\w+)\.ts"/g)].map(([, name]) => name);
-  expect(Object.keys(STORIES)).toEqual(titles);
+  expect(Object.keys(STORIES)).toEqual(titles.filter((name) => name !== "order"));
 });
 
 describe.each(Object.entries(STORIES))("the recipe %s", (name, story) => {
-  const { input, event, eventDay = 0, undoneBy } = story;
+  const { input, event, eventDay = 0, undoneBy, optional } = story;
   async function play(refused, down = {}) {
     const run = await start(name, input, refused, down);
     await run.after(eventDay);
@@ -190,12 +195,16 @@ describe.each(Object.entries(STORIES))("the recipe %s", (name, story) => {
     }
   });
 
-  it("is undone, or has a dead letter, if any call or compensation is refused", async () => {
-    for (const refused of undoneBy ? [[], [undoneBy]] : [[]])
-      for (const call of (await play(refused)).calls) {
+  it("is undone, or has a dead letter, if any required call or compensation is refused", async () => {
+    for (const refused of undoneBy ? [[], [undoneBy]] : [[]]) {
+      const usual = await play(refused);
+      for (const call of usual.calls) {
         const { books } = await play([...refused, call]);
         // An expense has nothing to undo, and must not be dropped.
-        expect(hasLetter(books) || (undoneBy !== undefined && books.length === 0), call).toBe(true);
+        const isUndone = undoneBy !== undefined && books.length === 0;
+        if (call === optional) expect(books).toEqual(usual.books.filter((one) => one !== call));
+        else expect(hasLetter(books) || isUndone, call).toBe(true);
       }
+    }
   });
 });

@@ -14,6 +14,7 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
 const UNPAID = { state: "failed", charges: 0, refunds: 0, parcels: [], letters: [] };
+const ASKING = { ...UNPAID, state: "steps.charge_wait" };
 const SHIPPED = { ...UNPAID, state: "completed", charges: 1, parcels: ["home"] };
 const REFUNDED = { ...UNPAID, charges: 1, refunds: 1 };
 
@@ -42,8 +43,8 @@ describe("a start that is sent again", () => {
   it.each([
     ["pm_card", undefined, SHIPPED],
     ["pm_card", "500 after", SHIPPED],
-    ["pm_declined", undefined, UNPAID],
-    ["pm_3ds", undefined, UNPAID],
+    ["pm_declined", undefined, ASKING],
+    ["pm_3ds", undefined, ASKING],
   ])("within 23 hours ends as before, for %s with the fault %s", async (method, fault, books) => {
     const shop = await loseOrder(method, { ageMs: 23 * HOUR_MS, fault });
     await start(shop, method);
@@ -58,6 +59,22 @@ describe("a start that is sent again", () => {
     shop.settle("payment_intents", "succeeded");
     await shop.notify();
     expect(await shop.books()).toEqual(SHIPPED);
+  });
+
+  it.each([
+    ["with", SHIPPED],
+    ["without", { ...UNPAID, charges: 1, parcels: ["home"] }],
+  ])("%s the second card that has paid charges nothing more", async (sent, books) => {
+    const shop = openShop();
+    const restore = shop.backUp();
+    await start(shop, "pm_declined");
+    await shop.payAgain("pm_card");
+    await shop.engine.advance(HOUR_MS);
+    restore();
+    await start(shop, "pm_declined");
+    if (sent === "with") await shop.payAgain("pm_card");
+    await shop.engine.advance(4 * DAY_MS);
+    expect(await shop.books()).toEqual(books);
   });
 
   it("does not ship an order that was refunded, or refund it again", async () => {

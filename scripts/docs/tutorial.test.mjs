@@ -19,23 +19,37 @@ it("the tutorial shows the saga that 'sagascope init' creates", () => {
 });
 
 it.each([
-  ["NonRetryableError", []],
-  ["Error", ["unknown_outcome"]],
-])("the tutorial's saga compensates when its added step throws %s", async (error, reasons) => {
-  const step = addedStep.replace("NonRetryableError", error);
-  const source = starter.replace("  .machine();", (end) => step + end);
-  const { code } = transformSync(source, { loader: "ts", format: "cjs" });
-  const [module, log] = [{}, vi.fn()];
-  new Function("module", "require", "console", code)(
-    module,
-    (name) => (name === "zod" ? zod : sagascope),
-    { log },
-  );
-  const project = sagascope.defineProject({ name: "hotel", machines: [module.exports.booking] });
+  [
+    "compensates at once",
+    "NonRetryableError",
+    0,
+    /^refunded \S*booking-13\S*\nreleased room 13$/,
+    [],
+  ],
+  ["still retries after nine minutes", "Error", 9, /^$/, []],
+  ["pauses after ten minutes", "Error", 11, /^$/, ["paused"]],
+])(
+  "the tutorial's saga %s when its added step throws %s",
+  async (_, error, minutes, printed, reasons) => {
+    const step = addedStep.replace("NonRetryableError", error);
+    const source = starter.replace("  .machine();", (end) => step + end);
+    const { code } = transformSync(source, { loader: "ts", format: "cjs" });
+    const [module, log] = [{}, vi.fn()];
+    new Function("module", "require", "console", code)(
+      module,
+      (name) => (name === "zod" ? zod : sagascope),
+      { log },
+    );
+    const project = sagascope.defineProject({ name: "hotel", machines: [module.exports.booking] });
 
-  const engine = createMemoryEngine(project);
-  await engine.client.start("booking", "booking-13", { room: "13", amount: 180, currency: "EUR" });
-  await engine.advance(60_000);
-  expect(log.mock.calls.join("\n")).toMatch(/^refunded \S*booking-13\S*\nreleased room 13$/);
-  expect((await engine.openLetters()).map(({ reason }) => reason)).toEqual(reasons);
-});
+    const engine = createMemoryEngine(project);
+    await engine.client.start("booking", "booking-13", {
+      room: "13",
+      amount: 180,
+      currency: "EUR",
+    });
+    await engine.advance(minutes * 60_000);
+    expect(log.mock.calls.join("\n")).toMatch(printed);
+    expect((await engine.openLetters()).map(({ reason }) => reason)).toEqual(reasons);
+  },
+);

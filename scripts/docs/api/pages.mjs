@@ -9,7 +9,7 @@ const PAGES = [
     entryPoint: "sagascope",
     file: "api.md",
     first: [
-      "sagaBuilder",
+      "defineSaga",
       "RetryPolicy",
       "defineProject",
       "fromXState",

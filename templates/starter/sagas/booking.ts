@@ -1,4 +1,4 @@
-import { NonRetryableError, recommendedOptions, sagaBuilder } from "sagascope";
+import { defineSaga, NonRetryableError } from "sagascope";
 import { z } from "zod";
 
 const input = z.object({
@@ -8,7 +8,7 @@ const input = z.object({
 });
 
 // Each function runs at least once, so pass `idempotencyKey` to the system that it calls.
-export const booking = sagaBuilder("booking", { ...recommendedOptions, input })
+export const booking = defineSaga("booking", { input })
   .step("reserve", {
     invoke: async ({ context, idempotencyKey }) => ({
       room: context.input.room,
