@@ -189,6 +189,8 @@ export interface MachineLogic {
   readonly pauseOn?: (error: unknown) => boolean;
   /** Set by `sagaBuilder`: a call's error has an unknown outcome unless it shows that the call had no effect. */
   readonly unrecognizedErrors?: "unknown" | undefined;
+  /** Set by `defineSaga`: a saga that must compensate ends its dead-lettered calls without sending them again. */
+  readonly endsDeadCalls?: true;
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */
   readonly itemGroups?: Readonly<Record<string, ItemGroup>>;
   /** Set by `sagaBuilder`: the options of each step's call, by step name. */

@@ -1,7 +1,9 @@
 import { isCancelling } from "../instances/cancel-saga.ts";
+import { wasTurnedAway } from "../ledger/key-statements.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
 import { awaitedChildOf } from "../ports/child-calls.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
@@ -26,7 +28,12 @@ export function repeatsAttempt({
 
 /** Whether a call must end without an attempt, and therefore needs no permit. */
 export function endsWithoutAttempt(effect: EffectRecord): boolean {
-  return isWithdrawn(effect) && !repeatsAttempt(effect);
+  if (!isEnding(effect)) return isWithdrawn(effect) && !repeatsAttempt(effect);
+  const { call, errors, deaths } = effect;
+  // Its lookup counts against the limit.
+  const isInDoubt =
+    deaths > 0 || call.repeatsKey || call.earlierAttempts || !errors.every(wasTurnedAway);
+  return !(isInDoubt && (call.hasLookup || errors.some(({ hasLookup }) => hasLookup)));
 }
 
 /**

@@ -25,6 +25,7 @@ import {
   isChildErased,
   type ParentLink,
 } from "../ports/child-calls.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CALL_INTERRUPTED, CommitConflictError, WORKER_DIED } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
@@ -243,7 +244,7 @@ async function isCallStopped(
   lanes: ChildCallDependencies["lanes"],
   effect: EffectRecord,
 ): Promise<boolean> {
-  if (isWithdrawn(effect) || effect.call.forEach?.isStopped) return true;
+  if (isWithdrawn(effect) || isEnding(effect) || effect.call.forEach?.isStopped) return true;
   const lookup = versionOf(machines, effect);
   if (effect.commandId === undefined || lookup.kind === "missing") return false;
   const parent = (await lanes.load([effect], [])).instance(effect);

@@ -3,7 +3,7 @@
 import type { KeyPolicy, PendingPolicy } from "../charts/logic.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
-import { type Asked, decideKey } from "../ledger/key-decision.ts";
+import { type Asked, decideEnding, decideKey } from "../ledger/key-decision.ts";
 import { type KeyHistory, keyHistoryOf } from "../ledger/key-history.ts";
 import { wasTurnedAway } from "../ledger/key-statements.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
@@ -16,13 +16,16 @@ import {
   PendingExpiredError,
   withBug,
 } from "../planner/errors.ts";
+import { isItem } from "../planner/saga/item-groups.ts";
+import { ItemStoppedError } from "../planner/saga/plan-item-result.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { keyFactsOf } from "../projects/declared-keys.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
-import { LookupFailedError, LookupPendingError } from "./errors.ts";
+import { CallNotMadeError, LookupFailedError, LookupPendingError } from "./errors.ts";
 import { abortIfDue, type StillPending } from "./pending-calls.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
@@ -40,6 +43,7 @@ export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
 /** Whether an earlier attempt had the call's key. Without a policy, only the time of another call's attempt is needed. */
 export function needsHistory(effect: EffectRecord, policy: KeyPolicy | undefined): boolean {
   const { call, errors, deaths, commandId, pending } = effect;
+  if (isEnding(effect)) return true;
   if (pending || call.repeatsKey || call.earlierAttempts || call.replays || call.asks) return true;
   const isGuarded = policy !== undefined || call.hasLookup || errors.some((one) => one.hasLookup);
   return isGuarded && (errors.length > 0 || deaths > 0 || commandId !== undefined);
@@ -78,7 +82,9 @@ export async function attemptWithKey(
   control: CallControl,
 ): Promise<EffectOutcome | StillPending> {
   const { history, pending: policy } = attempt;
-  const settled = history && (await settleWithoutSending(deps, attempt, history, control));
+  const settled = isEnding(attempt.effect)
+    ? await endByHistory(deps, attempt, control)
+    : history && (await settleWithoutSending(deps, attempt, history, control));
   const outcome = settled ?? (await sendAndAsk(deps, attempt, control));
   if (outcome.kind !== "failed" || policy === undefined) return outcome;
   const { error } = outcome;
@@ -144,6 +150,27 @@ async function settleWithoutSending(
   if (decision === "stop-refused") return { kind: "failed", error: new LookupRefusedError(src) };
   const isOfRepair = attempts === 1 && (commandId ?? call.repeatsKey) !== undefined;
   return { kind: "failed", error: new KeyExpiredError(src, isOfRepair) };
+}
+
+/** End a call as `decideEnding` says. A lookup that settles nothing leaves the key in doubt. */
+async function endByHistory(
+  deps: CallRunDependencies,
+  attempt: GuardedAttempt,
+  control: CallControl,
+): Promise<EffectOutcome | StillPending> {
+  const { effect, history, lookup, pending } = attempt;
+  const error = isItem(effect) ? new ItemStoppedError() : new CallNotMadeError(effect.src, true);
+  const notMade: EffectOutcome = { kind: "failed", error };
+  const decision = decideEnding(history, lookup !== undefined);
+  if (decision === "use-result") return { kind: "answered", output: history?.output ?? null };
+  if (decision === "stop-refused")
+    return { kind: "failed", error: new LookupRefusedError(effect.src) };
+  if (decision === "follow" && history)
+    return (await settleWithoutSending(deps, attempt, history, control)) ?? notMade;
+  if (decision !== "ask" || lookup === undefined) return notMade;
+  const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
+  if (reply.found === "nothing" || reply.found === "failure") return notMade;
+  return reply.found === "pending" && !pending ? notMade : reply.outcome;
 }
 
 /** An accepted call whose lookup has not decided stays pending until its deadline. */

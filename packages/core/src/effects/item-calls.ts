@@ -10,6 +10,7 @@ import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
 import { ItemStoppedError } from "../planner/saga/plan-item-result.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import type { ItemOfGroup, ItemStore } from "../ports/item-groups.ts";
@@ -81,7 +82,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const forEach = { ...item, isStopped: hasStopped, context: () => whole };
     if (control.reason !== undefined) return undefined;
     const prepared = { ...effect, call: { ...effect.call, context: forMasking, forEach } };
-    if (!forEach.isStopped || repeatsAttempt(effect)) return prepared;
+    if (!forEach.isStopped || repeatsAttempt(effect) || isEnding(effect)) return prepared;
     deps.onResult(prepared, { kind: "failed", error: new ItemStoppedError() });
     return undefined;
   };

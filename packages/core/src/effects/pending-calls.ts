@@ -9,6 +9,7 @@ import { effectError } from "../planner/effect-error.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
 import { mustStop } from "../planner/saga/stop-steps.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { type LastLookup, nextLastLookup } from "../ports/last-lookup.ts";
 import type { PendingSettlement } from "../ports/pending-calls.ts";
@@ -77,7 +78,7 @@ async function isUnwanted(
 }
 
 function isMarkedAsStopped(effect: EffectRecord): boolean {
-  return isWithdrawn(effect) || effect.call.forEach?.isStopped === true;
+  return isWithdrawn(effect) || isEnding(effect) || effect.call.forEach?.isStopped === true;
 }
 
 /** Store a call as pending until its next lookup. @returns false if the call has been ended or taken over instead */

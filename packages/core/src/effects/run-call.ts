@@ -18,6 +18,7 @@ import {
   ISOLATED_CRASHES_MIN,
   REQUESTS_WITH_LOOKUP,
 } from "../ports/effect-policy.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -28,6 +29,7 @@ import { callService, errorOf, spanOf } from "./call-service.ts";
 import { endsWithoutAttempt, isStepCancelled, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { childCallOf, runChildCall } from "./child-calls.ts";
 import { createCallHost } from "./create-call-host.ts";
+import { checkEnding, wasDead } from "./ending-calls.ts";
 import {
   CallKillsWorkerError,
   CallNotMadeError,
@@ -54,11 +56,15 @@ const RESULTS_LENGTH_MAX = 64 * 2 ** 20;
 /** Make one attempt of a call, which ends in a result, a retry, or a callback that keeps running. */
 export async function runCall(
   deps: CallRunDependencies,
-  effect: EffectRecord,
+  claimed: EffectRecord,
   controller: CallControl,
 ): Promise<void> {
-  const version = unknownVersionOf(deps.env, effect);
-  if (version !== undefined && !(await loadVersion(deps, effect, version, controller))) return;
+  const version = unknownVersionOf(deps.env, claimed);
+  if (version !== undefined && !(await loadVersion(deps, claimed, version, controller))) return;
+  const effect = wasDead(claimed) ? await checkEnding(deps, claimed, controller) : claimed;
+  if (effect === undefined) return;
+  // Such a call is never sent, and only its key's history says how it ends.
+  const ends = isEnding(effect);
   const policy = policyOf(deps.env, effect);
   if (isPoisonCall(effect, policy)) {
     const error = new CallKillsWorkerError(effect.src, effect.deaths);
@@ -69,20 +75,21 @@ export async function runCall(
   // withdrawn.
   const mayBeCancelled = effect.permitId !== undefined && !repeatsAttempt(effect);
   const isCancelled =
-    (endsWithoutAttempt(effect) && effect.call.forEach === undefined) ||
-    (mayBeCancelled &&
-      (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect))));
+    !ends &&
+    ((endsWithoutAttempt(effect) && effect.call.forEach === undefined) ||
+      (mayBeCancelled &&
+        (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)))));
   const resumed = continuesStep(effect)
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
   if (controller.reason !== undefined) return; // the call was ended or released during one of the reads above
   if (isCancelled)
     return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
-  if (lacksRoom(deps.env, effect)) {
+  if (!ends && lacksRoom(deps.env, effect)) {
     const error = new SagaTooLargeError(effect.ref, RESULTS_LENGTH_MAX);
     return deps.onResult(effect, { kind: "failed", error });
   }
-  if (needsStepGuard(effect)) {
+  if (!ends && needsStepGuard(effect)) {
     const outcome = await whenAvailable(controller.signal, () => guardStep(deps, effect));
     if (controller.reason !== undefined) return;
     if (outcome !== undefined) return settleAttempt(deps, effect, policy, controller, outcome);
@@ -103,7 +110,8 @@ export async function runCall(
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
-  if (keys || ready.call.asks || ready.call.hasLookup || history?.finding || history?.isAccepted)
+  const { asks, hasLookup } = ready.call;
+  if (ends || keys || asks || hasLookup || history?.finding || history?.isAccepted)
     return runGuarded(deps, { ...attempt, ...keys, history }, policy, controller);
   const progress = new AttemptProgress(deps.store, ready, controller);
   const outcome = await call(
@@ -213,6 +221,7 @@ async function settleAttempt(
     if (!isCallback(effect.call)) deps.onResult(effect, outcome);
     return;
   }
+  if (isEnding(effect)) return deps.onResult(effect, outcome);
   const record = effectError(deps.env, effect, outcome.error);
   deps.log.failed(effect, record);
   const delayMs = nextAttemptInMs(policy, effect, record, deps.random);

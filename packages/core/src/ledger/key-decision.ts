@@ -56,6 +56,21 @@ export function decideKey(history: KeyHistory, policy: KeyFacts, asked?: Asked):
   return mayHaveTakenEffect && isExpired ? "stop-expired" : "send";
 }
 
+/**
+ * What ends a call that must not be sent again. `not-made` leaves whatever doubt its attempts have left, and `follow` is for a key
+ * that its provider has accepted, which {@link decideKey} never sends.
+ */
+export type EndingDecision = "use-result" | "stop-refused" | "follow" | "ask" | "not-made";
+
+/** Decide how to end a call without sending its key. */
+export function decideEnding(history: KeyHistory | undefined, hasLookup: boolean): EndingDecision {
+  if (history === undefined) return "not-made";
+  if (history.hasResult) return "use-result";
+  if (history.isRefused) return "stop-refused";
+  if (history.isAccepted) return "follow";
+  return hasLookup && history.mayHaveTakenEffect ? "ask" : "not-made";
+}
+
 function isFinal(found: Asked["found"]): boolean {
   return found === "applied" || found === "refused";
 }

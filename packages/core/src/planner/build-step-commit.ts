@@ -33,6 +33,7 @@ import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
 import { refuseContradictedRequest, withoutRefusedUndos } from "./saga/contradicted-step.ts";
+import { revivalsOfStep } from "./saga/end-dead-calls.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { refuseInvalidTime } from "./saga/invalid-time.ts";
 import { lookupMarkOf, timersToSet } from "./saga/key-policy.ts";
@@ -140,6 +141,7 @@ export function buildStepCommit(
     settlements: [
       ...settlements,
       ...stopsOfStep(runtime, instance, step),
+      ...revivalsOfStep(runtime, subject, step),
       ...pause.settlements,
       ...(step.status === "active" ? [] : wakeParent(parentOf(snapshot))),
       ...(childStep === undefined

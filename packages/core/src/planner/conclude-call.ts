@@ -1,6 +1,7 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { LOOKED_UP } from "../dead-letters/lookups.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { AuditEntry, Settlement } from "../ports/step-commit.ts";
 import type { Plan } from "./plan.ts";
@@ -25,9 +26,9 @@ export function withReopening(effect: EffectRecord, plan: Plan): Plan {
   return { ...plan, commit: { ...plan.commit, settlements } };
 }
 
-/** The settlements that resolve a dead letter when the call that an operator requested for it succeeds. */
+/** The settlements that resolve a dead letter when the call that an operator requested for it succeeds, or its saga ends that call. */
 export function resolved(effect: EffectRecord): readonly Settlement[] {
-  if (effect.commandId === undefined) return [];
+  if (effect.commandId === undefined && !isEnding(effect)) return [];
   const { id: effectId, call, replay } = effect;
   if (call.replays === undefined || replay?.letterId === undefined) {
     return [{ kind: "letters-of-effect-resolved", effectId, resolution: resolutionOf(effect) }];
@@ -59,6 +60,7 @@ function isEndedByLookup({ replay, call }: EffectRecord): boolean {
 }
 
 function resolutionOf({ replay }: EffectRecord): string {
+  if (replay?.isEnding) return "cancelled";
   if (replay?.action === "lookup") return LOOKED_UP;
   return replay?.action === "resume" ? "resumed" : "replayed";
 }

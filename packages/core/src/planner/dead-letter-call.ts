@@ -9,6 +9,7 @@ import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { revivalsOfDeadLetter } from "./saga/end-dead-calls.ts";
 import { type EffectResultWork, quotableDataOf } from "./work/effect-result-work.ts";
 
 /** End a call with a dead letter, from which it can be retried. Its instance stays unchanged. */
@@ -51,6 +52,7 @@ export function deadLetterCallPlan(
       [
         { kind, effectId: effect.id, token: effect.token, errors },
         ...concluded(effect, "dead_lettered", errors.at(-1)),
+        ...revivalsOfDeadLetter(runtime, { ...effect, errors }, instance),
       ],
       {
         deadLetters: [letter],

@@ -7,6 +7,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import { isKeyRefused } from "../ledger/entries/call-attempts.ts";
 import type { EndedGroup } from "../ledger/kept-keys.ts";
 import { leavesEffects } from "../ports/child-calls.ts";
+import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { type EventWrite, type Settlement, settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
@@ -21,7 +22,7 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { pausesSaga, wasPaused } from "./saga/pause-saga.ts";
 import { compensatedByReplay, withoutCompensated } from "./saga/saga-events.ts";
-import { isStoppedBySibling } from "./saga/stop-steps.ts";
+import { isSecondFailure } from "./saga/stop-steps.ts";
 import { survivesFailure } from "./saga/survive-failure.ts";
 import { leavesNoDoubt, unconfirmedOf } from "./saga/unknown-outcome-letter.ts";
 import { type EffectResultWork, quotableDataOf } from "./work/effect-result-work.ts";
@@ -111,7 +112,7 @@ function failedPlan(
     child,
     isKeyRefused,
     ...(endsAttempts(error) ? { nonRetryable: true } : {}),
-    isStopped: isStoppedBySibling(runtime, instance, effect.ref),
+    isStopped: isSecondFailure(runtime, instance, effect.ref),
   });
   try {
     const event =
@@ -128,7 +129,7 @@ function failedPlan(
     const isWanted =
       isPaused &&
       leavesNoDoubt(declared, unconfirmed) &&
-      (goesOn || isCancelling(runtime.compiled, instance.snapshot));
+      (goesOn || isEnding(effect) || isCancelling(runtime.compiled, instance.snapshot));
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
       ...(isPaused ? resolved(effect) : []),

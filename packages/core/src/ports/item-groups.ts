@@ -78,6 +78,13 @@ export type ItemSettlement =
       readonly failedMin?: number | undefined;
     }
   | {
+      /** Revives the dead-lettered items of the open group with this ref, if that has stopped; see `ENDING`. */
+      readonly kind: "items-revived";
+      readonly machineId: string;
+      readonly subject: string;
+      readonly ref: string;
+    }
+  | {
       /** An operator's result for an item that the same commit ends with `effect-cut`. */
       readonly kind: "item-supplied";
       readonly effectId: string;

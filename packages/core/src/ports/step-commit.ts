@@ -77,6 +77,11 @@ export type Settlement =
       readonly ref: string;
     }
   | {
+      /** Revives the instance's dead-lettered call with this ref, if it has one; see `ENDING`. */
+      readonly kind: "effect-revived";
+      readonly ref: string;
+    }
+  | {
       /** Makes a pending call due, unless a worker has claimed it since it had this token. */
       readonly kind: "effect-due";
       readonly effectId: string;
@@ -178,6 +183,8 @@ export interface ReplayOrigin {
   readonly restartsChildAt?: number;
   /** When the operator answered that the call's idempotency key had had no effect. Its lifetime then begins again. */
   readonly checkedAt?: string;
+  /** Set if the call is to end without being sent again, because its saga must compensate. */
+  readonly isEnding?: true;
 }
 
 /** The instance row to write. An `expectedRevision` of 0 creates it. */

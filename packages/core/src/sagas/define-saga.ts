@@ -6,7 +6,7 @@ import type {
   SagaOptions,
 } from "./builder-types.ts";
 import { RetryPolicy } from "./retry-policy.ts";
-import { sagaBuilder } from "./saga-builder.ts";
+import { builderWithRules } from "./saga-builder.ts";
 import type { SagaEvent } from "./saga-types.ts";
 import type { StepDefaults } from "./step-defaults.ts";
 
@@ -40,7 +40,7 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
  *
  * Calls and compensations are retried for ten minutes. A call that throws `NonRetryableError` fails the saga, which then
  * compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are merged with these by key.
- * The end event carries only the results that `publishResults` names.
+ * A cancellation ends a paused step without sending it again. The end event carries only the results that `publishResults` names.
  *
  * @typeParam Input - the data that starts the saga
  * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
@@ -53,11 +53,12 @@ export function defineSaga<Input = unknown, Event extends SagaEvent = AnyEvent>(
 ): SagaBuilder<Input, Event>;
 export function defineSaga(name: string, options: SagaOptions<unknown> = {}): unknown {
   const { defaults = {} } = options;
-  return sagaBuilder(name, {
+  const all = {
     ...merged(OPTIONS, options),
     // `sagaBuilder` refuses anything but an object.
     defaults: isJsonObject(defaults) ? merged(DEFAULTS, defaults) : defaults,
-  });
+  };
+  return builderWithRules(name, all, { endsDeadCalls: true });
 }
 
 /** An option that is `undefined` counts as absent, so that it cannot remove a safe default. */

@@ -74,6 +74,8 @@ interface Declared {
   readonly limits: ServiceLimits;
   readonly keys: NonNullable<MachineLogic["keys"]>;
   readonly conditions: ReadonlyMap<string, FromContext>;
+  /** The logic that no option sets. */
+  readonly rules?: Pick<MachineLogic, "endsDeadCalls">;
 }
 
 const NOTHING_DECLARED: Declared = {
@@ -118,6 +120,15 @@ export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>
 ): SagaBuilder<Input, Event>;
 export function sagaBuilder(name: string, options: SagaOptions<unknown> = {}): unknown {
   return createBuilder(name, options, NOTHING_DECLARED);
+}
+
+/** The builder of `defineSaga`, whose rules also apply to its branches. */
+export function builderWithRules(
+  name: string,
+  options: SagaOptions<unknown>,
+  rules: NonNullable<Declared["rules"]>,
+): object {
+  return createBuilder(name, options, { ...NOTHING_DECLARED, rules });
 }
 
 function createBuilder(
@@ -247,6 +258,7 @@ function createBuilder(
     const merged = itemLogic.reduce<MachineLogic>(mergeForEachLogic, {
       ...sagaLogic(stages, conditions, parts),
       ...policies,
+      ...declared.rules,
       ...(Object.keys(functions).length === 0 ? {} : { services: { ...functions } }),
       ...(Object.keys(limits).length === 0 ? {} : { limits }),
       ...(Object.keys(keys).length === 0 ? {} : { keys }),

@@ -141,6 +141,12 @@ export function isIrreversible({ kind, compensation, isReadOnly }: ModelStep): b
   return kind !== "wait" && kind !== "sleep" && compensation === undefined && !isReadOnly;
 }
 
+/** Whether a step is the saga's last one, or in a `parallel` group with it. */
+export function isInLastStage({ steps }: SagaModel, { name, group }: ModelStep): boolean {
+  const last = steps.at(-1);
+  return (group ?? name) === (last?.group ?? last?.name);
+}
+
 /** Whether this is the result of a wait that continued after its timeout. */
 export function hasTimedOut(step: ModelStep, result: unknown): boolean {
   return (

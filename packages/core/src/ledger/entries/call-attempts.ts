@@ -66,8 +66,16 @@ function outcomeOf(
 
 /** The service's decision on a key also covers the earlier requests with that key, but no later one. */
 function areRefusals(errors: readonly ErrorRecord[]): boolean {
-  const refusals = errors.filter(({ code }) => !NOT_MADE.includes(code)).map(refusalOf);
-  return refusals.at(-1) !== "inconclusive" && !refusals.includes(undefined);
+  return !isLastInconclusive(errors) && !refusalsOf(errors).includes(undefined);
+}
+
+/** Whether the last attempt that was made was turned away without a decision on its key. */
+export function isLastInconclusive(errors: readonly ErrorRecord[]): boolean {
+  return refusalsOf(errors).at(-1) === "inconclusive";
+}
+
+function refusalsOf(errors: readonly ErrorRecord[]): readonly ErrorRecord["refusal"][] {
+  return errors.filter(({ code }) => !NOT_MADE.includes(code)).map(refusalOf);
 }
 
 /**

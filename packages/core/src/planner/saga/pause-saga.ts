@@ -2,6 +2,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import { unawaited } from "../../kernel/ignoring-rejections.ts";
 import { isNonRetryable } from "../../kernel/retry-errors.ts";
 import { isProgrammingError } from "../../kernel/unknown-outcome.ts";
+import { isEnding } from "../../ports/ending-calls.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
@@ -15,6 +16,7 @@ import {
   StepContradictedError,
 } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
+import { endsDeadCall } from "./end-dead-calls.ts";
 import { willRetry } from "./saga-events.ts";
 import { mustStop } from "./stop-steps.ts";
 import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
@@ -39,7 +41,8 @@ export function pausesSaga(
   if (declared === undefined || error instanceof ItemsFailedError) return false;
   if (declared.isPivot && (unconfirmedBecause(effect) !== undefined || isUndecided(effect, error)))
     return true;
-  if (mustStop(runtime, instance, declared.name)) return false;
+  if (mustStop(runtime, instance, declared.name) || endsDeadCall(runtime, instance, declared.name))
+    return false;
   return !willRetry(runtime, declared, step) && matchesPausePolicy(runtime, effect, error);
 }
 
@@ -107,8 +110,9 @@ export function pauseRuleOf(
   return step.isPivot || own || compiled.logic.pauseOn || inheritsPause ? "some-errors" : "never";
 }
 
-/** Whether this call is an operator's replay of a saga step that had paused. */
+/** Whether this call is an operator's replay of a saga step that had paused, or is being ended by its saga. */
 export function wasPaused({ saga }: MachineRuntime, effect: EffectRecord): boolean {
+  if (isEnding(effect)) return true;
   return (
     effect.commandId !== undefined &&
     effect.errors.at(-1)?.code !== "UNSTORABLE_RESULT" &&

@@ -10,6 +10,7 @@ import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import type { EffectResultWork } from "../work/effect-result-work.ts";
+import { revivalsOfItem } from "./end-dead-calls.ts";
 import { itemEnded, stepOfItem } from "./item-groups.ts";
 import { matchesPausePolicy } from "./pause-saga.ts";
 import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
@@ -52,7 +53,7 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
       status: "pending",
       token: effect.token,
     };
-    const settlements = [cut, itemEnded(effect, "unstarted")];
+    const settlements = [cut, ...resolved(effect), itemEnded(effect, "unstarted")];
     return { outcome: "processed", commit: settleOnly(effect, settlements) };
   }
   const mayPause = stepOfItem(runtime, effect.ref) !== undefined && !effect.call.forEach?.isStopped;
@@ -91,7 +92,7 @@ function failedPlan(
     { kind: "effect-failed", effectId, token, errors },
     ...resolved(effect),
     ...(isWanted ? concluded(effect, "processed") : concluded(effect, "failed", errors.at(-1))),
-    ...(step === undefined ? [] : [stop]),
+    ...(step === undefined ? [] : [stop, ...revivalsOfItem(runtime, effect)]),
     itemEnded(effect, "failed"),
   ];
   const doubt = step && !step.compensation?.isOnFailure && unconfirmedOf(effect, errors);

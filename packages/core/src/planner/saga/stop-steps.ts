@@ -4,6 +4,7 @@ import type { InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { hasFailedInGroup } from "../../sagas/saga-state.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
+import { followsFailedSibling } from "./end-dead-calls.ts";
 import { itemGroupOf } from "./item-groups.ts";
 
 type Position = Pick<InstanceRecord, "snapshot" | "states">;
@@ -35,11 +36,22 @@ export function mustStop(runtime: MachineRuntime, position: Position, step: stri
   );
 }
 
+/** Whether a step's failure is not the cause of its group's, because another step had failed first. */
+export function isSecondFailure(
+  runtime: Pick<MachineRuntime, "compiled" | "saga">,
+  position: Pick<Position, "states">,
+  step: string,
+): boolean {
+  return (
+    isStoppedBySibling(runtime, position, step) || followsFailedSibling(runtime, position, step)
+  );
+}
+
 /**
  * Whether this step runs a child saga, or may be pending, in a `parallel` group in which another step has failed. The group
  * waits for all its steps, and unlike an ordinary call, these may never end by themselves.
  */
-export function isStoppedBySibling(
+function isStoppedBySibling(
   { saga }: Pick<MachineRuntime, "saga">,
   position: Pick<Position, "states">,
   step: string,

@@ -15,7 +15,7 @@ export function changesLimited(limits: readonly ServiceLimit[], result: BatchRes
 }
 
 /**
- * Whether a commit may have made a stored call due: a withdrawn call, an item of a `forEach`, the group call that
+ * Whether a commit may have made a stored call due: a withdrawn or revived call, an item of a `forEach`, the group call that
  * represents those items, or the call of a child saga.
  */
 export function makesCallsDue(result: BatchResult): boolean {
@@ -23,6 +23,9 @@ export function makesCallsDue(result: BatchResult): boolean {
   const settlements = result.plan.commit?.settlements ?? [];
   return (
     itemSettlementsOf(settlements).length > 0 ||
-    settlements.some(({ kind }) => kind === "effect-withdrawn" || kind === "child-ended")
+    settlements.some(
+      ({ kind }) =>
+        kind === "effect-withdrawn" || kind === "effect-revived" || kind === "child-ended",
+    )
   );
 }

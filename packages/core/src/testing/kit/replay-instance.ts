@@ -19,7 +19,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { ABANDON_EVENT, abandonStep } from "../../operations/instances/plan-abandon-pivot.ts";
 import { acceptedEventOf, isCallFailure, timerEventOf } from "../../planner/recorded-cause.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
-import { isStoppedBySibling } from "../../planner/saga/stop-steps.ts";
+import { isSecondFailure } from "../../planner/saga/stop-steps.ts";
 import { takeStep } from "../../planner/take-step.ts";
 import type { EffectState } from "../../ports/engine-inspection.ts";
 import type { HistoryWrite } from "../../ports/step-commit.ts";
@@ -188,7 +188,8 @@ function eventOf(
   return serviceFailed(effect.ref, {
     ...error,
     ...(FINAL_ERRORS.includes(error.name) && { nonRetryable: true }),
-    isStopped: before !== undefined && isStoppedBySibling({ saga }, before, effect.ref),
+    isStopped:
+      before !== undefined && isSecondFailure({ compiled: machine, saga }, before, effect.ref),
   });
 }
 

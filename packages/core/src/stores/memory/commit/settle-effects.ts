@@ -1,4 +1,5 @@
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { ENDING, isEnding } from "../../../ports/ending-calls.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { PAUSED_DUE_AT_MS, putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -110,13 +111,14 @@ export function dropWaitingItems(db: MemoryDatabase, group: EffectRow): void {
   }
 }
 
-/** Apply the commit's `effect-withdrawn` settlements. Must run after the commit's new calls are written. */
+/** Apply the commit's `effect-withdrawn` and `effect-revived` settlements. Must run after the commit's new calls are written. */
 export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
   for (const settlement of commit.settlements) {
-    if (settlement.kind !== "effect-withdrawn") continue;
+    if (settlement.kind !== "effect-withdrawn" && settlement.kind !== "effect-revived") continue;
+    const settle = settlement.kind === "effect-revived" ? reviveEffect : withdrawEffect;
     for (const row of db.openEffects.rows()) {
       const isOwn = row.machineId === commit.machineId && row.subject === commit.subject;
-      if (isOwn && row.kind === "invoke" && row.ref === settlement.ref) withdrawEffect(db, row);
+      if (isOwn && row.kind === "invoke" && row.ref === settlement.ref) settle(db, row);
     }
   }
 }
@@ -127,6 +129,21 @@ export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
 export function withdrawEffect(db: MemoryDatabase, row: EffectRow): void {
   if (row.status !== "pending") return;
   putEffect(db, { ...row, queue: WITHDRAWN_QUEUE, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
+}
+
+/** Make a dead-lettered call pending, so that a worker ends it; see {@link ENDING}. */
+export function reviveEffect(db: MemoryDatabase, row: EffectRow): void {
+  if (row.status !== "dead" || isEnding(row)) return;
+  putEffect(db, {
+    ...row,
+    status: "pending",
+    queue: WITHDRAWN_QUEUE,
+    dueAtMs: db.nowMs(),
+    accepted: undefined,
+    attempts: Math.max(0, row.attempts - 1),
+    commandId: undefined,
+    replay: ENDING,
+  });
 }
 
 /**

@@ -5,7 +5,7 @@ import { putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { requireAll } from "./require-all.ts";
-import { dropWaitingItems, withdrawEffect } from "./settle-effects.ts";
+import { dropWaitingItems, reviveEffect, withdrawEffect } from "./settle-effects.ts";
 
 type Of<Kind> = Extract<ItemSettlement, { readonly kind: Kind }>;
 
@@ -16,6 +16,7 @@ export function settleItems(db: MemoryDatabase, { settlements }: StepCommit): vo
       requireAll("service call", [settlement], (started) => startItems(db, started));
     else if (settlement.kind === "item-ended") endItem(db, settlement);
     else if (settlement.kind === "items-stopped") stopItems(db, settlement);
+    else if (settlement.kind === "items-revived") reviveItems(db, settlement);
     else supplyResult(db, settlement);
   }
 }
@@ -60,14 +61,23 @@ function endItem(db: MemoryDatabase, { groupId, outcome }: Of<"item-ended">): vo
   if (items.open === 0) dropWaitingItems(db, group);
 }
 
-function stopItems(
+function findOpenGroup(
   db: MemoryDatabase,
-  { machineId, subject, ref, failedMin = 0 }: Of<"items-stopped">,
-): void {
-  const group = db.openEffects
+  { machineId, subject, ref }: Of<"items-stopped" | "items-revived">,
+): EffectRow | undefined {
+  return db.openEffects
     .rows()
     .find((row) => row.machineId === machineId && row.subject === subject && row.ref === ref);
-  if (group === undefined || (group.items?.failed ?? 0) < failedMin) return;
+}
+
+function reviveItems(db: MemoryDatabase, revived: Of<"items-revived">): void {
+  const group = findOpenGroup(db, revived);
+  if (group?.items?.isStopped) for (const row of openItemsOf(db, group)) reviveEffect(db, row);
+}
+
+function stopItems(db: MemoryDatabase, stopped: Of<"items-stopped">): void {
+  const group = findOpenGroup(db, stopped);
+  if (group === undefined || (group.items?.failed ?? 0) < (stopped.failedMin ?? 0)) return;
   putEffect(db, { ...group, items: { ...group.items, isStopped: true } });
   for (const row of openItemsOf(db, group)) withdrawEffect(db, row);
 }

@@ -2,6 +2,7 @@ import { gather } from "../../../kernel/gather.ts";
 import { asPiece } from "../../../kernel/pieced-text.ts";
 import { resultText } from "../../../kernel/result-texts.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
+import { ENDING } from "../../../ports/ending-calls.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { overRows, splitLargeRows } from "../over-rows.ts";
@@ -85,6 +86,18 @@ const WITHDRAW_EFFECTS = `
   SET queue = '${WITHDRAWN_QUEUE}', due_at = least(e.due_at, clock_timestamp())
   FROM unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)
   WHERE e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND e.kind = 'invoke' AND e.finished_at IS NULL`;
+
+/** Revives dead-lettered calls `e`; see `ENDING`. Add the conditions that select them with `AND`. */
+export const reviveSql = (from: string): string => `
+  UPDATE sagascope.effect e
+  SET status = 'pending', finished_at = NULL, queue = '${WITHDRAWN_QUEUE}', due_at = clock_timestamp(), accepted_at = NULL,
+      attempts = greatest(0, e.attempts - 1), command_id = NULL, replay = '${JSON.stringify(ENDING)}'
+  FROM ${from}
+  WHERE e.kind = 'invoke' AND (e.status = 'dead') IS TRUE AND e.replay::text IS DISTINCT FROM '${JSON.stringify(ENDING)}'`;
+
+/** Follows `WITHDRAW_EFFECTS`, so that its snapshot includes a dead letter's commit that the withdrawal has waited for. */
+const REVIVE_EFFECTS = `${reviveSql("unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)")}
+    AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref`;
 
 /** Cancels the open calls of exited states, and finishes any replay command that was retrying one of them. */
 const CANCEL_EFFECTS = `
@@ -172,13 +185,30 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
 }
 
 /**
- * The statement that moves withdrawn calls to `WITHDRAWN_QUEUE` and makes them due. It must run after the commits' new
- * calls are written.
+ * The statements that move withdrawn and revived calls to `WITHDRAWN_QUEUE` and make them due. They must run after the
+ * commits' new calls are written.
  */
 export function withdrawEffects(commits: readonly StepCommit[]): readonly Statement[] {
+  return [
+    ...byRef(commits, "effect-withdrawn", {
+      operation: "withdraw service calls",
+      text: WITHDRAW_EFFECTS,
+    }),
+    ...byRef(commits, "effect-revived", {
+      operation: "revive service calls",
+      text: REVIVE_EFFECTS,
+    }),
+  ];
+}
+
+function byRef(
+  commits: readonly StepCommit[],
+  kind: "effect-withdrawn" | "effect-revived",
+  statement: Pick<Statement, "operation" | "text">,
+): readonly Statement[] {
   const calls = gather(commits, ({ machineId, subject, settlements }) =>
     settlements
-      .filter((settlement) => settlement.kind === "effect-withdrawn")
+      .filter((one): one is Extract<Settlement, { kind: typeof kind }> => one.kind === kind)
       .map(({ ref }) => ({ machineId, subject, ref })),
   );
   if (calls.length === 0) return [];
@@ -187,7 +217,7 @@ export function withdrawEffects(commits: readonly StepCommit[]): readonly Statem
     calls.map((call) => call.subject),
     calls.map((call) => call.ref),
   ];
-  return [{ operation: "withdraw service calls", text: WITHDRAW_EFFECTS, values }];
+  return [{ ...statement, values }];
 }
 
 /** Cancel the open calls of exited states. A call already in flight returns as a late result. */

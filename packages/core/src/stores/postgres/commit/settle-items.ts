@@ -5,6 +5,7 @@ import type { StepCommit } from "../../../ports/step-commit.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { checked } from "../checked.ts";
 import type { Statement } from "../statement.ts";
+import { reviveSql } from "./settle-effects.ts";
 
 const PARK_GROUP = checked(
   "service call",
@@ -84,6 +85,10 @@ const STOP_GROUP = `
       AND finished_at IS NULL AND status <> 'waiting'
     FOR NO KEY UPDATE SKIP LOCKED))`;
 
+/** Follows `LOCK_GROUP`, so that of a stop and an item's dead letter that cross, the later one sees the other. */
+const REVIVE_ITEMS = `${reviveSql(`(SELECT revision FROM sagascope.effect WHERE ${OPEN_GROUP} AND items ? 'isStopped') g`)}
+    AND e.machine_id = $1 AND e.subject = $2 AND e.revision = g.revision AND starts_with(e.ref, $3 || '[')`;
+
 const SUPPLY_RESULT = `
   UPDATE sagascope.effect SET status = 'done', output = $2::json, items = coalesce(items, '{}') || $3::jsonb
   WHERE id = $1`;
@@ -126,6 +131,13 @@ function statementsOf(settlement: ItemSettlement): readonly Statement[] {
       return [
         { operation: "stop items", text: LOCK_GROUP, values },
         { operation: "stop items", text: STOP_GROUP, values: [...values, failedMin] },
+      ];
+    }
+    case "items-revived": {
+      const values = [settlement.machineId, settlement.subject, settlement.ref];
+      return [
+        { operation: "revive service calls", text: LOCK_GROUP, values },
+        { operation: "revive service calls", text: REVIVE_ITEMS, values },
       ];
     }
     case "item-supplied": {

@@ -1,0 +1,13 @@
+import type { ReplayOrigin } from "./step-commit.ts";
+
+/**
+ * The `replay` of a revived call: a dead-lettered one that is pending again, only so that a worker can end it. It is due in
+ * `WITHDRAWN_QUEUE`, has no command, and is no longer pending at its provider. Its claim counts no further attempt. A call that
+ * has this mark is not revived again, and an operator's retry replaces the mark.
+ */
+export const ENDING: ReplayOrigin = { actor: "engine", isEnding: true };
+
+/** Whether a call must end by its key's history, without being sent. */
+export function isEnding({ replay }: { readonly replay?: ReplayOrigin | undefined }): boolean {
+  return replay?.isEnding === true;
+}
