@@ -1,7 +1,7 @@
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { type CheckCode, checkCodeOf, isLookupOutcome } from "@sagascope/core/internal/reasons";
-import { groupLabel } from "@sagascope/core/internal/sagas";
+import { groupLabel, refusalCondition } from "@sagascope/core/internal/sagas";
 import { outcomeWords } from "@sagascope/core/internal/words";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { STORED_NAMES, type StepNames } from "./step-names.ts";
@@ -149,7 +149,9 @@ function commonFields(
     ...distinctBranches(report).map(
       (branch) =>
         [
-          branch.when === "answers" ? "if it succeeds" : fails,
+          branch.when === "answers"
+            ? "if it succeeds"
+            : (refusalCondition(branch.transitions[0]?.guard) ?? fails),
           names.outcome(branch.states),
         ] as const,
     ),
@@ -165,5 +167,12 @@ function commonFields(
 
 /** A report's branches, without those that differ only in their guards, which are not printed. */
 function distinctBranches({ branches }: Pick<ReplayReport, "branches">): ReplayReport["branches"] {
-  return [...new Map(branches.map((one) => [`${one.when} ${one.states}`, one])).values()];
+  return [
+    ...new Map(
+      branches.map((one) => [
+        `${one.when} ${one.states} ${refusalCondition(one.transitions[0]?.guard)}`,
+        one,
+      ]),
+    ).values(),
+  ];
 }

@@ -3,13 +3,25 @@
 
 export { groupLabel, workLabel } from "./call-labels.ts";
 export {
+  hasUsedRounds,
+  ownerNameOf,
+  type RoundStanding,
+  roundEndText,
+  roundStandingOf,
+  roundText,
+  stepsBetweenRounds,
+} from "./round-standing.ts";
+export {
   bypassOf,
   compensationStateLabel,
+  entryActionWords,
   generatedGuardLabels,
   guardWords,
   isDrawnAsSaga,
   isStepFailure,
   isWaitTimeout,
+  refusalCondition,
+  roundStateLabel,
   SAGA_LANES,
   sagaCourses,
   sagaStateName,
@@ -20,10 +32,17 @@ export {
   findStep,
   hasTimedOut,
   type ModelStep,
+  namedStepsOf,
   type SagaModel,
   sagaModelOf,
 } from "./saga-model.ts";
-export { LOOKUP_PREFIX, SAGA_STATES, serviceOfGroup, stepOfCompensation } from "./saga-names.ts";
+export {
+  betweenStepsOf,
+  LOOKUP_PREFIX,
+  SAGA_STATES,
+  serviceOfGroup,
+  stepOfCompensation,
+} from "./saga-names.ts";
 export {
   hasAcceptedCancellation,
   hasFailedToCompensate,

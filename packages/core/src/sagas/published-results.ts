@@ -3,14 +3,12 @@ import type { MachineLogic } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { InvalidSagaError } from "./errors.ts";
+import { NAMES_RESULTS_MARK } from "./saga-names.ts";
 import { isBetweenRounds, type SagaStage } from "./saga-stage.ts";
-
-/** It does nothing, but code without it cannot run the chart, and so cannot publish every result. */
-const MARK = "sagaNamesResults";
 
 /** The logic of a saga with `publishResults`. */
 export const PUBLISHED_RESULTS_LOGIC: MachineLogic = {
-  actions: { [MARK]: assign(markPureLogic(() => ({}))) },
+  actions: { [NAMES_RESULTS_MARK]: assign(markPureLogic(() => ({}))) },
 };
 
 /** @throws {InvalidSagaError} unless the option is absent, or lists steps that have a result */
@@ -35,5 +33,8 @@ export function checkPublishedResults(names: unknown, stages: readonly SagaStage
 /** What the option adds to each final state. */
 export function endStateOf(names: readonly string[] | undefined, isCompleted = false): JsonObject {
   if (names === undefined) return {};
-  return { meta: { publishResults: [...new Set(names)] }, ...(isCompleted && { entry: [MARK] }) };
+  return {
+    meta: { publishResults: [...new Set(names)] },
+    ...(isCompleted && { entry: [NAMES_RESULTS_MARK] }),
+  };
 }

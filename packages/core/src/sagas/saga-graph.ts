@@ -1,6 +1,7 @@
 // What the generated states, transitions and guards of a saga's chart stand for. Browser-safe.
 
 import type { ChartGraph, GraphState, GraphTransition } from "../charts/graph.ts";
+import { NAMES_RESULTS_MARK, nextRoundState } from "./saga-names.ts";
 import type { StepFacts } from "./step-facts.ts";
 
 type Course =
@@ -44,9 +45,18 @@ function isBackoff({ path, invokes, kind }: GraphState, graph: ChartGraph): bool
   );
 }
 
+/** The label of a state on the way to a step's next round, such as `charge: notify`; undefined for any other state. */
+export function roundStateLabel(path: string, { states }: ChartGraph): string | undefined {
+  const state = states.find((one) => one.path === path);
+  const owner = state && stepFactsOf(state).betweenRoundsOf;
+  if (state && owner) return `${owner}: ${state.invokes.length > 0 ? "notify" : "wait"}`;
+  const step = states.find((one) => stepFactsOf(one).rounds && nextRoundState(one.path) === path);
+  return step && `${step.name}: next round`;
+}
+
 /** A state's name in a drawing without lanes, where a compensation would otherwise look like its step. */
-export function sagaStateName({ parent, name }: GraphState): string {
-  return parent === "compensating" ? `undo ${name}` : name;
+export function sagaStateName({ parent, name, path }: GraphState, graph: ChartGraph): string {
+  return parent === "compensating" ? `undo ${name}` : (roundStateLabel(path, graph) ?? name);
 }
 
 /**
@@ -56,9 +66,9 @@ export function sagaStateName({ parent, name }: GraphState): string {
 export function sagaCourses(
   graph: ChartGraph,
 ): (edge: { readonly from: string; readonly to: string }) => Course {
-  const steps = graph.states.filter(
-    (state) => state.parent === "steps" && !isBackoff(state, graph),
-  );
+  const stages = graph.states.filter(({ parent }) => parent === "steps");
+  const between = stages.flatMap(({ path }) => (roundStateLabel(path, graph) ? path : []));
+  const steps = stages.filter((state) => !isBackoff(state, graph) && !between.includes(state.path));
   const line = ["idle", ...steps.map(({ path }) => path), "completed"];
   const stageOf = (path: string) => path.split(".").slice(0, 2).join(".");
   return (edge) => {
@@ -66,6 +76,9 @@ export function sagaCourses(
     if (from === to) return "within";
     if (line.includes(from) && line[line.indexOf(from) + 1] === to) return "step";
     if (to === "compensationFailed") return "undoFail";
+    // The way to a step's next round leaves the row and returns to it, like a backoff.
+    if (between.includes(to)) return between.includes(from) ? "within" : "wait";
+    if (between.includes(from) && line.includes(to)) return "retry";
     if (to === `${from}Retrying`) return "wait";
     if (from === `${to}Retrying`) return "retry";
     if (to !== "failed" && !to.startsWith("compensating.")) return "skip";
@@ -81,7 +94,7 @@ export function stepFactsOf({ sagaStep }: GraphState): StepFacts {
 
 /** Whether a transition is the computed timeout of a wait, whose delay has a generated name. */
 export function isWaitTimeout({ kind, event, actions }: GraphTransition): boolean {
-  const endsWait = actions.includes("sagaTimeOut") || actions.includes("sagaFail");
+  const endsWait = ["sagaTimeOut", "sagaFail", "sagaEndRound"].some((one) => actions.includes(one));
   return kind === "after" && event.endsWith("Sleep") && endsWait;
 }
 
@@ -96,6 +109,9 @@ export function generatedGuardLabels(
   if (guard === "sagaHasUnconfirmedItems") return ["done"];
   if (guard === "sagaHasNoWakeTime") return ["invalid time"];
   if (guard === "sagaHasTimedOut") return ["had timed out"];
+  if (guard === "sagaHasNoResult") return ["was refused"];
+  if (guard === "sagaIsRefused") return ["refused", "other error"];
+  if (guard === "sagaIsRefusedWithRoundLeft") return ["refused, rounds left"];
   if (RESEND_GUARD.test(guard)) return ["send again", "no reply"];
   if (guard === "sagaAnyFailed")
     return kind === "always" ? ["had failed"] : ["any failed", "all done"];
@@ -110,6 +126,10 @@ const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
   ["sagaHasUnconfirmedItems", "the outcome of an item is unknown"],
   ["sagaHasTimedOut", "the wait timed out"],
   ["sagaHasResult", "the step has a result"],
+  ["sagaHasNoResult", "the step has no result"],
+  ["sagaIsRefused", "the call was refused"],
+  ["sagaHasRoundLeft", "a round is left"],
+  ["sagaIsRefusedWithRoundLeft", "the call was refused and a round is left"],
   ["sagaHasNoWakeTime", "there is no time to wait for"],
 ]);
 
@@ -119,6 +139,21 @@ const SAGA_GUARDS: ReadonlyMap<string, string> = new Map([
  */
 export function guardWords(guard: string): string {
   return RESEND_GUARD.test(guard) ? "attempts are left" : (SAGA_GUARDS.get(guard) ?? guard);
+}
+
+const REFUSAL_CONDITIONS: ReadonlyMap<string | undefined, string> = new Map([
+  ["sagaIsRefused", "if it is refused"],
+  ["sagaIsRefusedWithRoundLeft", "if it is refused and a round is left"],
+]);
+
+/** When a call takes the transition with this guard, if that lets its saga survive a refusal; otherwise undefined. */
+export function refusalCondition(guard: string | undefined): string | undefined {
+  return REFUSAL_CONDITIONS.get(guard);
+}
+
+/** The text for a state's entry action. The one that the saga builder generates gets a description. */
+export function entryActionWords(action: string): string {
+  return action === NAMES_RESULTS_MARK ? "publish only the named results" : action;
 }
 
 /**
@@ -138,7 +173,7 @@ export function isStepFailure({ actions, guard }: GraphTransition): boolean {
 
 /**
  * Why a transition leaves a compensation without having undone its whole step: the step's `when` was false, the wait
- * timed out, the step failed in a parallel group, or items of a `forEach` have an unknown outcome.
+ * timed out, the saga continued after a refusal, the step failed in a parallel group, or items of a `forEach` have an unknown outcome.
  */
 export function bypassOf({
   kind,
@@ -146,7 +181,8 @@ export function bypassOf({
 }: GraphTransition): "unneeded" | "failed" | "items" | undefined {
   if (guard === "sagaHasUnconfirmedItems") return "items";
   if (kind !== "always") return undefined;
-  if (guard === "sagaWasSkipped" || guard === "sagaHasTimedOut") return "unneeded";
+  if (["sagaWasSkipped", "sagaHasTimedOut", "sagaHasNoResult"].includes(guard ?? ""))
+    return "unneeded";
   return guard === "sagaAnyFailed" ? "failed" : undefined;
 }
 

@@ -3,9 +3,11 @@
 import type { Chart } from "../charts/chart.ts";
 import { callLabel, undoLabel, workLabel } from "./call-labels.ts";
 import { commandField } from "./chart-requests.ts";
+import { ownerNameOf } from "./round-standing.ts";
 import { guardWords } from "./saga-graph.ts";
 import { type SagaModel, sagaModelOf } from "./saga-model.ts";
-import { SAGA_STATES } from "./saga-names.ts";
+import { nextRoundState, SAGA_STATES } from "./saga-names.ts";
+import { maySurviveFailure } from "./step-facts.ts";
 
 /** Translates a chart's names into those that its author wrote. Any other name is returned unchanged. */
 export interface Labels {
@@ -15,12 +17,15 @@ export interface Labels {
   /** For an event or a timer's label. */
   readonly event: (event: string) => string;
   readonly guard: (guard: string) => string;
-  /** Whether a context field is bookkeeping: a step's attempts, or the compensations that were run or skipped. */
+  /** Whether a context field is bookkeeping: a step's attempts, rounds or survived failure, or the compensations that were run or skipped. */
   readonly isGeneratedField: (path: string) => boolean;
 }
 
 /** Ends the label of a paused request. */
 export const PAUSED_SUFFIX = " (paused)";
+
+/** The fields of `rounds` and `continueOn`, except the event that began a round, which is business data. */
+const SURVIVAL_FIELD = /^(rounds(?!\.[^.]+\.received)|continued|failures)([.[]|$)/;
 
 const same = (name: string): string => name;
 const UNCHANGED: Labels = {
@@ -37,11 +42,12 @@ export function labelsOf(chart: Chart | undefined): Labels {
   const state = (path: string): string => stateLabel(model, path);
   return {
     state,
-    call: callLabel,
+    call: (name) => notificationLabel(model, name) ?? callLabel(name),
     event: (event) => eventLabel(model, event),
     guard: guardWords,
     isGeneratedField: (path) =>
       /^compensated(\[|$)/.test(path) ||
+      (SURVIVAL_FIELD.test(path) && model.steps.some(maySurviveFailure)) ||
       model.steps.some(({ name }) => counterFieldsOf(name).includes(path)),
   };
 }
@@ -70,7 +76,11 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
   const isIn = (state: string): boolean => `${path}.`.startsWith(`${state}.`);
   const undone = compensations.find(({ state }) => isIn(state));
   if (undone) return `undo ${undone.step}`;
-  for (const { name, group, state, retryState, choiceState } of steps) {
+  for (const step of steps) {
+    const { name, group, state, retryState, choiceState, rounds, betweenRoundsOf } = step;
+    if (betweenRoundsOf && isIn(state))
+      return `${betweenRoundsOf} (${step.kind === "wait" ? `waiting for ${step.events[0]}` : "notifying"})`;
+    if (rounds && path === nextRoundState(state)) return `${name} (next round)`;
     if (path === retryState) return `retry ${name}`;
     if (path === choiceState) return `${name} (if its condition holds)`;
     if (path === `${state}.paused`) return `${name}${PAUSED_SUFFIX}`;
@@ -83,12 +93,20 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
   return path;
 }
 
-function eventLabel({ steps }: SagaModel, event: string): string {
+/** `charge notification` for the call of a `between.notify`; undefined for any other call. */
+function notificationLabel({ calls }: SagaModel, name: string): string | undefined {
+  const owner = calls.get(name)?.betweenRoundsOf;
+  return owner && `${owner} notification`;
+}
+
+function eventLabel(model: SagaModel, event: string): string {
   const [, result, ref] = /^(done\.invoke|error\.platform)\.(.+)$/.exec(event) ?? [];
-  if (ref !== undefined) return `${undoLabel(ref)} ${result === "done.invoke" ? "done" : "failed"}`;
-  for (const { name, kind } of steps) {
+  if (ref !== undefined)
+    return `${notificationLabel(model, ref) ?? undoLabel(ref)} ${result === "done.invoke" ? "done" : "failed"}`;
+  for (const { name, kind } of model.steps) {
     if (event === `after.${name}RetryDelay`) return `backoff of ${name}`;
-    if (event === `after.${name}Sleep`) return `${kind === "wait" ? "timeout" : "end"} of ${name}`;
+    if (event === `after.${name}Sleep`)
+      return `${kind === "wait" ? "timeout" : "end"} of ${ownerNameOf(model, name)}`;
     if (event === `after.${commandField(name, false)}Timeout`) return `timeout of ${name}`;
     if (event === `after.${commandField(name, true)}Timeout`) return `timeout of undo ${name}`;
   }

@@ -14,7 +14,7 @@ import { retryPrefix, type SagaStep } from "./saga-step.ts";
 import type { SagaFailure } from "./saga-types.ts";
 import { timerLogic } from "./sleep-stage.ts";
 import { failureOfCall } from "./step-failure.ts";
-import { waitLogic } from "./wait-stage.ts";
+import { type WaitStage, waitLogic } from "./wait-stage.ts";
 
 /**
  * Added to a step's timeout to get its call's timeout, so that the step's timer fires first and the failure is reported
@@ -75,9 +75,13 @@ export function sagaLogic(
   const policies = steps.flatMap(({ name, retry, timeoutMs, pauseOn }) =>
     (retry ?? timeoutMs ?? pauseOn) ? [[name, { retry, timeoutMs, pauseOn }]] : [],
   );
-  const waitSteps = stages.filter(({ kind }) => kind === "wait").map(({ name }) => name);
+  const waits = stages.filter((stage) => stage.kind === "wait");
   const fail = (args: LogicArgs, params: FailParams) =>
-    recordFailure(args, params, waitSteps.includes(params.step));
+    recordFailure(
+      args,
+      params,
+      waits.find(({ name }) => name === params.step),
+    );
   return {
     actions: Object.assign(
       {
@@ -148,13 +152,19 @@ function recordResult({ context, event }: LogicArgs, { step }: StepParams) {
   return { results: { ...context.results, [step]: event.output ?? null } };
 }
 
-function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, isWait = false) {
-  const late = isWait ? "timed out waiting for its event" : "did not answer in time";
-  const timedOut = { name: "TimeoutError", message: `step '${step}' ${late}` };
+function recordFailure({ event }: LogicArgs, { step, reason }: FailParams, wait?: WaitStage) {
+  const timedOut = { name: "TimeoutError", message: timeoutMessage(step, wait) };
   const rejected = { name: "Rejected", message: `step '${step}' received '${event.type}'` };
   const error = reason === "timeout" ? timedOut : reason === "rejected" ? rejected : event.error;
   const data = reason === "rejected" && rejectionData(event);
   return { error: { ...failureOfCall(step, error, reason), ...data } };
+}
+
+function timeoutMessage(step: string, wait: WaitStage | undefined): string {
+  if (wait === undefined) return `step '${step}' did not answer in time`;
+  return wait.betweenRoundsOf === undefined
+    ? `step '${step}' timed out waiting for its event`
+    : `step '${wait.betweenRoundsOf}' timed out waiting for ${wait.events[0]}`;
 }
 
 function recordEvent(

@@ -53,6 +53,9 @@ export function nextRoundState(step: string): string {
   return `${step}Again`;
 }
 
+/** The action that marks a saga with `publishResults`. It does nothing, but code without it cannot run the chart, and so cannot publish every result. */
+export const NAMES_RESULTS_MARK = "sagaNamesResults";
+
 /** The prefix of the ref of an operator's lookup. No step has a name with this prefix. */
 export const LOOKUP_PREFIX = "lookup#";
 

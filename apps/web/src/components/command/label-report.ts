@@ -1,4 +1,4 @@
-import type { Labels } from "@sagascope/core/internal/sagas";
+import { type Labels, refusalCondition } from "@sagascope/core/internal/sagas";
 import { itemSuffix } from "@/lib/event-words.ts";
 import type { Report } from "./report-format.ts";
 
@@ -26,7 +26,8 @@ export function labelReport(report: Report, labels: Labels): Report {
     all.map((one) => ({
       ...one,
       event: labels.event(one.event),
-      guard: one.guard && labels.guard(one.guard),
+      // `describeCondition` words the guard of a refusal itself.
+      guard: refusalCondition(one.guard) ? one.guard : one.guard && labels.guard(one.guard),
       actions: [],
     }));
   return {

@@ -1,4 +1,5 @@
 import { type CheckCode, checkCodeOf } from "@sagascope/core/internal/reasons";
+import { refusalCondition } from "@sagascope/core/internal/sagas";
 import { type CheckLine, checkLines } from "@/lib/check-lines.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 
@@ -135,7 +136,9 @@ export function branchLines({
       ...(status === "done" ? ["the instance is done"] : []),
     ],
   }));
-  const failureIsHandled = branches.some(({ when }) => when === "fails");
+  const failureIsHandled = branches.some(
+    ({ when, transitions }) => when === "fails" && !refusalCondition(transitions[0]?.guard),
+  );
   return failureIsHandled
     ? lines
     : [...lines, { when: "if it fails again", states: [], steps: ["the dead letter reopens"] }];
@@ -149,9 +152,10 @@ function describeCondition(
 ): string {
   const fails = canPause ? "if it fails without pausing" : "if it fails again";
   const words = when === "answers" ? "if it succeeds" : fails;
-  if (guard !== undefined) return `${words} and ${guard}`;
-  const isFallback = all.some((other) => other.when === when && other.transitions[0]?.guard);
-  return isFallback ? `${words} and no guard passes` : words;
+  if (guard !== undefined) return refusalCondition(guard) ?? `${words} and ${guard}`;
+  const guards = all.flatMap((other) => (other.when === when && other.transitions[0]?.guard) || []);
+  if (guards.length === 0) return words;
+  return guards.every(refusalCondition) ? `otherwise, ${words}` : `${words} and no guard passes`;
 }
 
 /** Whether the report of a `retry` command is about pending calls alone, so that it only runs their lookups. */

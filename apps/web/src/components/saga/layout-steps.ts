@@ -4,6 +4,8 @@ import { groupBy } from "@/lib/group-by.ts";
 import { textWidth } from "@/lib/text-width.ts";
 
 const NODE_WIDTH_MIN = 108;
+/** Leaves room for the status of a step after which the saga continued. */
+const CONTINUED_WIDTH_MIN = 128;
 const NODE_WIDTH_MAX = 400;
 /** The padding, border and icon around a step's name. */
 const NODE_CHROME = 42;
@@ -25,7 +27,7 @@ interface Sizes {
 const REGULAR: Sizes = { nodeHeight: 48, rowGap: 34, laneOffset: 17, groupRowsWanted: 3 };
 const COMPACT: Sizes = { nodeHeight: 28, rowGap: 28, laneOffset: 12, groupRowsWanted: 1 };
 
-type Step = Pick<ModelStep, "name" | "group">;
+type Step = Pick<ModelStep, "name" | "group" | "continueOn">;
 
 interface NamedBox {
   readonly name: string;
@@ -109,7 +111,8 @@ function layoutWith(sizes: Sizes, steps: readonly Step[], width: number): StepLa
 function stageOf(name: string, steps: readonly Step[], room: number, sizes: Sizes): Stage {
   const padding = steps[0]?.group === undefined ? 0 : GROUP_PADDING;
   const names = steps.map((step) => Math.ceil(textWidth(step.name, "name", 13)) + NODE_CHROME);
-  const node = Math.min(NODE_WIDTH_MAX, room - 2 * padding, Math.max(NODE_WIDTH_MIN, ...names));
+  const least = steps[0]?.continueOn ? CONTINUED_WIDTH_MIN : NODE_WIDTH_MIN;
+  const node = Math.min(NODE_WIDTH_MAX, room - 2 * padding, Math.max(least, ...names));
   const columns = Math.min(
     Math.ceil(steps.length / sizes.groupRowsWanted),
     Math.floor((room - 2 * padding + GROUP_GAP) / (node + GROUP_GAP)),

@@ -1,6 +1,6 @@
 "use client";
 
-import type { ModelStep } from "@sagascope/core/internal/sagas";
+import { type ModelStep, namedStepsOf } from "@sagascope/core/internal/sagas";
 import { type Node, ReactFlow, ViewportPortal } from "@xyflow/react";
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { cx } from "@/lib/cx.ts";
@@ -10,6 +10,7 @@ import { READ_ONLY_FLOW } from "@/ui/flow-props.ts";
 import { layoutSteps } from "./layout-steps.ts";
 import type { StepMarks } from "./step-marks.ts";
 import { GroupNode, StepNode, type StepNodeType } from "./step-node.tsx";
+import { declarationText } from "./step-styles.ts";
 import "@xyflow/react/dist/base.css";
 
 const NODE_TYPES = { step: StepNode, parallel: GroupNode } as const;
@@ -28,14 +29,14 @@ interface SagaDiagramProps {
   readonly className?: string;
 }
 
-/** A saga's declared steps. It always fits its width, so it scrolls with the page instead of panning and zooming. */
+/** A saga's declared steps, without those between rounds. It always fits its width, so it scrolls with the page instead of panning and zooming. */
 export function SagaDiagram(props: SagaDiagramProps) {
   const { steps, marks, focus, selected, mayBeCompact, onSelect, className } = props;
   const compactAbove = mayBeCompact ? REGULAR_HEIGHT_MAX : undefined;
   const scroller = useRef<HTMLElement>(null);
   const { width, height } = useSize(scroller);
   const layout = useMemo(
-    () => (width > 0 ? layoutSteps(steps, width, compactAbove) : undefined),
+    () => (width > 0 ? layoutSteps(namedStepsOf({ steps }), width, compactAbove) : undefined),
     [steps, width, compactAbove],
   );
   const boxes = new Map(layout?.steps.map(({ name, box }) => [name, box]));
@@ -56,6 +57,7 @@ export function SagaDiagram(props: SagaDiagramProps) {
       const box = boxes.get(name);
       const data = {
         step,
+        description: declarationText(step, steps),
         mark: marks?.get(name),
         isSelected: name === selected,
         isCompact: layout?.isCompact === true,

@@ -1,3 +1,4 @@
+import { hasUsedRounds, roundText } from "@sagascope/core/internal/sagas";
 import { formatCount } from "@/lib/format-number.ts";
 import type { Effect, ItemCounts, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
 import type { Tone } from "@/ui/state-table.ts";
@@ -12,6 +13,8 @@ export interface StepMark extends Style {
   readonly counter?: Style & { readonly words: string };
   readonly compensationTone?: Tone;
   readonly items?: ItemCounts | undefined;
+  /** `round 2 of 3`, once the first round has ended. */
+  readonly round?: string | undefined;
 }
 
 export type StepMarks = ReadonlyMap<string, StepMark>;
@@ -25,7 +28,7 @@ function hasEffect({ effects }: StepRun, ...wanted: Effect[]): boolean {
 
 /** Whether the saga is at this step, or ended there. */
 function isCurrent({ status }: StepRun): boolean {
-  return !["pending", "notRun", "skipped", "done"].includes(status);
+  return !["pending", "notRun", "skipped", "done", "continued"].includes(status);
 }
 
 /** Whether the saga is at this step, or something went wrong here. */
@@ -63,7 +66,7 @@ export function marksOfRun({ steps }: SagaRun): StepMarks {
 }
 
 function markOf(step: StepRun): StepMark {
-  const { status, compensation, effects, items } = step;
+  const { status, compensation, effects, items, round } = step;
   const { attempts } = compensation ?? step;
   const isUndone = effects[0]?.effect === "undone";
   const style = styleOf(step, isUndone);
@@ -71,6 +74,9 @@ function markOf(step: StepRun): StepMark {
   return {
     ...style,
     items,
+    round: hasUsedRounds(round)
+      ? `${round.isBetween ? "after " : ""}${roundText(round)}`
+      : undefined,
     isProminent: isProminent(step),
     isReached: status !== "pending" && status !== "notRun",
     compensationTone:

@@ -6,10 +6,12 @@ import { PIVOT_LABEL } from "@/lib/step-options.ts";
 import { Glyph } from "@/ui/glyph.tsx";
 import { TONE_CHIP, TONE_TEXT, type Tone } from "@/ui/state-table.ts";
 import type { StepMark } from "./step-marks.ts";
-import { declarationText, kindStyle } from "./step-styles.ts";
+import { kindStyle } from "./step-styles.ts";
 
 export type StepNodeType = Node<{
   readonly step: ModelStep;
+  /** What its author declared, in words. */
+  readonly description: string;
   readonly mark: StepMark | undefined;
   readonly isSelected: boolean;
   readonly isCompact: boolean;
@@ -34,17 +36,17 @@ const BADGE = "flex h-4 items-center gap-0.5 rounded-full px-1.5 text-11 font-st
 
 /** One declared step. Without a mark, it shows its kind. */
 export function StepNode({
-  data: { step, isSelected, isCompact, onSelect, ...data },
+  data: { step, description, isSelected, isCompact, onSelect, ...data },
 }: NodeProps<StepNodeType>) {
   const mark: StepMark = data.mark ?? { ...kindStyle(step), tone: "plain" };
-  const { label, tone, glyph, counter, items, compensationTone = "faint" } = mark;
+  const { label, tone, glyph, counter, items, round, compensationTone = "faint" } = mark;
   const [succeeded, total] = [items?.succeeded ?? 0, items?.total ?? 0].map(formatCount);
   const progress = items && `${succeeded} of ${total} items succeeded`;
   return (
     <button
       type="button"
       data-step={step.name}
-      title={declarationText(step)}
+      title={description}
       aria-current={isSelected || undefined}
       onClick={() => onSelect(step.name)}
       className={cx(
@@ -102,9 +104,10 @@ export function StepNode({
           </span>
         )}
       </span>
-      {step.isPivot && (
+      {(step.isPivot || round) && (
         <span className="absolute top-full left-1/2 mt-0.5 flex -translate-x-1/2 items-center gap-0.5 text-11 leading-3.5 font-strong whitespace-nowrap text-ink-2">
-          <Glyph name="lock" size="xs" /> {PIVOT_LABEL}
+          {step.isPivot && <Glyph name="lock" size="xs" />}{" "}
+          {[step.isPivot && PIVOT_LABEL, round].filter(Boolean).join(", ")}
         </span>
       )}
       {items && items.total > 0 && (

@@ -1,4 +1,8 @@
-import type { ModelStep, OptionWith } from "@sagascope/core/internal/sagas";
+import {
+  type ModelStep,
+  type OptionWith,
+  stepsBetweenRounds,
+} from "@sagascope/core/internal/sagas";
 import { joinOr } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { toleranceText } from "@/lib/step-options.ts";
@@ -25,6 +29,7 @@ const STATUSES: Record<StepStatus, Style> = {
   stuck: { label: "Stuck", tone: "amber", glyph: "st-stuck" },
   done: { label: "Done", tone: "green", glyph: "st-done" },
   failed: { label: "Failed", tone: "red", glyph: "st-failed" },
+  continued: { label: "Failed, continued", tone: "amber", glyph: "right" },
   stopped: { label: "Stopped", tone: "plain", glyph: "st-unreachable" },
 };
 
@@ -149,15 +154,33 @@ const CLAUSES: Record<OptionWith<"isDescribed">, Clause> = {
   tolerate: ({ tolerate }) => tolerate && `and tolerates errors in ${toleranceText(tolerate)}`,
 };
 
-/** What the author declared, in words. */
-export function declarationText(step: ModelStep): string {
+/**
+ * What the author declared, in words.
+ *
+ * @param steps - all steps of its saga, which include those between its rounds
+ */
+export function declarationText(step: ModelStep, steps: readonly ModelStep[] = []): string {
   const delayMs = step.timeoutMs ?? step.timer?.delayMs;
   const delay = delayMs === undefined ? undefined : formatDuration(delayMs);
   const clauses = Object.values(CLAUSES).map((clause) => clause(step, delay));
   const parts = [actionText(step, delay), ...clauses];
   const hasEffect = !step.isReadOnly && step.kind !== "sleep" && step.kind !== "wait";
   const undo = step.compensation ? " Has a compensation." : hasEffect ? " Cannot be undone." : "";
-  return `${parts.filter(Boolean).join(", ")}.${undo}${pauseText(step)}`;
+  return `${parts.filter(Boolean).join(", ")}.${betweenText(step, steps)}${undo}${pauseText(step)}`;
+}
+
+function betweenText({ name, kind, rounds }: ModelStep, steps: readonly ModelStep[]): string {
+  if (rounds === undefined) return "";
+  const { notify, wait } = stepsBetweenRounds({ steps }, name);
+  const limit = wait?.timer?.delayMs ? `up to ${formatDuration(wait.timer.delayMs)} ` : "";
+  const parts = [
+    notify && "sends a notification",
+    wait && `waits ${limit}for ${joinOr(wait.events)}`,
+  ].filter(Boolean);
+  const end = kind === "wait" ? "a timeout" : "a refusal";
+  return parts.length === 0
+    ? ` The next round follows ${end}.`
+    : ` After ${end}, it ${parts.join(" and ")} before the next round.`;
 }
 
 function pauseText({ isPivot, isAfterPivot, canPause }: ModelStep): string {

@@ -1,5 +1,6 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
 import {
+  entryActionWords,
   type FactName,
   guardWords,
   type StepFacts,
@@ -135,7 +136,11 @@ function stateChanges(before: GraphState, after: GraphState): readonly string[] 
     ...change("calls", servicesOf(before), servicesOf(after)),
     ...change("options", list(optionsOf(before)), list(optionsOf(after))),
     ...change("tags", list(before.tags), list(after.tags)),
-    ...change("on entry", list(before.entry), list(after.entry)),
+    ...change(
+      "on entry",
+      list(before.entry.map(entryActionWords)),
+      list(after.entry.map(entryActionWords)),
+    ),
     ...change("on exit", list(before.exit), list(after.exit)),
   ];
 }
@@ -208,7 +213,7 @@ function transitionChanges(before: GraphTransition, after: GraphTransition): rea
   return [
     ...change("when", eventWords(before.event), eventWords(after.event)),
     ...change("to", targetWords(before), targetWords(after)),
-    ...change("if", before.guard ?? "", after.guard ?? ""),
+    ...change("if", guardWords(before.guard ?? ""), guardWords(after.guard ?? "")),
     ...change("does", before.actions.join(", "), after.actions.join(", ")),
     ...change("publishes", publicationWords(before), publicationWords(after)),
     ...change("re-enters", String(before.reenter), String(after.reenter)),

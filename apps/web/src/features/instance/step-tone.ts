@@ -1,5 +1,5 @@
 import type { ChartGraph } from "@sagascope/core/internal/charts";
-import { compensationStateLabel } from "@sagascope/core/internal/sagas";
+import { compensationStateLabel, roundStateLabel } from "@sagascope/core/internal/sagas";
 import type { Step } from "./instance.ts";
 
 /**
@@ -26,7 +26,10 @@ export function nameOfStep({ states }: Pick<Step, "states">, graph: ChartGraph):
  */
 export function nameOfState(path: string, graph: ChartGraph): string {
   return (
-    compensationStateLabel(path, graph) ?? /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ?? path
+    compensationStateLabel(path, graph) ??
+    roundStateLabel(path, graph) ??
+    /(^|\.)(compensating\..+|[^.]+)$/.exec(path)?.[2] ??
+    path
   );
 }
 

@@ -1,4 +1,10 @@
-import { type ModelStep, SAGA_STATES, type SagaModel } from "@sagascope/core/internal/sagas";
+import {
+  betweenStepsOf,
+  type ModelStep,
+  namedStepsOf,
+  SAGA_STATES,
+  type SagaModel,
+} from "@sagascope/core/internal/sagas";
 import type { StepMark, StepMarks } from "@/components/saga/step-marks.ts";
 import { kindStyle } from "@/components/saga/step-styles.ts";
 import { formatCount, formatKnownCount } from "@/lib/format-number.ts";
@@ -31,11 +37,14 @@ export function withStops(rows: readonly StateRow[], stops: Machine["stops"]): r
   });
 }
 
-/** The rows of a step, its backoff, its compensation and its stops, named after the step. */
+/** The rows of a step, its backoff, the states between its rounds, its compensation and its stops, named after the step. */
 function rowsOfStep(step: ModelStep, rows: readonly StateRow[]): readonly StateRow[] {
+  const between = step.rounds ? betweenStepsOf(step.state) : undefined;
   const labels = [
     [step.state, step.name],
     [step.retryState, `${step.name}, between attempts`],
+    [between?.notify, `${step.name}, notifying`],
+    [between?.wait, `${step.name}, between rounds`],
     [step.compensation?.state, `${step.name}, undoing`],
   ];
   const ofStates = labels.flatMap(([path, label]) =>
@@ -52,7 +61,7 @@ export function stepRowsOf({ steps }: SagaModel, rows: readonly StateRow[]): rea
       ? !steps.some(({ name }) => name === stop.step)
       : !isDrawn || (!isContainer && !path.includes("."));
   return [
-    ...steps.flatMap((step) =>
+    ...namedStepsOf({ steps }).flatMap((step) =>
       rowsOfStep(step, rows).filter((row, at) => at === 0 || isUsed(row) || row.duration),
     ),
     ...rows.filter((row) => isOutsideSteps(row) && isUsed(row)),
@@ -80,7 +89,7 @@ export function stepHeatOf(
   atLeast: Machine["isLowerBound"],
 ): StepMarks {
   return new Map(
-    steps.map((step): [string, StepMark] => {
+    namedStepsOf({ steps }).map((step): [string, StepMark] => {
       const sum = (field: "active" | "letters"): number =>
         rowsOfStep(step, rows).reduce((total, row) => total + row[field], 0);
       const [active, letters] = [sum("active"), sum("letters")];

@@ -45,6 +45,9 @@ export function createNameTests(read: NameSource): NameTests {
     isLabel(key, value, holder) {
       if (RECORD_FIELDS.includes(holder.key) && isStructured(value))
         return is("steps", key) || is("steps", STEP_OF_KEY.exec(key)?.slice(1).join(""));
+      // Like a bare result, the bare data that began a round is described only by its step's name.
+      if (holder.key === "rounds" && isStructured(value) && "round" in value)
+        return is("steps", key) && !("received" in value && isBare(value.received));
       if (is("fields", key) || (is("stages", key) && holder.key === "steps")) return true;
       if (!is("steps", key)) return false;
       if (is("stages", holder.key) && typeof value === "string") return STATE_NAME.test(value);

@@ -21,6 +21,7 @@ const UNSHOWN = [
   "timers",
   "timerDueAt",
   "wakeAt",
+  "round",
   "consumed",
   "ledger",
   "reading",

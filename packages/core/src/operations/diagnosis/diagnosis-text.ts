@@ -3,6 +3,7 @@
 import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
+import { hasUsedRounds, type RoundStanding, roundText } from "../../sagas/round-standing.ts";
 import type { Explanation, Link, ProblemOf, Situation } from "./explanation.ts";
 import {
   briefEndedSentences,
@@ -17,6 +18,7 @@ import type { Position } from "./place.ts";
 import {
   clauseOf,
   outcomeClause,
+  roundNote,
   unknownOutcomeAdvice,
   until,
   type Wording,
@@ -78,7 +80,9 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   for (const [index, link] of links.entries()) {
     if (link.kind === "awaits-event") {
       const from = `${link.event} from ${situationAt(cause, index + 1).machineId}`;
-      families[0]?.push(`${nameAt(cause, index)} ${waitText(link.at)} for ${from}.`);
+      families[0]?.push(
+        `${nameAt(cause, index)} ${waitText(link.at)} for ${from}${roundNote(link.at.round)}.`,
+      );
       families.unshift([]);
     } else if (!wording.isBrief && links[index - 1]?.kind !== "child") {
       families[0]?.push(...parentSentences(cause, link, index));
@@ -172,11 +176,14 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
       ];
     case "awaits-event":
       return [
-        `${name} ${waitText(at, wording.now)} ${awaitedText(at, problem)}.`,
+        `${name} ${waitText(at, wording.now)} ${awaitedText(at, problem)}${roundNote(at.round)}.`,
         producerSentence(problem),
       ];
     case "awaits-timer":
-      return [`${name} ${waitText(at, wording.now)} ${timerText(at, problem, wording)}.`];
+      return [
+        `${name} ${waitText(at, wording.now)} ${timerText(at, problem, wording)}${roundNote(at.round)}.`,
+        wording.isBrief ? "" : roundDeadline(at.round, problem.deadline, wording),
+      ];
   }
   if (at.ending !== undefined && problem.kind !== "dead-letter")
     return isBrief
@@ -184,7 +191,7 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
       : endedSentences(name, at, at.ending, problem);
   const lead =
     problem.kind === "retries"
-      ? `${name} is ${cause.status}`
+      ? `${name} is ${cause.status}${hasUsedRounds(at.round) ? ` ${whereText(at)}${roundNote(at.round)}` : ""}`
       : leadOf(name, at, isAside ? undefined : cause.status);
   const items =
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
@@ -197,7 +204,7 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
 
 function leadOf(name: string, at: Situation, status: string | undefined): string {
   return at.isStarted
-    ? `${name} ${status === "blocked" ? "has stopped" : "is"} ${whereText(at)}`
+    ? `${name} ${status === "blocked" ? "has stopped" : "is"} ${whereText(at)}${roundNote(at.round)}`
     : `${name} has not started`;
 }
 
@@ -230,7 +237,19 @@ function timerText(
   wording: Wording,
 ): string {
   if (step === undefined) return `for its timer ${timer}`;
-  return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${until(deadline, wording)}`;
+  return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${at.round ? "" : until(deadline, wording)}`;
+}
+
+/** What the timer of a step with `rounds` does: it ends a round, or the step. */
+function roundDeadline(
+  round: RoundStanding | undefined,
+  deadline: string | undefined,
+  { when }: Wording,
+): string {
+  if (round === undefined || deadline === undefined) return "";
+  const time = when?.(new Date(deadline)) ?? `at ${deadline}`;
+  if (round.isBetween || round.number >= round.of) return `The step times out ${time}.`;
+  return `Its ${roundText({ ...round, number: round.number + 1 })} is due ${time}, and the step times out only after the last.`;
 }
 
 /** What else would move the instance that is waiting. A parent only passes its child's exits on. */
@@ -247,11 +266,14 @@ function exitsSentence(cause: Explanation, { when, isBrief }: Wording): string {
   const { deadline } = exits;
   const ways = [
     events.length > 0 && `on ${events.join(" or ")}`,
-    deadline && `when its timer fires ${when?.(new Date(deadline)) ?? `at ${deadline}`}`,
+    deadline &&
+      !at.round &&
+      `when its timer fires ${when?.(new Date(deadline)) ?? `at ${deadline}`}`,
   ].filter(Boolean);
-  if (ways.length === 0) return "";
+  const timeout = roundDeadline(at.round, deadline, { when });
+  if (ways.length === 0) return timeout;
   const wasJustNamed = isOwn && (isBrief || index === 0);
-  return `${wasJustNamed ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}.`;
+  return `${wasJustNamed ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}. ${timeout}`.trim();
 }
 
 function producerSentence(problem: ProblemOf<"awaits-event">): string {

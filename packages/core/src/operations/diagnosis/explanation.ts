@@ -5,6 +5,7 @@ import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
+import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
 import type { EndedBy, LimitFacts, ToleratedStep } from "./subject-facts.ts";
 
@@ -22,6 +23,8 @@ export interface Ending {
   readonly failedAt: readonly PathLevel[];
   /** The error of the last level of `failedAt`. */
   readonly error?: string | undefined;
+  /** If the step of that level has `rounds`. */
+  readonly round?: RoundStanding | undefined;
   /** If that level is a `forEach`, whose `error` is a summary: its first failed item. */
   readonly failedItem?: { readonly item: number; readonly error: string } | undefined;
   /** The step whose compensation failed. Its error is that of the cause's problem. */
@@ -45,6 +48,8 @@ export interface Situation {
   readonly since?: string | undefined;
   /** The steps that a saga is at or is compensating; undefined for any other machine. */
   readonly steps?: readonly string[] | undefined;
+  /** For an active saga at a step with `rounds`, or between two of them. */
+  readonly round?: RoundStanding | undefined;
   /** For a saga at a `waitFor`: the events that end it, as they were declared. */
   readonly awaitedEvents?: readonly string[] | undefined;
   readonly isCompensating?: true | undefined;

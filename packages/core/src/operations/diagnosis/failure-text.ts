@@ -8,6 +8,7 @@ import {
   because,
   capitalised,
   clauseOf,
+  roundNote,
   stepText,
   type Wording,
   whereText,
@@ -47,10 +48,16 @@ export function endClause(
 }
 
 /** `failed at step pay › send (account closed)`. */
-export function failedClause({ failedAt, error }: Pick<Ending, "failedAt" | "error">): string {
-  return failedAt.length === 0
-    ? "failed"
-    : `failed at step ${failedAt.map(stepText).join(" › ")}${because(error)}`;
+export function failedClause({
+  failedAt,
+  error,
+  round,
+}: Pick<Ending, "failedAt" | "error" | "round">): string {
+  if (failedAt.length === 0) return "failed";
+  const details = round?.isBetween
+    ? because(error) + roundNote(round)
+    : roundNote(round) + because(error);
+  return `failed at step ${failedAt.map(stepText).join(" › ")}${details}`;
 }
 
 function endedByText({ endedBy }: Ending): string {

@@ -1,5 +1,4 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
-import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import { isLongLived } from "../story/long-lived.ts";
 import { isNamesake } from "../story/story-members.ts";
 import {
@@ -176,16 +175,17 @@ function awaitsEvent(
   return { kind: "awaits-event", step: steps?.[0], event, producer, services };
 }
 
-function awaitsTimer(instance: InstanceFacts, { steps = [] }: Situation): Problem | undefined {
+function awaitsTimer(
+  instance: InstanceFacts,
+  { steps, awaitedEvents = [] }: Situation,
+): Problem | undefined {
   const [timer] = instance.timers;
   if (timer === undefined) return undefined;
-  const saga = sagaModelOf(instance.chart);
-  const step = saga && findStep(saga, steps[0] ?? "");
   return {
     kind: "awaits-timer",
-    step: step?.name,
+    step: steps?.[0],
     timer,
-    events: step?.kind === "wait" ? step.events : [],
+    events: awaitedEvents,
     deadline: instance.timerDueAt?.toISOString(),
   };
 }

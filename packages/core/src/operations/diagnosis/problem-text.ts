@@ -4,6 +4,12 @@ import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
+import {
+  hasUsedRounds,
+  type RoundStanding,
+  roundEndText,
+  roundText,
+} from "../../sagas/round-standing.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { awaitedLimits, retryClause } from "./call-waits.ts";
 import type { Problem, ProblemOf, Situation } from "./explanation.ts";
@@ -26,6 +32,14 @@ export function whereText({ states, steps = [], isCompensating }: Situation): st
   if (steps.length === 0) return `in ${states.join(" and ") || "its root state"}`;
   const noun = steps.length > 1 ? "steps" : "step";
   return `at ${isCompensating ? "the compensation of" : noun} ${steps.join(" and ")}`;
+}
+
+/** What a step's rounds add to where a saga is: ` in round 2 of 3`, or `, after round 1 of 3 was refused (declined)`. */
+export function roundNote(round: RoundStanding | undefined): string {
+  if (!hasUsedRounds(round)) return "";
+  return round.isBetween
+    ? `, after ${roundEndText(round)}${because(round.refusal)}`
+    : ` in ${roundText(round)}`;
 }
 
 /** `pay`, or `pay[2]` for an item. */

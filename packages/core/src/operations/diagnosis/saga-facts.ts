@@ -8,12 +8,13 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall } from "../../ports/records.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
-import { isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
+import { ownerNameOf, type RoundStanding, roundStandingOf } from "../../sagas/round-standing.ts";
+import { isIrreversible, type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
 import { failureIn, type StepFailure } from "../failures/step-failure.ts";
 import { childMachineOf, hasNoCompensation, isInDoubt, stepRefOfLetter } from "./letter-step.ts";
-import type { FailureFacts, LetterFacts } from "./subject-facts.ts";
+import type { FailureFacts, InstanceFacts, LetterFacts } from "./subject-facts.ts";
 
 /** What is stored about a saga that has ended in `failed` or `compensationFailed`. Not masked. */
 export interface FailedSaga {
@@ -32,10 +33,15 @@ export function failureFactsOf(
 ): FailureFacts | undefined {
   const last = failureIn(snapshot, calls);
   if (last === undefined) return undefined;
+  const mask = (text: string): string => redactor.redactErrorText(text, snapshot);
   const shown = (failure: StepFailure) => ({
-    step: failure.step,
-    error: errorChainText(failure, (text) => redactor.redactErrorText(text, snapshot)),
+    step: ownerNameOf(saga, failure.step),
+    error: errorChainText(failure, mask),
   });
+  const shownWithRound = (failure: StepFailure) => {
+    const round = roundStandingOf(saga, failure.step, snapshot, mask);
+    return { ...shown(failure), ...(round && { round }) };
+  };
   const summary = summarizeLedger(ledger);
   const facts = {
     ...summary,
@@ -44,16 +50,28 @@ export function failureFactsOf(
       .filter((step) => isIrreversible(step) || step.child !== undefined)
       .map(({ name }) => name),
   };
-  if (last.reason !== "compensation") return { ...facts, ...shown(last) };
+  if (last.reason !== "compensation") return { ...facts, ...shownWithRound(last) };
   const first = failureIn(snapshotBefore, calls);
   const isOfStep = first !== undefined && !["compensation", "cancelled"].includes(first.reason);
   return {
     ...facts,
-    ...(isOfStep ? shown(first) : {}),
+    ...(isOfStep ? shownWithRound(first) : {}),
     ...(hasAcceptedCancellation(snapshot) && { isCancelled: true }),
     failedCompensation: shown(last),
     ...(isRetryRefused(last, snapshot, calls) && { isRetryRefused: true }),
   };
+}
+
+/** The round of the step that an active saga is at, masked; undefined unless that step has `rounds`. */
+export function currentRoundOf(
+  { chart, status, states }: Pick<InstanceFacts, "chart" | "status" | "states">,
+  snapshot: unknown,
+  redactor: Redactor,
+): RoundStanding | undefined {
+  const saga = status === "active" ? sagaModelOf(chart) : undefined;
+  const step = saga?.steps.find(({ state }) => states.includes(state));
+  const mask = (text: string): string => redactor.redactErrorText(text, snapshot);
+  return saga && step && roundStandingOf(saga, step.name, snapshot, mask);
 }
 
 function isRetryRefused(

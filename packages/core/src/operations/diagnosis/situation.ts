@@ -47,7 +47,7 @@ export function notStarted(
 export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situation {
   const { machineId, subject, states, status, chart } = instance;
   const progress = sagaModelOf(chart)?.steps.map((step) => ({
-    name: step.name,
+    name: step.betweenRoundsOf ?? step.name,
     events: step.kind === "wait" ? step.events : undefined,
     ...progressOf(step, { status, states, snapshot: undefined }),
   }));
@@ -59,6 +59,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     states,
     since: status === "active" ? instance.updatedAt.toISOString() : undefined,
     steps: current?.map(({ name }) => name),
+    ...(instance.round && { round: instance.round }),
     awaitedEvents: current?.[0]?.events,
     isCompensating: current?.some(({ isAtCompensation }) => isAtCompensation) || undefined,
     cancellation: cancellationOf(instance),
@@ -88,6 +89,7 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
       omit(known, [
         "step",
         "error",
+        "round",
         "failedCompensation",
         "isCancelled",
         "isRetryRefused",
@@ -126,10 +128,10 @@ function endingKindOf(instance: InstanceFacts): Ending["kind"] {
 export function originOf(
   facts: SubjectFacts,
   instance: InstanceFacts,
-): Pick<Ending, "failedAt" | "error" | "failedItem"> {
+): Pick<Ending, "failedAt" | "error" | "failedItem" | "round"> {
   const { machineId, subject, failure, ledger } = instance;
   if (failure?.step === undefined) return { failedAt: [] };
-  const { step, error } = failure;
+  const { step, error, round } = failure;
   const isCurrent = (child: Position): boolean =>
     !ledger?.some(({ key, isSuperseded }) => isSuperseded && key === keyOfChild(child.subject));
   const failed = childrenOf(facts, instance).find(
@@ -141,7 +143,7 @@ export function originOf(
     const { item, error: thrown } =
       ledger?.find((one) => one.step === step && one.error && !one.isSuperseded) ?? {};
     const failedItem = item !== undefined && thrown ? { item, error: thrown.message } : undefined;
-    return { failedAt: [own], error, failedItem };
+    return { failedAt: [own], error, failedItem, ...(round && { round }) };
   }
   const below = originOf(facts, failed.instance);
   return { ...below, failedAt: [own, ...below.failedAt] };

@@ -8,6 +8,7 @@ import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
+import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
@@ -36,6 +37,8 @@ export interface InstanceFacts extends Position {
    * from the commit.
    */
   readonly wakeAt?: Date | undefined;
+  /** For an active saga at a step with `rounds`. */
+  readonly round?: RoundStanding | undefined;
   /**
    * The events that caused a transition, each as `<seq> <id>` or just its id; undefined if part of the instance's
    * history has expired.
@@ -95,6 +98,8 @@ export interface FailureFacts extends LedgerSummary {
   /** The step that failed. Absent if a compensation failed after a cancellation, or if the history has expired. */
   readonly step?: string;
   readonly error?: string;
+  /** Set if that step has `rounds`. */
+  readonly round?: RoundStanding;
   /** Whether the compensation that failed was part of a cancellation. */
   readonly isCancelled?: boolean;
   readonly failedCompensation?: { readonly step: string; readonly error: string };

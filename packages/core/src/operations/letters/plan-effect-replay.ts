@@ -11,6 +11,7 @@ import type {
 } from "../../ports/records.ts";
 import type { ReplayOrigin, Settlement } from "../../ports/step-commit.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
+import { refusalCondition } from "../../sagas/saga-graph.ts";
 import { callsOf, keyOfOwner, type Member } from "../commands/repair-facts.ts";
 import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
 import {
@@ -216,6 +217,9 @@ export function branchesOf(
   const canFail = pauses === "never" || pauses === "some-errors";
   return [
     ...along(`done.invoke.${ref}`, "answers"),
-    ...(canFail ? along(`error.platform.${ref}`, "fails") : []),
+    // A step that pauses on any other failure may still survive a refusal.
+    ...along(`error.platform.${ref}`, "fails").filter(
+      ({ transitions }) => canFail || refusalCondition(transitions[0]?.guard),
+    ),
   ];
 }

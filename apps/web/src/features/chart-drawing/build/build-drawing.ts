@@ -60,7 +60,7 @@ function buildNode(
   const children = graph.states.filter((other) => other.parent === state.path);
   const parent = graph.states.find((other) => other.path === state.parent);
   const isContainer = children.length > 0;
-  const name = saga ? sagaStateName(state) : state.name;
+  const name = saga ? sagaStateName(state, graph) : state.name;
   const { isPivot, child } = stepFactsOf(state);
   const services = [
     ...(isPivot ? [PIVOT_LABEL] : []),

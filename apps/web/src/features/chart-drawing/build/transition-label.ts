@@ -1,6 +1,7 @@
 import type { GraphTransition } from "@sagascope/core/internal/charts";
 import {
   generatedGuardLabels,
+  guardWords,
   isWaitTimeout,
   serviceOfGroup,
   stepOfCompensation,
@@ -48,7 +49,7 @@ export function transitionLabelText(
   if (deciding === undefined) return words;
   const generated = generatedGuardLabels(deciding, transition);
   if (generated) return guard ? generated[0] : (generated[1] ?? words);
-  const condition = guard ? `if ${guard}` : "otherwise";
+  const condition = guard ? `if ${guardWords(guard)}` : "otherwise";
   return kind === "always" ? condition : `${words} ${condition}`;
 }
 

@@ -1,6 +1,7 @@
 "use client";
 
 import type { ChartGraph } from "@sagascope/core/internal/charts";
+import { entryActionWords } from "@sagascope/core/internal/sagas";
 import { useTimeZone } from "../../../lib/use-now.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { StateGlyph } from "../../../ui/chip.tsx";
@@ -33,7 +34,8 @@ export function StateDetails(props: {
             {state.description && <p className="text-ink-2">{state.description}</p>}
             <p className="text-ink-2">
               {[
-                state.entry.length > 0 && `on entry ${state.entry.join(", ")}`,
+                state.entry.length > 0 &&
+                  `on entry ${state.entry.map(entryActionWords).join(", ")}`,
                 state.exit.length > 0 && `on exit ${state.exit.join(", ")}`,
                 ...exits.map(
                   (exit) =>

@@ -151,6 +151,7 @@ function StepsCard(props: ReturnType<typeof compareRuns> & { readonly sides: rea
                           {marks[side]?.get(name)?.label ?? "no such step"}
                         </span>{" "}
                         <span className="text-11 text-ink-3">
+                          {marks[side]?.get(name)?.round?.concat(", ")}
                           {problem ?? (durationMs !== undefined && formatDuration(durationMs))}
                         </span>
                       </span>

@@ -1,4 +1,4 @@
-import { compensationStateLabel } from "@sagascope/core/internal/sagas";
+import { compensationStateLabel, roundStateLabel } from "@sagascope/core/internal/sagas";
 import { cx } from "@/lib/cx.ts";
 import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -107,7 +107,12 @@ function describeTransition(step: Step, graph: Moment["graph"]): string {
     return `${first.from} → ${first.to.join(" and ")}`;
   const from = first?.from ?? "";
   const to = step.states
-    .map((path) => compensationStateLabel(path, graph) ?? relativePath(path, from))
+    .map(
+      (path) =>
+        compensationStateLabel(path, graph) ??
+        roundStateLabel(path, graph) ??
+        relativePath(path, from),
+    )
     .join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;

@@ -47,14 +47,19 @@ export function StepDetails({ machineId, subject, run, step, declared }: StepDet
       className="grid grid-cols-1 gap-2.5 border-t border-line bg-bg py-3 pr-3.5 pl-8 text-12 wrap-anywhere max-narrow:px-2.5"
     >
       <p className="text-ink-2">
-        {declared && declarationText(declared)} {timing && `Time: ${timing}.`}
+        {declared && declarationText(declared, run.declared)} {timing && `Time: ${timing}.`}
       </p>
       <QueryView query={query} what="the step" consequence="The saga is unaffected." rows={3}>
         {(details) =>
           details && (
             <>
               {details.entries.map((entry) => (
-                <Entry key={entry.key ?? ""} entry={entry} isAbandoned={run.isAbandoned} />
+                <Entry
+                  key={entry.key ?? ""}
+                  entry={entry}
+                  isNotification={entry.step !== step.name}
+                  isAbandoned={run.isAbandoned}
+                />
               ))}
               {details.entryCount > PAGE_SIZE && (
                 <Pager skip={skip} count={details.entryCount} onChange={setSkip} />
@@ -73,6 +78,7 @@ export function StepDetails({ machineId, subject, run, step, declared }: StepDet
 
 function Entry(props: {
   readonly entry: Details["entries"][number];
+  readonly isNotification: boolean;
   readonly isAbandoned: boolean;
 }) {
   const { item, key, effect, errors, error, compensation, deadLetterId, isSuperseded } =
@@ -81,6 +87,7 @@ function Entry(props: {
     <div className="grid grid-cols-1 gap-1.5 rounded-2 border border-line bg-surface px-2.5 py-2">
       <div className="flex flex-wrap items-center gap-x-2.5 gap-y-1">
         {item !== undefined && <b className="font-strong">Item {item}</b>}
+        {props.isNotification && <b className="font-strong">Notification</b>}
         <EffectChip effect={effect} isAbandoned={props.isAbandoned} />
         {key !== undefined && (
           <span className="text-ink-3">

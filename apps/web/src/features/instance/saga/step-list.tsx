@@ -1,4 +1,9 @@
-import type { ModelStep } from "@sagascope/core/internal/sagas";
+import {
+  hasUsedRounds,
+  type ModelStep,
+  roundEndText,
+  roundText,
+} from "@sagascope/core/internal/sagas";
 import { useState } from "react";
 import { PendingTimes } from "@/components/saga/pending-times.tsx";
 import { isProminent } from "@/components/saga/step-marks.ts";
@@ -8,6 +13,7 @@ import { cx } from "@/lib/cx.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { sentence } from "@/lib/sentence.ts";
 import { PIVOT_LABEL } from "@/lib/step-options.ts";
 import type { Activity, ChildRun, SagaRun, StepRun } from "@/server/reads/sagas/saga-run.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -161,6 +167,14 @@ function StepRow(props: RowsProps & { readonly step: StepRun }) {
             </span>
           </span>
         </button>
+        <RoundNote step={step} />
+        {step.notification && (
+          <ActivityNote
+            activity={step.notification}
+            isStated={isStated}
+            lead="Its notification failed: "
+          />
+        )}
         <ActivityNote
           activity={step}
           lead={
@@ -169,7 +183,7 @@ function StepRow(props: RowsProps & { readonly step: StepRun }) {
               : compensation && "The step failed: "
           }
           isStated={isStated}
-          timerText={timerTextOf(declared)}
+          timerText={timerTextOf(declared, step)}
         />
         {step.endedBy && <p className={cx(NOTE, "text-ink-2")}>Received {step.endedBy}</p>}
         {step.hasTimedOut && (
@@ -298,10 +312,32 @@ function hintOf(declared: ModelStep | undefined, { items }: StepRun): string {
 }
 
 /** What happens when a step's timer fires, unless the step simply times out. */
-function timerTextOf(step: ModelStep | undefined): string | undefined {
+function timerTextOf(step: ModelStep | undefined, { round }: StepRun): string | undefined {
+  if (round?.endsOn === "timeout" && round.number < round.of)
+    return `${sentence(roundText({ ...round, number: round.number + 1 }))} is due`;
   if (step?.kind === "sleep") return "Wakes";
   if (step?.kind === "wait" && step.continuesOnTimeout) return "Continues without an event";
   return step?.kind === "request" && step.isRetried ? "This attempt ends" : undefined;
+}
+
+/** A step's round and why the one before it ended or, between two rounds, what the step is waiting for. */
+function RoundNote({ step }: { readonly step: StepRun }) {
+  const { round, status, awaitedEvent } = step;
+  if (!hasUsedRounds(round)) return null;
+  const { number, endsOn, isBetween, refusal } = round;
+  const earlier = number > 2 ? "The earlier rounds" : "The first round";
+  const ending = endsOn === "timeout" ? "timed out" : `${number > 2 ? "were" : "was"} refused`;
+  const next = awaitedEvent ? `Waiting for ${awaitedEvent}` : "Sending its notification";
+  return (
+    <p className={cx(NOTE, "text-ink-2")}>
+      <span className="line-clamp-2 wrap-anywhere">
+        {isBetween
+          ? `${sentence(roundEndText(round))}${refusal ? `: ${refusal}` : ""}`
+          : `${sentence(roundText(round))}. ${earlier} ${ending}`}
+      </span>{" "}
+      {isBetween && status === "waiting" && <b className="font-strong text-ink">{next}</b>}
+    </p>
+  );
 }
 
 /** The error of a step or compensation, and when it moves on. */
@@ -326,7 +362,12 @@ function ActivityNote(props: {
   return (
     <p className={NOTE}>
       {isNew && (
-        <span className="line-clamp-2 text-red wrap-anywhere">
+        <span
+          className={cx(
+            "line-clamp-2 wrap-anywhere",
+            status === "continued" ? "text-ink-2" : "text-red",
+          )}
+        >
           {props.lead}
           {error}
         </span>

@@ -6,9 +6,12 @@ import {
   isTerminated,
   type ModelStep,
   resendCounterOf,
+  roundStandingOf,
   SAGA_STATES,
+  stepsBetweenRounds,
 } from "@sagascope/core/internal/sagas";
 import { groupBy } from "../../../lib/group-by.ts";
+import { foldRounds } from "./fold-rounds.ts";
 import { type CallRecord, isIn, type RunRecords, reachesService } from "./run-records.ts";
 import type { Activity, SagaRun, StepRun } from "./saga-run.ts";
 import { countEffects } from "./step-effects.ts";
@@ -53,18 +56,21 @@ export function buildSagaRun(records: RunRecords, mask: (error: string) => strin
       name: step.name,
       ...masked(activityOf(facts, records, at < furthest)),
       ...outcomeOf(facts),
-      ...timingOf(step, facts.calls, records),
+      ...timingOf(step, facts.calls, records, Object.values(stepsBetweenRounds(saga, step.name))),
       compensation: compensation && masked(compensation),
       effects: countEffects(ledger.get(step.name) ?? []),
       items: at <= furthest ? group?.items : undefined,
     };
   });
   const removed = [...ledger].filter(([name]) => !steps.some((step) => step.name === name));
+  const position = { states: instance.states, isActive: instance.status === "active" };
+  const named = foldRounds(saga, steps, position, (step) =>
+    roundStandingOf(saga, step, instance.snapshot, mask),
+  );
   return {
     declared: saga.steps,
-    steps: [...steps, ...removed.map(([name, entries]) => removedStep(name, entries))],
-    states: instance.states,
-    isActive: instance.status === "active",
+    steps: [...named, ...removed.map(([name, entries]) => removedStep(name, entries))],
+    ...position,
     isAbandoned: isAbandoned(records),
     isTerminated: isTerminated(instance, true),
     isCancelled: hasAcceptedCancellation(instance.snapshot),
@@ -132,10 +138,10 @@ function isReached({ step, progress, entries }: StepFacts, { history }: RunRecor
 function activityOf(facts: StepFacts, records: RunRecords, isBehind: boolean): Activity {
   const { step, progress, entries } = facts;
   const own = facts.calls.filter((call) => !call.isCompensation && reachesService(step, call));
-  // With `keyPerAttempt`, each attempt is a ledger entry of its own.
+  // With `keyPerAttempt`, each attempt is a ledger entry of its own. The calls of a step with `rounds` are not attempts.
   const attempts = Math.max(
     mostAttempts(entries),
-    step.kind === "call" ? own.length : sendsOf(step, false, records),
+    step.kind === "call" && !step.rounds ? own.length : sendsOf(step, false, records),
   );
   const failure = progress.failure?.message;
   const ofLedger = entries.find((entry) => entry.error)?.error?.message;
@@ -166,6 +172,9 @@ function activityOf(facts: StepFacts, records: RunRecords, isBehind: boolean): A
   if (progress.isSkipped) return { status: "skipped", attempts: 0 };
   if (progress.result !== undefined || (step.kind === "sleep" && isBehind))
     return { status: "done", attempts, error: outcomeOf(facts).tolerated ? ofLedger : undefined };
+  const { continued } = contextOf(records);
+  if (Array.isArray(continued) && continued.includes(step.name))
+    return { status: "continued", attempts, error };
   if (!isReached(facts, records))
     return { status: isBehind || isAbandoned(records) ? "notRun" : "pending", attempts: 0 };
   const isStopped = error === undefined && hasAcceptedCancellation(records.instance.snapshot);

@@ -1,5 +1,5 @@
 import { itemIndexOf, ownerOfCall, progressOf, stepRefOfLetter } from "@sagascope/core/internal";
-import { findStep } from "@sagascope/core/internal/sagas";
+import { findStep, ownerNameOf } from "@sagascope/core/internal/sagas";
 import type { DeadLetter, PrismaClient } from "@sagascope/database";
 import { getSagaModels } from "./read-saga.ts";
 
@@ -30,13 +30,13 @@ export async function findLetterStep(
     const state = (isCompensation ? step?.compensation : step)?.state;
     return state === undefined
       ? undefined
-      : { name, state, isCompensation, item: itemIndexOf(ref) };
+      : { name: ownerNameOf(saga, name), state, isCompensation, item: itemIndexOf(ref) };
   }
   const [found, other] = saga.steps.flatMap((step) => {
     const at = progressOf(step, { ...letter, status: "active" });
     const isUndo = at.isAtCompensation || at.compensationFailure !== undefined;
     const state = at.isAtStep ? step.state : isUndo && step.compensation?.state;
-    return state ? { name: step.name, state, isCompensation: !at.isAtStep } : [];
+    return state ? { name: ownerNameOf(saga, step.name), state, isCompensation: !at.isAtStep } : [];
   });
   return other === undefined ? found : undefined;
 }

@@ -1,6 +1,6 @@
 import type { JsonObject, JsonValue, LedgerEntry } from "@sagascope/core";
 import { itemRef, maskLedger, progressOf } from "@sagascope/core/internal";
-import { findStep } from "@sagascope/core/internal/sagas";
+import { findStep, stepsBetweenRounds } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { numberAttempts } from "../instances/list-calls.ts";
 import { type RelatedInstance, readRelated } from "../instances/related-instances.ts";
@@ -29,7 +29,7 @@ export interface StepDetails {
   readonly input: JsonValue | undefined;
   /** Absent for a `forEach`, whose entries have the results. */
   readonly result: JsonValue | undefined;
-  /** A page of the step's entries. Those with an error come first. */
+  /** A page of the step's entries. Those with an error come first, and those of its `between.notify` last. */
   readonly entries: readonly EntryView[];
   readonly entryCount: number;
 }
@@ -54,14 +54,18 @@ export async function getSagaStep(
   if (stored === undefined) return null;
   const { saga, instance, ledger, redactor } = stored;
   const step = findStep(saga, name);
-  const own = problemsFirst(
-    ledger.filter((entry) => entry.step === name && (item === undefined || entry.item === item)),
-  );
+  const { notify } = stepsBetweenRounds(saga, name);
+  const own = [
+    ...problemsFirst(
+      ledger.filter((entry) => entry.step === name && (item === undefined || entry.item === item)),
+    ),
+    ...ledger.filter((entry) => entry.step === notify?.name),
+  ];
   const page = own.slice(skip, skip + limit);
   const rows = await prisma.effect.findMany({
     where: {
       ...key,
-      ref: { in: page.map((one) => (one.item === undefined ? name : itemRef(name, one.item))) },
+      ref: { in: page.map((one) => (one.item === undefined ? one.step : itemRef(name, one.item))) },
       idempotencyKey: { in: page.flatMap((entry) => entry.key ?? []) },
     },
     select: {

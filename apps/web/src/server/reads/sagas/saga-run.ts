@@ -1,10 +1,10 @@
 import type { Disposition, LastLookup } from "@sagascope/core/internal";
-import type { SagaModel } from "@sagascope/core/internal/sagas";
+import type { RoundStanding, SagaModel } from "@sagascope/core/internal/sagas";
 import type { RelatedInstance } from "../instances/related-instances.ts";
 
 /**
  * How far a step, or its compensation, has come. `accepted`: pending at its provider. `stopped`: the saga was cancelled or
- * terminated there.
+ * terminated there. `continued`: it failed, and the saga went on, as its `continueOn` allows.
  */
 export type StepStatus =
   | "pending"
@@ -19,6 +19,7 @@ export type StepStatus =
   | "stuck"
   | "done"
   | "failed"
+  | "continued"
   | "stopped";
 
 /** What became of a ledger entry. `pending`: unknown until a call or reply ends. `accepted`: until its provider has finished it. */
@@ -78,6 +79,12 @@ export interface StepRun extends Activity, StepTiming {
   readonly hasTimedOut?: true | undefined;
   /** Set if an operator let the saga continue without this step. */
   readonly isPassedOver?: true | undefined;
+  /** Set for a step with `rounds` that the saga has reached. */
+  readonly round?: RoundStanding | undefined;
+  /** Between two rounds: the step's `between.notify`, once it has begun. */
+  readonly notification?: Activity | undefined;
+  /** Between two rounds: the event that the step is waiting for. */
+  readonly awaitedEvent?: string | undefined;
   /** The child sagas that the step ran, those with a problem first. A long list is cut. */
   readonly children?: readonly ChildRun[] | undefined;
   readonly childCount?: number | undefined;
@@ -102,7 +109,7 @@ export interface ItemCounts {
 export interface SagaRun {
   /** The steps that the saga's version declares. */
   readonly declared: SagaModel["steps"];
-  /** The declared steps, and then those that a migration removed but that have ledger entries. */
+  /** The declared steps without those between rounds, and then those that a migration removed but that have ledger entries. */
   readonly steps: readonly StepRun[];
   readonly states: readonly string[];
   readonly isActive: boolean;

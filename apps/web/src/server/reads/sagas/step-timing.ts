@@ -7,7 +7,11 @@ type Interval = readonly [fromMs: number, toMs: number];
 /** Gaps below this share of the run are not drawn, which bounds the spans of a `forEach` of any size. */
 const GAP_SHARE_MIN = 1 / 400;
 
-/** Where a step's time went: the history says how long the saga stayed, and the calls how much of that a service ran. */
+/**
+ * Where a step's time went: the history says how long the saga stayed, and the calls how much of that a service ran.
+ *
+ * @param betweenRounds - the steps whose time counts as this step's waiting
+ */
 export function timingOf(
   step: ModelStep,
   calls: readonly CallRecord[],
@@ -17,6 +21,7 @@ export function timingOf(
     until,
     exhausted,
   }: Pick<RunRecords, "history" | "startedAt" | "until" | "exhausted">,
+  betweenRounds: readonly (ModelStep | undefined)[] = [],
 ): StepTiming {
   const runMs = Math.max(0, until.getTime() - startedAt.getTime());
   const offset = (at: Date): number =>
@@ -54,7 +59,12 @@ export function timingOf(
   const leadsToAttempt = ([fromMs]: Interval): boolean =>
     isAwaitingAttempt || attemptStarts.some((startMs) => startMs > fromMs);
   const parts: Record<Span["kind"], readonly Interval[]> = {
-    waiting: [...staysIn(step.state), ...backoff, ...own.map(lifeOf)],
+    waiting: [
+      ...staysIn(step.state),
+      ...backoff,
+      ...betweenRounds.flatMap((one) => staysIn(one?.state)),
+      ...own.map(lifeOf),
+    ],
     retrying: [...backoff.filter(leadsToAttempt), ...own.filter(isRetried).map(retriesOf)],
     pending: own.flatMap(pendingTimeOf),
     running: own.filter(isSound).flatMap(lastAttemptOf),

@@ -1,3 +1,4 @@
+import type { ErrorRecord } from "@sagascope/core";
 import {
   type DisplayRedaction,
   descendantsOf,
@@ -264,7 +265,7 @@ async function listFailures(
           at,
           actor: row.machineId,
           subject: row.subject,
-          title: `${labels(row).call(row.src)}${itemSuffix(row.ref)} failed`,
+          title: `${labels(row).call(row.src)}${itemSuffix(row.ref)} ${(row.errors as ErrorRecord[])[index]?.isKeyRefused ? "was refused" : "failed"}`,
           detail: `attempt ${attempt}: ${message || name}`,
           href: paths.instance(row.machineId, row.subject),
         }),

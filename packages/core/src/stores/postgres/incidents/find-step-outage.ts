@@ -39,9 +39,12 @@ interface Anchor {
   readonly at: string;
 }
 
+/** A refusal that a saga survived, by another round or by `continueOn`, is no outcome of its step. */
 const OUTCOME_OF_CALL = `
   SELECT CASE WHEN bool_or(status = 'done') THEN 'passed'
               WHEN i.phase IN ('running', 'completed') OR count(*) = 0 THEN NULL
+              WHEN bool_and((errors -> -1 ->> 'isKeyRefused' = 'true') IS TRUE) AND EXISTS (
+                SELECT FROM sagascope.saga_failure WHERE machine_id = i.machine_id AND subject = i.subject AND step <> $4) THEN NULL
               WHEN (array_agg(status = 'cancelled' OR errors -> -1 ->> 'refusal' = 'inconclusive'
                               OR errors -> -1 -> 'outcomeUnknown' IS NOT NULL ORDER BY id DESC))[1] THEN 'error'
               ELSE 'refused' END AS outcome

@@ -3,6 +3,7 @@ import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import {
+  currentRoundOf,
   type LetterDetails,
   lastErrorText,
   letterDetailsOf,
@@ -60,6 +61,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "retries"
       | "isCancelling"
       | "wakeAt"
+      | "round"
       | "failure"
       | "cancellation"
       | "isChild"
@@ -245,6 +247,7 @@ function toInstanceFacts(
     updatedAt: new Date(instance.updatedAt),
     timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
     wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
+    round: currentRoundOf({ ...instance, ...version }, snapshot, redactor),
     consumed: instance.consumed ?? undefined,
     tolerated: instance.tolerated ?? undefined,
     endedBy: instance.endedBy ?? undefined,

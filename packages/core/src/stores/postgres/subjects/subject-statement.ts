@@ -63,8 +63,8 @@ const FAILED_CALLS = `
 const STEPS = `FROM sagascope.history h WHERE ${isOwnStep("h", "i")}`;
 
 /**
- * Reads the subject's instances. A snapshot is returned only if it may hold a cancellation, the end of a sleep or the
- * failure of a saga.
+ * Reads the subject's instances. A snapshot is returned only if it may hold a cancellation, the end of a sleep, a step's
+ * round or the failure of a saga.
  */
 const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
@@ -75,7 +75,7 @@ const INSTANCES = `
           AND i.status = 'done' AND h.revision = i.revision ORDER BY h.at DESC LIMIT 1) AS "endedBy",
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
-            AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%'])) AS snapshot,
+            AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%', '%"rounds"%'])) AS snapshot,
          (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(FAILED_CALLS)})
           FROM sagascope.instance s
           WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
