@@ -43,8 +43,32 @@ declare module "*/providers.js" {
   export const bank: {
     charge(cents: number, key: string): Promise<{ id: string }>;
     refund(chargeKey: string): Promise<void>;
+    pay(iban: string, key: string): Promise<void>;
+    reverse(key: string): Promise<void>;
   };
-  export const carrier: { ship(address: string, key: string): Promise<{ tracking: string }> };
+  export const carrier: {
+    ship(address: string, key: string): Promise<{ tracking: string }>;
+    book(sku: string, key: string): Promise<{ id: string }>;
+    reverse(key: string): Promise<void>;
+  };
+  export const stock: {
+    reserve(sku: string, key: string): Promise<void>;
+    reverse(key: string): Promise<void>;
+  };
+  export const licences: {
+    extend(until: string, key: string): Promise<void>;
+    reverse(key: string): Promise<void>;
+  };
+  export const airline: {
+    book(city: string, key: string): Promise<{ euros: number }>;
+    cancel(key: string): Promise<void>;
+  };
+  export const payouts: {
+    send(iban: string, key: string): Promise<{ id: string }>;
+    recall(key: string): Promise<void>;
+  };
+  export const fleet: { dispatch(vehicle: string, key: string): Promise<void> };
+  export const mail: { send(text: string, key: string): Promise<void> };
 }
 
 declare module "*/services.js" {
@@ -57,6 +81,11 @@ declare module "*/services.js" {
     refund(chargeKey: string): Promise<void>;
   };
   export const carrier: { ship(address: string, key: string): Promise<void> };
+  export const cards: {
+    charge(card: string, key: string): Promise<void>;
+    refund(chargeKey: string): Promise<void>;
+  };
+  export const coupons: { redeem(): Promise<number>; restore(): Promise<void> };
   export const licences: { grant(sku: string, key: string): Promise<void> };
   export const mail: { send(to: string, text: string): Promise<void> };
 }

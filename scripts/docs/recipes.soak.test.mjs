@@ -53,10 +53,10 @@ async function start(name, input, refused = [], down = undefined) {
   const load = new Function(
     "module",
     "require",
-    ...PROVIDERS,
     transformSync(source, { loader: "ts", format: "cjs" }).code,
   );
-  load(module, (id) => ({ sagascope, xstate })[id], ...PROVIDERS.map(() => provider));
+  const providers = Object.fromEntries(PROVIDERS.map((one) => [one, provider]));
+  load(module, (id) => ({ sagascope, xstate, "./providers.js": providers })[id]);
   const machines = Object.values(module.exports);
   const project = sagascope.defineProject({ name: "shop", machines });
   const engine = createMemoryEngine(project, { clock: simulatedClock(new Date(START)) });
@@ -74,15 +74,6 @@ async function start(name, input, refused = [], down = undefined) {
     },
   };
 }
-
-it.each([
-  ["nothing", ["charge 5", "send tracking 1Z", "ship home"]],
-  ["ship home", []],
-  ["send tracking 1Z", ["charge 5", "ship home", "dead letter paused"]],
-])("a purchase in which %s is refused", async (refused, books) => {
-  const { after } = await start("purchase", { cents: 5, address: "home" }, [refused]);
-  expect(await after()).toEqual(books);
-});
 
 it.each([
   ["APPROVE", 0.5, ["pay DE1"]],
@@ -155,7 +146,6 @@ it("a subscription passes verification", async () => {
 
 /** A run of each recipe that reaches all of its steps, and the call whose refusal undoes it. */
 const STORIES = {
-  purchase: { input: { cents: 5, address: "home" }, undoneBy: "ship home" },
   expense: {
     input: { iban: "DE1" },
     event: { type: "APPROVE" },

@@ -91,6 +91,12 @@ it("the commands in the guide 'change a deployed saga' run as written and print 
   await guide.followUntil("## If a bug pauses sagas");
   await send("order.placed", "order-8", { cents: 60_000, currency: "EUR" });
   await eventually("order-8 to use up its retries", async () => {
+    // They last ten minutes from the first failure, so that is moved into the past.
+    await database.pool.query(
+      `UPDATE sagascope.effect SET errors = jsonb_set(errors::jsonb, '{0,at}', to_jsonb($1::text))::json
+       WHERE subject = 'order-8' AND status = 'pending' AND json_array_length(errors) > 0`,
+      [new Date(Date.now() - 600_000).toISOString()],
+    );
     const { rows } = await database.pool.query(
       "SELECT FROM sagascope.dead_letter WHERE subject = 'order-8'",
     );
