@@ -6,6 +6,8 @@ import { ReflectionKind } from "typedoc";
 /** The generic types that say nothing without their arguments. Others are shown by name alone. */
 const WITH_ARGUMENTS =
   /^(Promise\w*|Readonly\w*|Record|Partial|Required|Pick|Omit|Exclude|Extract|NonNullable|\w*Iterable|Map|Set|Stored|Parameters|ReturnType)$/;
+/** The parts of a step's options that `types.ts` merges into one table. */
+const MERGED = ["Conditional", "Tolerant", "Continuing", "CallRounds", "WaitRounds"];
 /** A clause of a comment that only states a default. */
 const DEFAULT = /(?:^|[.;] )[Dd]efault(?::|s to)? ((?:`[^`]*`|\.\d|[^.`])+)\.(?= |$)/;
 
@@ -139,6 +141,11 @@ function typeText(type, mentions) {
       const { name, typeArguments = [] } = type;
       if (name === "NoInfer") return show(typeArguments[0]);
       if (name === "OfContext") return `(({ context }) => ${show(typeArguments[2])})`;
+      if (name === "OptionsWithSchema") return "SagaOptions & { input: Schema }";
+      if (name === "BuilderOfSchema") return "SagaBuilder";
+      if (name === "Loaded" || name === "ResultToUndo") return `Stored<${show(typeArguments[0])}>`;
+      if (name === "Notifying")
+        return "{ notify?: (call: SagaCall & { round: number }) => unknown }";
       if (name === "ItemCompensation")
         return "(call: ItemCall & { result: Result }) => Promise<unknown>";
       if (!type.refersToTypeParameter) mentions.add(name);
@@ -150,11 +157,15 @@ function typeText(type, mentions) {
       // The compiler orders a union by when it first met each member, which depends on unrelated files.
       return [...new Set(type.types.map(operand("unionElement")))].toSorted().join(" | ");
     case "intersection":
-      // `types.ts` merges these into the tables of the steps' options.
       return type.types
-        .filter((part) => !["Conditional", "Tolerant"].includes((part.templateType ?? part).name))
-        .map(operand("intersectionElement"))
+        .filter((part) => !MERGED.includes((part.templateType ?? part).name))
+        .map((part) =>
+          part.type === "unknown" ? show(part) : operand("intersectionElement")(part),
+        )
         .join(" & ");
+    case "unknown":
+      // TypeDoc gives only the text of an intersection with a union. Its first part names it.
+      return show({ type: "reference", name: /^\w+(?=<.* & )/.exec(type.name)?.[0] ?? type.name });
     case "array":
       return `${operand("arrayElement")(type.elementType)}[]`;
     case "typeOperator":

@@ -44,7 +44,11 @@ export type { ScheduleDefinition } from "../../../packages/core/src/projects/sch
 export type { VerifySettings } from "../../../packages/core/src/projects/verify-settings.ts";
 export type { DueWorkResult } from "../../../packages/core/src/runtime/single-runs/run-due-work.ts";
 export type { Jitter } from "../../../packages/core/src/sagas/retry-policy.ts";
-export type { SagaContext, SagaFailure } from "../../../packages/core/src/sagas/saga-types.ts";
+export type {
+  RoundCall,
+  SagaContext,
+  SagaFailure,
+} from "../../../packages/core/src/sagas/saga-types.ts";
 export type { Tolerance } from "../../../packages/core/src/sagas/tolerance.ts";
 export type { ClientOptions } from "../../../packages/core/src/stores/create-client.ts";
 export type { DatabaseClientOptions } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
@@ -54,16 +58,18 @@ type When<Input, Results> = Saga.Conditional<Input, Results, boolean>;
 type Flat<Options> = Pick<Options, keyof Options>;
 
 /**
- * The options of `step`, and of each step of `parallel`. By default, a call or compensation gets one attempt of 30 seconds;
- * steps after a pivot are retried.
+ * The options of `step`. A step of `parallel` has them too, except `continueOn`, `rounds` and `between`. With `defineSaga`,
+ * a call or compensation gets attempts of 30 seconds for ten minutes.
  * @interface
  */
-export type StepOptions<Input, Results, Name extends string, Result, ChildInput> = Omit<
-  Saga.TypedStepOptions<Input, Results, Name, Result, ChildInput>,
+export type StepOptions<Input, Results, Name extends string, Result, ChildInput, Received> = Omit<
+  Saga.TypedStepOptions<Input, Results, Name, Result, ChildInput, Saga.RoundCall<Received>>,
   "compensateOnFailure"
 > &
   CompensateOnFailure &
-  When<Input, Results>;
+  When<Input, Results> &
+  Saga.Continuing<"any-error" | "refusal"> &
+  Saga.CallRounds<Input, Results, number, string>;
 
 type CompensateOnFailure = Pick<
   Request.RequestOptions<never, never, never, never, never>,
@@ -90,6 +96,7 @@ export type WaitOptions<Input, Results, Name extends string, Result> = Saga.Wait
   "fail" | "continue",
   Result
 > &
+  Saga.WaitRounds<Input, Results> &
   When<Input, Results>;
 
 /**
