@@ -1,5 +1,7 @@
 // Ends a call without an attempt if `decideStep` says so.
 
+import { NonRetryableError } from "../kernel/retry-errors.ts";
+import { refusalOf } from "../ledger/entries/stored-refusal.ts";
 import { keyHistoryOf } from "../ledger/key-history.ts";
 import { decideStep } from "../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../ledger/step-history/step-history.ts";
@@ -10,9 +12,9 @@ import type { EffectRecord } from "../ports/records.ts";
 import { readStepRecords } from "./read-step-records.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 
-/** Whether a provider may have contradicted a step of the call's saga. A call that has begun is followed to its end. */
+/** Whether the call repeats a refusal, or a provider may have contradicted a step of its saga. A call that has begun is followed to its end. */
 export function needsStepGuard({ call, pending }: EffectRecord): boolean {
-  const isFlagged = call.reliesOnOperator ?? call.followsRestart;
+  const isFlagged = call.repeatsRefusal ?? call.reliesOnOperator ?? call.followsRestart;
   return isFlagged === true && (pending ?? awaitedChildOf(call.progress)) === undefined;
 }
 
@@ -26,10 +28,26 @@ export async function guardStep(
   deps: CallRunDependencies,
   effect: EffectRecord,
 ): Promise<EffectOutcome | undefined> {
+  if (effect.call.repeatsRefusal)
+    return { kind: "failed", error: await earlierRefusal(deps, effect) };
   if (effect.call.stepIdempotencyKey !== undefined)
     return (await isUnneeded(deps, effect)) ? { kind: "answered", output: null } : undefined;
   const error = contradictionOf(await deps.lanes.findLedger?.(effect));
   return error && !(await hasBegun(deps, effect)) ? { kind: "failed", error } : undefined;
+}
+
+/** It has the provider's own name and code, so that a later step's `when` decides as it did before the restart. */
+async function earlierRefusal(
+  { lanes }: CallRunDependencies,
+  effect: EffectRecord,
+): Promise<Error> {
+  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  const stored = calls
+    .flatMap(({ errors }) => errors)
+    .findLast((one) => refusalOf(one) === "definite");
+  if (stored === undefined) return new NonRetryableError("it was refused before the restart");
+  const { name, message, code } = stored;
+  return Object.assign(new NonRetryableError(message), { name, code });
 }
 
 /** Whether a `forEach` has started its items, or a provider has accepted the call. */

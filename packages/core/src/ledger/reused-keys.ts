@@ -29,3 +29,21 @@ export function keysToReuse(
   });
   return Object.fromEntries(byStep);
 }
+
+/**
+ * The refused `continueOn` steps that a restart does not send again, because a later step keeps its key. That step may be
+ * their fallback: if the first card worked now, the order would be paid by both.
+ */
+export function refusalsToRepeat(
+  { steps }: SagaModel,
+  ledger: readonly LedgerEntry[],
+): readonly { readonly step: string; readonly key: string; readonly keptStep: string }[] {
+  const keepsKey = (step: string): boolean =>
+    ledger.some((entry) => entry.step === step && standingOf(entry) !== "cleared");
+  return steps.flatMap(({ name: step, continueOn }, at) => {
+    if (continueOn !== "refusal" || keepsKey(step)) return [];
+    const { state, key } = ledger.findLast((entry) => entry.step === step) ?? {};
+    const keptStep = steps.slice(at + 1).find(({ name }) => keepsKey(name))?.name;
+    return state === "refused" && key && keptStep ? { step, key, keptStep } : [];
+  });
+}

@@ -85,6 +85,8 @@ export type SagaRun = {
   readonly origin?: string;
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;
+  /** The reused keys that are not sent, because their refusal stands. See `refusalsToRepeat`. */
+  readonly refusedKeys?: readonly string[];
   /** The effects that the restart kept, until the run has used or passed their keys. */
   readonly kept?: readonly KeptKey[];
   readonly isRestarted?: true;
@@ -125,7 +127,7 @@ export function reliesOnOperator(run: SagaRun | undefined): boolean {
 /** What a restart passes on to the new run. */
 export type CarriedKeys = Pick<
   SagaRun,
-  "reused" | "kept" | "spentUndos" | "undoKeys" | "reliesOnOperator"
+  "reused" | "refusedKeys" | "kept" | "spentUndos" | "undoKeys" | "reliesOnOperator"
 >;
 
 /** The keys that a step's next call must reuse. */

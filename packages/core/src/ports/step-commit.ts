@@ -80,6 +80,8 @@ export type Settlement =
       /** Revives the instance's dead-lettered call with this ref, if it has one; see `ENDING`. */
       readonly kind: "effect-revived";
       readonly ref: string;
+      /** Leaves the call untouched unless it `endsInRefusal`, so that repairs keep finding it dead-lettered. */
+      readonly onlyIfRefused?: true | undefined;
     }
   | {
       /** Makes a pending call due, unless a worker has claimed it since it had this token. */
@@ -277,6 +279,8 @@ export interface EffectCall {
   readonly restartsChild?: true;
   /** Set if an earlier call had this idempotency key, and this call is not merely the next attempt of a step. */
   readonly repeatsKey?: true;
+  /** Set instead of `repeatsKey` if the call fails with its key's earlier refusal, without being sent. */
+  readonly repeatsRefusal?: true;
   /** For the compensation of a `forEach`: by the key of an item, that of an earlier compensation which it repeats. */
   readonly undoKeys?: Readonly<Record<string, string>>;
   /** Set if a provider may have contradicted a step of the call's saga, so that its history is read before each attempt. */

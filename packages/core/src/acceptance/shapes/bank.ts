@@ -10,11 +10,15 @@ export type Mode = "work" | "decline" | "lose" | "hold";
 
 export type Decision = "applied" | "refused";
 
+/** The card that an order starts with, in a shape with a second card. */
+export const FIRST_CARD = "first card";
+
 export interface Operation {
   readonly kind: Kind;
   readonly key: string;
   /** For a refund: the key of its charge. */
   readonly of?: string | undefined;
+  readonly card?: string | undefined;
   /** The saga that sent it. */
   readonly subject: string;
   status: Decision | "held";
@@ -30,7 +34,10 @@ export function createBank(refundsBlindly: boolean) {
   const payments = new Set<string>();
   const refunded = new Set<string>();
   const bank = {
-    modes: { charge: "work", refund: "work" } as Record<Kind, Mode>,
+    modes: { charge: "work", refund: "work", [FIRST_CARD]: "decline" } as Record<
+      Kind | typeof FIRST_CARD,
+      Mode
+    >,
     operations,
     /** The payments that are in effect. */
     payments,
@@ -40,16 +47,19 @@ export function createBank(refundsBlindly: boolean) {
     secondRefunds: 0,
     /** How often a refund was asked for a charge that the bank had refused, or had never seen. */
     baselessRefunds: 0,
+    /** How often a key was repeated with another card. */
+    changedCards: 0,
 
     /** Take a request, and answer it now, later or never. A repeated key gets the first one's answer. */
     receive(
-      request: Pick<Operation, "kind" | "key" | "of" | "subject">,
+      request: Pick<Operation, "kind" | "key" | "of" | "card" | "subject">,
       answer: Operation["waiting"][0],
     ) {
-      const { kind, key, of } = request;
+      const { kind, key, of, card } = request;
       const known = operations.get(key);
       const operation: Operation = known ?? { ...request, status: "held", waiting: [] };
-      const mode = bank.modes[kind];
+      const mode = bank.modes[card === FIRST_CARD ? card : kind];
+      if (operation.card !== card) bank.changedCards += 1;
       if (known === undefined) {
         operations.set(key, operation);
         const charge = operations.get(of ?? "")?.status ?? "refused";
@@ -89,10 +99,12 @@ export function createBank(refundsBlindly: boolean) {
   return bank;
 }
 
-interface Call {
+export interface Call {
   readonly subject: string;
   readonly idempotencyKey: string;
   readonly stepIdempotencyKey?: string | undefined;
+  readonly round?: number;
+  readonly received?: { readonly card: string };
 }
 
 /**
@@ -100,11 +112,18 @@ interface Call {
  *
  * @param wait - if given, a held call gets its response late; otherwise it is accepted as pending
  */
-export function callOf(bank: Bank, kind: Kind, wait?: (signal: AbortSignal) => Promise<unknown>) {
-  return async ({ idempotencyKey: key, stepIdempotencyKey, subject }: Call): Promise<object> => {
+export function callOf(
+  bank: Bank,
+  kind: Kind,
+  wait?: (signal: AbortSignal) => Promise<unknown>,
+  cardOf?: (call: Call) => string | undefined,
+) {
+  return async (call: Call): Promise<object> => {
+    const { idempotencyKey: key, stepIdempotencyKey, subject } = call;
     const answered = new AbortController();
-    const status = bank.receive({ kind, key, of: stepIdempotencyKey, subject }, () =>
-      answered.abort(),
+    const status = bank.receive(
+      { kind, key, of: stepIdempotencyKey, card: cardOf?.(call), subject },
+      () => answered.abort(),
     );
     if (status === "lost") throw Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
     if (status === "held") {

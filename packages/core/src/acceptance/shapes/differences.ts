@@ -4,7 +4,14 @@ import type { SCRIPTS } from "./scripts.ts";
 import type { Shape } from "./shapes.ts";
 
 const REQUESTS: readonly Shape[] = ["request", "child request"];
-const CHILD_CALLS: readonly Shape[] = ["child call", "child item", "item call", "child child call"];
+const CHILD_CALLS: readonly Shape[] = [
+  "child call",
+  "child item",
+  "item call",
+  "child child call",
+  "child round",
+  "child fallback",
+];
 const CHILDREN: readonly Shape[] = [...CHILD_CALLS, "child request"];
 
 /** The script, the shapes, and their outcome. */

@@ -3,9 +3,9 @@
 import type { SuggestedRequest } from "../../operations/diagnosis/advice.ts";
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
-import type { Decision, Kind, Mode } from "./bank.ts";
+import { type Decision, FIRST_CARD, type Kind, type Mode } from "./bank.ts";
 import { innermostOf, type Version } from "./shapes.ts";
-import type { Shop } from "./shop.ts";
+import { CARD_WAIT_MS, type Shop } from "./shop.ts";
 
 const ORDER = { machineId: "order", subject: "o-1" };
 
@@ -15,7 +15,7 @@ const send = (type: string, step: string) => async (shop: Shop) => {
   if (order?.status === "active" && order.states.some((one) => one.startsWith(`steps.${step}`)))
     await shop.engine.client.send("order", "o-1", { type });
 };
-const mode = (kind: Kind, next: Mode) => (shop: Shop) =>
+const mode = (kind: Kind | typeof FIRST_CARD, next: Mode) => (shop: Shop) =>
   Object.assign(shop.bank.modes, { [kind]: next });
 const set = (change: Partial<Shop["world"]>) => (shop: Shop) => Object.assign(shop.world, change);
 const release = (kind: Kind, decision: Decision) => (shop: Shop) => {
@@ -46,6 +46,13 @@ export const EVENTS = {
   "shipping works": set({ canShip: true }),
   "wallet pays": set({ isCardDue: false }),
   "card pays": set({ isCardDue: true }),
+  "the first card works": mode(FIRST_CARD, "work"),
+  "decline the first card": mode(FIRST_CARD, "decline"),
+  "lose the first card": mode(FIRST_CARD, "lose"),
+  "hold the first card": mode(FIRST_CARD, "hold"),
+  "the customer leaves": set({ isCustomerThere: false }),
+  "the customer returns": set({ isCustomerThere: true }),
+  "the wait for a card ends": (shop) => shop.engine.advance(CARD_WAIT_MS),
 } satisfies Record<string, (shop: Shop) => unknown>;
 
 type Action = (shop: Shop) => Promise<SuggestedRequest | undefined> | SuggestedRequest | undefined;
@@ -76,22 +83,49 @@ const skipRefund =
   (shop) =>
     on(shop.owner(), { kind: "skip", call: "compensate_charge", answer });
 
-/** Return to the latest earlier revision at which the order entered a state. */
-const rewind =
-  (state: RegExp): Action =>
+/** Return to an earlier revision at which the order entered a state; by default, the latest. */
+const returnBy =
+  (kind: "rewind" | "resume") =>
+  (state: RegExp, index = -1): Action =>
   (shop) => {
     const rows = shop.engine.database.history.rows().filter((row) => row.machineId === "order");
     const isIn = (at: number) => rows[at]?.states.some((one) => state.test(one));
-    const row = rows.findLast((_, at) => isIn(at) && !isIn(at - 1));
-    return row && on(ORDER, { kind: "rewind", revision: row.revision });
+    const row = rows.filter((_, at) => isIn(at) && !isIn(at - 1)).at(index);
+    return row && on(ORDER, { kind, revision: row.revision });
   };
+const [rewind, resume] = [returnBy("rewind"), returnBy("resume")];
+const CARD_WAIT = /^steps\.charge_wait$/;
+const ANY_CARD = /^steps\.(firstCard|charge)$/;
 
 const migrate =
-  (version: Version, force = false): Action =>
+  (version: Version, force = false, states?: Record<string, string>): Action =>
   (shop) => {
     shop.register(version);
-    return on(ORDER, { kind: "migrate", version, force });
+    return on(ORDER, { kind: "migrate", version, force, ...(states && { states }) });
   };
+
+/** The operator's moves that need a shape with a second card. */
+export const CARD_ACTIONS = {
+  "skip the wait": (shop) => on(shop.owner(), { kind: "skip", call: "charge_wait", output: {} }),
+  "skip the first card": (shop) => {
+    const call = innermostOf(shop.shape) === "round" ? "charge" : "firstCard";
+    return on(shop.owner(), { kind: "skip", call, output: {} });
+  },
+  "rewind to the wait": rewind(CARD_WAIT),
+  "rewind to the first card": rewind(ANY_CARD, 0),
+  "resume from the wait": resume(CARD_WAIT),
+  "resume from the first card": resume(ANY_CARD, 0),
+  "migrate to plain": migrate("plain"),
+  "migrate from the wait to the charge": migrate("plain", false, {
+    "steps.charge_wait": "steps.charge",
+  }),
+  "migrate from the wait to packing": migrate("plain", false, {
+    "steps.charge_wait": "steps.packing",
+  }),
+  "migrate from the charge to the wait": migrate("usual", false, {
+    "steps.charge": "steps.charge_wait",
+  }),
+} satisfies Record<string, Action>;
 
 /** The operator's moves. One that has nothing to act on returns undefined. */
 export const ACTIONS = {
@@ -120,6 +154,7 @@ export const ACTIONS = {
   "migrate to free": migrate("free"),
   "migrate to usual by force": migrate("usual", true),
   "migrate to moved by force": migrate("moved", true),
+  ...CARD_ACTIONS,
 } satisfies Record<string, Action>;
 
 export type Move = keyof typeof EVENTS | keyof typeof ACTIONS;

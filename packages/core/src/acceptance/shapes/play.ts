@@ -62,7 +62,7 @@ async function act(shop: Shop, move: keyof typeof ACTIONS, violations: Set<strin
 
 /** The warnings of an override that name a payment as at risk. One that promises a dead letter excuses nothing. */
 function risksOf(move: Move, { checks, warnings }: CommandReport): readonly string[] {
-  const naming = warnings.filter((warning) => /'(charge|wallet)(\[0\])?'/.test(warning));
+  const naming = warnings.filter((warning) => /'(charge|firstCard|wallet)(\[0\])?'/.test(warning));
   if (/^(rewind|migrate|terminate)/.test(move)) return naming;
   const code = move.startsWith("skip") ? "evidence" : undefined;
   return naming.filter((one) =>
@@ -75,6 +75,7 @@ function preventableHarmOf({ bank, world }: Shop): readonly string[] {
   return [
     ...([...world.shipments.values()].includes(0) ? ["shipped after its payment was gone"] : []),
     ...(bank.baselessRefunds > 0 ? ["asked to refund what was never paid"] : []),
+    ...(bank.changedCards > 0 ? ["repeated a key with another card"] : []),
   ];
 }
 

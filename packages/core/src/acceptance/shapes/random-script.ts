@@ -2,18 +2,29 @@
 
 import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
 import type { Operation } from "./bank.ts";
-import { ACTIONS, type Move } from "./moves.ts";
+import { ACTIONS, CARD_ACTIONS, type Move } from "./moves.ts";
 import type { Script } from "./play.ts";
-import { innermostOf, VERSIONS } from "./shapes.ts";
+import { hasSecondCard, innermostOf, type Shape, VERSIONS } from "./shapes.ts";
 import type { Settings, Shop } from "./shop.ts";
 
 const LENGTH = 16;
 
-const OVERRIDES = (Object.keys(ACTIONS) as Move[]).filter((move) =>
-  /^(rewind|migrate|terminate)/.test(move),
+const OVERRIDES = (Object.keys(ACTIONS) as Move[]).filter(
+  (move) => /^(rewind|migrate|terminate)/.test(move) && !(move in CARD_ACTIONS),
 );
+const CARD_OVERRIDES = (Object.keys(CARD_ACTIONS) as Move[]).filter(
+  (move) => !move.startsWith("skip"),
+);
+const CARD_CONDITIONS: readonly Move[] = [
+  "the first card works",
+  "the first card works",
+  "decline the first card",
+  "hold the first card",
+  "lose the first card",
+  "the customer leaves",
+];
 
-export function drawScript(seed: number): { settings: Settings; script: Script } {
+export function drawScript(seed: number, shape: Shape): { settings: Settings; script: Script } {
   const random = seededRandom(seed);
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(random() * items.length)] as Item;
   const chance = (share: number): boolean => random() < share;
@@ -23,7 +34,7 @@ export function drawScript(seed: number): { settings: Settings; script: Script }
     isSlow: chance(0.5),
     pauses: chance(0.4),
     isPatient: chance(0.1),
-    compensateOnFailure: chance(0.25),
+    compensateOnFailure: chance(0.25) && !hasSecondCard(shape),
     hasWallet: chance(0.4),
     startsOn: chance(0.1) ? pick(VERSIONS.slice(0, 2)) : "usual",
   } as const;
@@ -57,6 +68,8 @@ export function drawScript(seed: number): { settings: Settings; script: Script }
     const decide = ({ kind }: Operation): Move =>
       `${mayRefuse(kind) && chance(0.4) ? "refuse" : "apply"} ${kind}`;
     if (at >= LENGTH) return held && at < 2 * LENGTH ? decide(held) : undefined;
+    if (hasSecondCard(shape) && chance(0.25))
+      return pick(chance(0.3) ? CARD_OVERRIDES : CARD_CONDITIONS);
     if (chance(0.04)) return pick(OVERRIDES);
     if (chance(0.15)) return pick(pick(conditions));
     const queued = [shop.bank.findHeld("charge"), shop.bank.findHeld("refund")].flatMap((one) =>
@@ -90,6 +103,7 @@ async function usefulMovesOf(shop: Shop): Promise<readonly Move[]> {
   const moves: readonly (readonly [unknown, ...Move[]])[] = [
     [isAt("approval"), "approve", "approve"],
     [isAt("packing"), "pack", "pack"],
+    [await shop.awaitsCard(), "the customer returns", "the wait for a card ends", "skip the wait"],
     [isAt("packing") || isAt("delivery") || isAt("charge"), "cancel"],
     [isAt("delivery"), "deliver", "return"],
     [(isAt("charge") || isAt("pay")) && (isStanding || charge?.status === "held"), "skip"],

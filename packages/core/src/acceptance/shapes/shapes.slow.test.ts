@@ -4,7 +4,7 @@ import { DIFFERENCES } from "./differences.ts";
 import { play } from "./play.ts";
 import { drawScript } from "./random-script.ts";
 import { SCRIPTS } from "./scripts.ts";
-import { SHAPES } from "./shapes.ts";
+import { hasSecondCard, SHAPES } from "./shapes.ts";
 import { openShop, type Shop } from "./shop.ts";
 
 describe("the shape of a charge does not matter", () => {
@@ -13,6 +13,8 @@ describe("the shape of a charge does not matter", () => {
     { timeout: 60_000 },
     async (name, [settings, moves, ofCall]) => {
       for (const shape of SHAPES) {
+        // The builder refuses that option beside `rounds` and `continueOn`.
+        if ("compensateOnFailure" in settings && hasSecondCard(shape)) continue;
         const difference = Object.values(DIFFERENCES)
           .flat()
           .find(([script, shapes]) => script === name && shapes.includes(shape));
@@ -34,7 +36,7 @@ describe("the shape of a charge does not matter", () => {
     { timeout: sized(60_000, 600_000) },
     async (shape, offset) => {
       for (const seed of seeds.map((one) => one + offset)) {
-        const { settings, script } = drawScript(seed);
+        const { settings, script } = drawScript(seed, shape);
         const { log, violations } = await play(await openShop(shape, settings), script);
         const heading = `SAGASCOPE_TEST_SEED=${seed - offset} ${JSON.stringify(settings)}`;
         expect.soft(violations, [heading, ...log].join("\n")).toEqual([]);

@@ -3,6 +3,9 @@
 import type { MachineDefinition } from "../../projects/project.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 
+/** The shapes in which the charge is that of a second card, after the bank has declined the first. */
+export const SECOND_CARDS = ["round", "child round", "fallback", "child fallback"] as const;
+
 /** The shapes of the charge, from the order down. All but the last part run a child saga. */
 export const SHAPES = [
   "call",
@@ -15,18 +18,22 @@ export const SHAPES = [
   "child request",
   "item call",
   "child child call",
+  ...SECOND_CARDS,
 ] as const;
 
 export type Shape = (typeof SHAPES)[number];
 
-/** The versions of the order. `moved` charges before the approval, and `free` does not charge. */
-export const VERSIONS = ["usual", "moved", "free"] as const;
+/** The versions of the order. `moved` charges before the approval, `free` does not charge, and `plain` has a plain call. */
+export const VERSIONS = ["usual", "moved", "free", "plain"] as const;
 
 export type Version = (typeof VERSIONS)[number];
 
 /** The options of the steps. Their types depend on the order of the steps, which varies. */
 export interface Steps {
   readonly call: object;
+  /** The call that precedes a fallback. */
+  readonly firstCard: object;
+  readonly between: object;
   readonly request: object;
   readonly wallet: object;
   readonly ship: object;
@@ -47,13 +54,21 @@ function builderOf(id: string, version = "usual"): Builder {
   return sagaBuilder(id, { version }) as unknown as Builder;
 }
 
+function isFirstCardRefused({ context }: { readonly context: { failures?: object } }): boolean {
+  return "firstCard" in (context.failures ?? {});
+}
+
 export function innermostOf(shape: Shape): string {
   return shape.split(" ").at(-1) ?? shape;
 }
 
+export function hasSecondCard(shape: Shape): boolean {
+  return SECOND_CARDS.some((one) => one === shape);
+}
+
 /** The order's versions, and its child sagas from the outermost to the innermost. */
 export function machinesOf(shape: Shape, steps: Steps) {
-  const { call, request, isDue } = steps;
+  const { call, firstCard, between, request, isDue } = steps;
   const children: MachineDefinition[] = [];
 
   function chargeOf([part, ...inner]: readonly string[]): (saga: Builder) => Builder {
@@ -72,6 +87,12 @@ export function machinesOf(shape: Shape, steps: Steps) {
     return (saga) => {
       if (part === "request") return saga.request("charge", { ...request, ...condition });
       if (part === "item") return saga.forEach("charge", { ...options, items });
+      if (part === "round")
+        return saga.step("charge", { ...call, ...condition, rounds: 2, between });
+      if (part === "fallback")
+        return saga
+          .step("firstCard", { ...firstCard, ...condition, continueOn: "refusal" })
+          .step("charge", { ...call, when: isFirstCardRefused });
       if (part !== "branch") return saga.step("charge", { ...options, ...condition });
       return saga.parallel("pay", { charge: { ...options, ...condition }, quote });
     };
@@ -83,6 +104,7 @@ export function machinesOf(shape: Shape, steps: Steps) {
     usual: (saga) => charge(approve(saga)),
     moved: (saga) => approve(charge(saga)),
     free: approve,
+    plain: (saga) => chargeOf(["call"])(approve(saga)),
   };
   const orderOf = (version: Version): MachineDefinition =>
     beginnings[version](builderOf("order", version))

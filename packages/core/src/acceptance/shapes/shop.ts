@@ -12,12 +12,13 @@ import { registerProject } from "../../stores/memory/projects/register-project.t
 import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../testing/kit/simulated-clock.ts";
-import { callOf, createBank, type Kind, lookupOf } from "./bank.ts";
-import { machinesOf, type Shape, VERSIONS, type Version } from "./shapes.ts";
+import { type Call, callOf, createBank, FIRST_CARD, type Kind, lookupOf } from "./bank.ts";
+import { hasSecondCard, machinesOf, type Shape, VERSIONS, type Version } from "./shapes.ts";
 
 const MINUTE_MS = 60_000;
 const NEVER_MS = 30 * 24 * 60 * MINUTE_MS;
-/** Longer than any timeout, and than the gap between two lookups. */
+export const CARD_WAIT_MS = 2 * 24 * 60 * MINUTE_MS;
+/** Longer than any other timeout, and than the gap between two lookups. */
 const MOVE_MS = 70 * MINUTE_MS;
 
 /** How the order is written, apart from its shape. */
@@ -48,6 +49,9 @@ export async function openShop(shape: Shape, settings: Settings) {
   const world = {
     isCardDue: true,
     canShip: true,
+    /** Whether the customer answers each request for another card. */
+    isCustomerThere: true,
+    cardCount: 1,
     /** By key: how many payments were in effect or undecided when it was sent. */
     shipments: new Map<string, number>(),
     /** The payments that an operator has decided to keep. */
@@ -68,15 +72,19 @@ export async function openShop(shape: Shape, settings: Settings) {
   };
   const lookup = lookupOf(bank);
   type Keys = { readonly idempotencyKey: string; readonly stepIdempotencyKey: string };
+  const cardOf = ({ round, received }: Call) => (round === 1 ? FIRST_CARD : received?.card);
+  const call = {
+    ...policy,
+    invoke: callOf(bank, "charge", wait, cardOf),
+    compensate: callOf(bank, "refund", wait),
+    ...(isSlow
+      ? { timeoutMs: waitMs, compensateTimeoutMs: MINUTE_MS }
+      : { lookup, pendingMs: waitMs, compensateLookup: lookup, compensatePendingMs: MINUTE_MS }),
+  };
   const { orderOf, children } = machinesOf(shape, {
-    call: {
-      ...policy,
-      invoke: callOf(bank, "charge", wait),
-      compensate: callOf(bank, "refund", wait),
-      ...(isSlow
-        ? { timeoutMs: waitMs, compensateTimeoutMs: MINUTE_MS }
-        : { lookup, pendingMs: waitMs, compensateLookup: lookup, compensatePendingMs: MINUTE_MS }),
-    },
+    call,
+    firstCard: { ...call, invoke: callOf(bank, "charge", wait, () => FIRST_CARD) },
+    between: { notify: async () => undefined, event: "NEW_CARD", timeoutMs: CARD_WAIT_MS },
     request: {
       ...policy,
       ...{ service: "bank", timeoutMs: waitMs },
@@ -120,8 +128,9 @@ export async function openShop(shape: Shape, settings: Settings) {
   }
   const sendReplies = () => engine.publish("shop.commands", ...replies.splice(0));
   const relays = [{ name: "bank", topic: "events", types: ["charge", "refund"], publish }];
+  const versions = VERSIONS.filter((one) => one !== "plain" || hasSecondCard(shape));
   const projectOf = (version: Version) => {
-    const previous = VERSIONS.filter((other) => other !== version).map(orderOf);
+    const previous = versions.filter((other) => other !== version).map(orderOf);
     const machines = [{ ...orderOf(version), previous }, ...children];
     return defineProject({ name: "shop", machines, relays });
   };
@@ -138,6 +147,18 @@ export async function openShop(shape: Shape, settings: Settings) {
     async pass(): Promise<void> {
       await sendReplies();
       await engine.advance(MOVE_MS);
+      if (!world.isCustomerThere || !(await shop.awaitsCard())) return;
+      const { machineId, subject } = shop.owner();
+      await engine.client.send(machineId, subject, {
+        type: "NEW_CARD",
+        card: `card ${++world.cardCount}`,
+      });
+      await engine.advance(MOVE_MS);
+    },
+    async awaitsCard(): Promise<boolean> {
+      const { machineId, subject } = shop.owner();
+      const owner = await engine.findInstance(machineId, subject);
+      return owner?.status === "active" && owner.states.includes("steps.charge_wait");
     },
     /** The latest saga that has the innermost charge. */
     owner() {

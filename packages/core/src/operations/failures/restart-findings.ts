@@ -2,6 +2,7 @@ import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
 import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { refusalsToRepeat } from "../../ledger/reused-keys.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
@@ -41,6 +42,13 @@ export function restartFindings(
     ...(past.isCancelRequested ? [refuse("Cancellation", cancelled)] : []),
     compensationFinding(ledger),
     ...effectFindings(saga, ledger, repeat),
+    ...refusalsToRepeat(saga, ledger).map(({ step, keptStep }) =>
+      finding(
+        "Saga",
+        "warning",
+        `step '${step}' stays refused and is not sent again, because the later step '${keptStep}' keeps its key`,
+      ),
+    ),
     ...rerunFindings(situation.family),
     ...openWorkFindings(situation, saga, ledger),
     ...ofConsumers,

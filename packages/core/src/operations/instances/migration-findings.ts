@@ -1,8 +1,9 @@
 import type { Chart } from "../../charts/chart.ts";
-import { progressOf } from "../../ledger/entries/saga-progress.ts";
+import { contextOf, progressOf } from "../../ledger/entries/saga-progress.ts";
 import { changeOfKind, changeOfMessages, changeOfResult } from "../../sagas/changed-steps.ts";
 import { changedChildrenOf } from "../../sagas/chart-children.ts";
 import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
+import { roundOf } from "../../sagas/saga-round.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { ActionContext } from "./action-context.ts";
 import {
@@ -59,7 +60,10 @@ export function migrationFindings(
   const ofEffects = endangeredEffects(situation, { from: own, to: next, calls });
   const passed = after.steps.filter(
     (step) =>
-      step.kind !== "sleep" && isBehind(next, step) && isUntouched(step, { ...instance, states }),
+      step.kind !== "sleep" &&
+      step.betweenRoundsOf === undefined &&
+      isBehind(next, step) &&
+      isUntouched(step, { ...instance, states }),
   );
   const isSkippedEffect = (step: ModelStep): boolean => {
     const earlier = findStep(before, step.name);
@@ -68,7 +72,11 @@ export function migrationFindings(
   return [
     ...ofEffects.map(forcible),
     ...ofSteps,
-    ...passed.filter(isSkippedEffect).map(skippedEffectText).map(forcible),
+    ...lostRounds(before, next, instance).map(forcible),
+    ...passed
+      .filter(isSkippedEffect)
+      .map((step) => skippedEffectText(step))
+      .map(forcible),
     ...passed.filter((step) => !isSkippedEffect(step)).map(passedStepWarning),
     ...droppedStepWarnings(own, after, instance),
   ];
@@ -77,6 +85,24 @@ export function migrationFindings(
 function hasBegun(step: ModelStep, instance: Instance): boolean {
   const { result, call, isAtStep, failure } = progressOf(step, instance);
   return isAtStep || result !== undefined || (call ?? failure) !== undefined;
+}
+
+/** Describe each step with `rounds` that would lose the round of its key, or be left between two rounds. */
+function lostRounds(before: SagaModel, next: Place, instance: Instance): readonly string[] {
+  return [...before.calls.values()].flatMap((step) => {
+    const changed = findStep(next.saga, step.name);
+    if (step.rounds === undefined || changed === undefined || !hasEffect(step)) return [];
+    const { round, left } = roundOf(contextOf(instance.snapshot), step.name);
+    const { isAtStep, reusedKeys } = progressOf(step, instance);
+    if (left !== undefined) {
+      const isLeft = instance.phase === "running" && isBehind(next, changed);
+      return isLeft ? skippedEffectText(changed, "has been refused") : [];
+    }
+    const repeatsKey = round > 1 && (isAtStep || reusedKeys.length > 0);
+    return repeatsKey && changed.rounds === undefined
+      ? `step '${step.name}' has the idempotency key of round ${round}, which the new version would send without that round's data`
+      : [];
+  });
 }
 
 /** @param runs - what the step runs now, if its child has changed */
@@ -99,10 +125,12 @@ function changeFindings(
       refusal(`step '${step.name}' may be pending, and the new version would not wait for it`),
     ];
   const losesCompensation = step.compensation && !next.compensation && !hasPassedCompensation;
+  const hasContinued = step.continueOn !== undefined && result === undefined && !isAtStep;
   const changes = [
     result !== undefined && (replaced ?? changeOfResult(step, next)),
     (isAtStep || isAtCompensation) && changeOfMessages(step, next),
     losesCompensation && "has no compensation",
+    hasContinued && !next.continueOn && "has no 'continueOn', although it has no result",
   ];
   return changes.flatMap((change) =>
     change ? warning(`step '${step.name}' has begun, and in the new version it ${change}`) : [],
@@ -124,9 +152,9 @@ function isUntouched(step: ModelStep, instance: Instance): boolean {
   return !hasBegun(step, instance) && !progressOf(step, instance).isSkipped;
 }
 
-function skippedEffectText({ name, compensation }: ModelStep): string {
+function skippedEffectText({ name, compensation }: ModelStep, outcome = "has not run"): string {
   const undoing = compensation ? ", although a failure would compensate it" : "";
-  return `step '${name}' has not run, and the instance would be past it, so it would never run${undoing}`;
+  return `step '${name}' ${outcome}, and the instance would be past it, so it would never run${undoing}`;
 }
 
 function passedStepWarning({ name, compensation }: ModelStep): Finding {

@@ -3,7 +3,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { keptKeysOf } from "../../ledger/kept-keys.ts";
-import { keysToReuse } from "../../ledger/reused-keys.ts";
+import { keysToReuse, refusalsToRepeat } from "../../ledger/reused-keys.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
@@ -123,8 +123,10 @@ function carriedKeys(
   );
   const undoKeys = [...earlier, ...repeated];
   const inEffect = keptKeysOf(saga, ledger, records);
+  const refusals = refusalsToRepeat(saga, ledger);
   return {
-    reused,
+    reused: { ...reused, ...Object.fromEntries(refusals.map(({ step, key }) => [step, [key]])) },
+    ...(refusals.length > 0 && { refusedKeys: refusals.map(({ key }) => key) }),
     ...(inEffect.length > 0 && { kept: inEffect }),
     ...(spentUndos.length > 0 && { spentUndos }),
     ...(undoKeys.length > 0 && { undoKeys: Object.fromEntries(undoKeys) }),

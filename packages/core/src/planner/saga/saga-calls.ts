@@ -274,6 +274,7 @@ export interface CallLineage
     | "reusedItemKeys"
     | "restartsChild"
     | "repeatsKey"
+    | "repeatsRefusal"
     | "undoKeys"
     | "reliesOnOperator"
   > {
@@ -300,8 +301,10 @@ export function lineageOf(
     const earlierAttempts = declared.retryState === undefined ? 0 : failuresOf(declared, snapshot);
     const reusedItemKeys = declared.kind === "forEach" && reusedKeysOf(run, ref);
     const isCarriedOver = findStepCall(snapshot, ref)?.key !== undefined;
+    const idempotencyKey = keyOfStepCall(instance, ref) ?? keyOf();
+    if (run?.refusedKeys?.includes(idempotencyKey)) return { idempotencyKey, repeatsRefusal: true };
     return {
-      idempotencyKey: keyOfStepCall(instance, ref) ?? keyOf(),
+      idempotencyKey,
       ...(earlierAttempts > 0 && { earlierAttempts }),
       ...(reusedItemKeys && { reusedItemKeys }),
       ...(declared.child && isCarriedOver && { restartsChild: true }),
