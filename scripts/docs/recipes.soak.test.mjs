@@ -162,7 +162,7 @@ const STORIES = {
   subscription: { undoneBy: EXTENSIONS[0] },
 };
 
-it("has a story for every recipe but the order, which order-recipe.test.mjs runs", () => {
+it("has a story for every recipe but the order, which order-recipe.slow.test.mjs runs", () => {
   const titles = [...page.matchAll(/title="(\w+)\.ts"/g)].map(([, name]) => name);
   expect(Object.keys(STORIES)).toEqual(titles.filter((name) => name !== "order"));
 });
