@@ -6,6 +6,8 @@ import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import type { SagaModel } from "../sagas/saga-model.ts";
+import type { InstanceState } from "./client.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
 export interface LetterSummary {
@@ -29,7 +31,14 @@ export interface InstanceReading {
 /** A saga and its ledger, as of the same moment. */
 export interface SagaReading {
   readonly instance: NonNullable<InstanceReading["instance"]>;
+  readonly saga: SagaModel;
   readonly ledger: readonly LedgerEntry[];
+}
+
+/** An instance with its status and, for a saga, its ledger, all as of the same moment. */
+export interface StateReading extends Partial<SagaReading> {
+  readonly instance: SagaReading["instance"];
+  readonly shownStatus?: InstanceState["shownStatus"] | undefined;
 }
 
 /** What an unfinished instance waits for. */
@@ -95,6 +104,8 @@ export interface ClientStore {
   read(keys: readonly InstanceKey[], settledOnly?: boolean): Promise<readonly InstanceReading[]>;
   /** Undefined unless the instance is a saga. It reads all of its calls, so it is not for polling. */
   readLedger(key: InstanceKey): Promise<SagaReading | undefined>;
+  /** Undefined if the instance does not exist. */
+  readState(key: InstanceKey): Promise<StateReading | undefined>;
   findPending(key: InstanceKey): Promise<PendingWork>;
   /** The pending calls of an instance and its descendants. */
   findAccepted(key: InstanceKey): Promise<readonly AcceptedCall[]>;

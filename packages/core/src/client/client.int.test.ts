@@ -113,6 +113,7 @@ describe("a client connected directly to the database", () => {
     await client.start("booking", "b-1", { nights: 9 });
     expect(await found("booking", "b-1")).toEqual({
       status: "active",
+      shownStatus: "active",
       value: "waiting",
       context: { nights: 2, by: "" },
       output: undefined,

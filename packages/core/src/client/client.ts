@@ -1,3 +1,4 @@
+import type { ShownStatus } from "../kernel/display-status.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
@@ -6,6 +7,13 @@ import type { SagaFailure } from "../sagas/saga-types.ts";
 /** The current state of an instance. */
 export interface InstanceState<Ref = string> {
   readonly status: "active" | "done" | "cancelled";
+  /** The status that the console shows, such as `paused` or `compensated`. Absent from a console before 0.9. */
+  readonly shownStatus?: Exclude<ShownStatus, "pending">;
+  /**
+   * The step that a saga is at, also between its rounds. In a `parallel` group, the first that has not ended. Absent
+   * while the saga compensates, and after its end.
+   */
+  readonly step?: StepNameOf<Ref>;
   /** XState's state value: `"open"` or `{ steps: "charge" }`. */
   readonly value: TypesOf<Ref>["value"];
   readonly context: TypesOf<Ref>["context"];
@@ -14,6 +22,11 @@ export interface InstanceState<Ref = string> {
   /** For a saga: what each of its steps did, and whether that was undone. */
   readonly ledger?: readonly LedgerEntry[];
 }
+
+/** The names of a saga's steps, including its sleeps. */
+type StepNameOf<Ref> = "sleeps" extends keyof TypesOf<Ref>
+  ? (keyof ResultsOf<Ref> | keyof NonNullable<TypesOf<Ref>["sleeps"]>) & string
+  : string;
 
 /** Options of `start` and `send`. */
 export interface WriteOptions {
@@ -72,6 +85,8 @@ export type StepOutcome<Result = unknown> =
       readonly failure: SagaFailure;
       /** False if the step was never called or had no effect. True even if its effect has been compensated since. */
       readonly mayHaveTakenEffect: boolean;
+      /** Set between two rounds of the step: how many are still to come. */
+      readonly roundsLeft?: number;
     };
 
 /** The results of a saga's steps by name. */
@@ -158,8 +173,8 @@ export interface Client {
     options?: ResultOptions,
   ): Promise<TypesOf<Ref>["output"]>;
   /**
-   * Wait until a saga's step has succeeded, was skipped or is pending, or the saga can no longer succeed. After a `wake`, a
-   * pending step is reported only once its lookup has run.
+   * Wait until a saga's step has succeeded, was skipped, has failed or is pending, or the saga can no longer succeed. After a
+   * `wake`, a pending step is reported only once its lookup has run. After a `between.event`, the new round is reported.
    *
    * @throws {NoResultError} if the saga was terminated, is blocked by a dead letter, or has none of these outcomes after `timeoutMs`
    * @throws {InvalidConfigError} if no version of the saga has the step

@@ -40,6 +40,15 @@ it("the HTTP client reports the cause of an outage that outlasts the result time
   expect(fetched).toHaveBeenCalledTimes(3);
 });
 
+it.each([{}, { shownStatus: "paused", step: "charge" }])(
+  "the HTTP client's get has the optional fields only if the console sends them: %j",
+  async (optional) => {
+    const state = { status: "active", value: "a", context: {}, ...optional };
+    fetched.mockResolvedValue(Response.json(state));
+    expect(await connect().get("order", "o-1")).toStrictEqual({ ...state, output: undefined });
+  },
+);
+
 it.each([401, 500])(
   "the HTTP client does not retry a result request after status %i",
   async (status) => {

@@ -188,13 +188,14 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
     },
 
     async get(machine, subject) {
-      const { code, status, value, context, output, ledger } = await request({
+      const { code, status, shownStatus, step, value, context, output, ledger } = await request({
         machine,
         subject,
         path: "",
       });
       if (code !== undefined) return undefined;
-      return { status, value, context, output, ...(ledger !== undefined && { ledger }) } as never;
+      const given = Object.entries({ shownStatus, step, ledger }).filter(([, field]) => field);
+      return { status, value, context, output, ...Object.fromEntries(given) } as never;
     },
 
     async result(machine, subject, waiting) {

@@ -1,20 +1,48 @@
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { awaitsOperator, leavesOf, remainsInEffect } from "../ledger/ledger-standing.ts";
+import {
+  awaitsOperator,
+  leavesOf,
+  remainsInEffect,
+  withLettersOfCauses,
+} from "../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { SagaModel } from "../sagas/saga-model.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
-import type { InstanceReading, LetterSummary, PendingCall, PendingWork } from "./client-store.ts";
+import type {
+  InstanceReading,
+  LetterSummary,
+  PendingCall,
+  PendingWork,
+  StateReading,
+} from "./client-store.ts";
 import { NoResultError } from "./errors.ts";
 
 type Instance = NonNullable<InstanceReading["instance"]>;
 
-/** An instance as a client reports it. */
+/** What `get` returns. */
+export function reportOf({ instance, shownStatus, saga, ledger }: StateReading): InstanceState {
+  const state = { ...stateOf(instance), ...(shownStatus && { shownStatus }) };
+  if (!saga || !ledger || !isSaga(instance.snapshot)) return state;
+  const step = currentStepOf(saga, instance);
+  return { ...state, ...(step && { step }), ledger: withLettersOfCauses(ledger) };
+}
+
+/** See {@link InstanceState.step}. A terminated saga keeps its states. */
+function currentStepOf({ steps }: SagaModel, { status, states }: Instance): string | undefined {
+  const isIn = (path: string | undefined): boolean =>
+    states.some((state) => state === path || state.startsWith(`${path}.`));
+  const step = steps.find(({ state, retryState }) => isIn(state) || isIn(retryState));
+  return status === "active" ? (step?.betweenRoundsOf ?? step?.name) : undefined;
+}
+
+/** What an instance's own record says. */
 export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
   const stored = snapshot as unknown as StoredActor;
   const { context = {}, output } = valuesOf(stored);

@@ -7,13 +7,12 @@ import { findActiveTraceparent } from "../kernel/caller-trace.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
-import { withLettersOfCauses } from "../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
-import { isSaga, stateOf } from "./instance-outcome.ts";
+import { reportOf, stateOf } from "./instance-outcome.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -109,12 +108,8 @@ export function createStoreClient(
       send(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
 
     async get(machine, subject) {
-      const key = await keyOf(machine, subject);
-      const instance = (await store.read([key]))[0]?.instance;
-      if (instance === undefined) return undefined;
-      const saga = isSaga(instance.snapshot) ? await store.readLedger(key) : undefined;
-      if (saga === undefined) return stateOf(instance) as never;
-      return { ...stateOf(saga.instance), ledger: withLettersOfCauses(saga.ledger) } as never;
+      const reading = await store.readState(await keyOf(machine, subject));
+      return reading && (reportOf(reading) as never);
     },
 
     async result(

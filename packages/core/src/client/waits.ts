@@ -10,7 +10,9 @@ import type { NoResultError } from "./errors.ts";
 import { failureOf, isSaga, needsLedger, timeoutOf } from "./instance-outcome.ts";
 import {
   findPendingOutcome,
+  isBetweenRounds,
   mayHaveTakenEffect,
+  outcomeBetweenRounds,
   outcomeInSnapshot,
   type PendingCall,
   pendingCallsOf,
@@ -88,6 +90,19 @@ async function readOwners(
   return readings.flatMap(({ instance }) => instance ?? []);
 }
 
+/**
+ * The refusal of a step's latest round, unless an event may be about to start the next. The saga is read after the backlog,
+ * because a worker moves an event from the one to the other.
+ */
+async function readRefusal(
+  store: ClientStore,
+  key: InstanceKey,
+  step: string,
+): Promise<StepOutcome | undefined> {
+  const saga = (await store.findPending(key)).events === 0 && (await store.readLedger(key));
+  return saga ? outcomeBetweenRounds(saga, step) : undefined;
+}
+
 /** See `Client.step`. A call whose lookup has not answered by the timeout is still reported as pending. */
 export async function waitForStep(
   store: ClientStore,
@@ -96,20 +111,24 @@ export async function waitForStep(
   step: string,
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal | undefined },
 ): Promise<StepOutcome> {
-  let pending: StepOutcome | undefined;
-  const isPending = async (
+  let interim: StepOutcome | undefined;
+  const hasInterim = async (
     instance: NonNullable<InstanceReading["instance"]>,
   ): Promise<boolean> => {
+    if (isBetweenRounds(instance, step)) {
+      interim = await readRefusal(store, key, step);
+      return interim !== undefined;
+    }
     const accepted = await store.findAccepted(key);
     const saga = accepted.length > 0 ? await store.readLedger(key) : undefined;
     const calls = pendingCallsOf(saga?.ledger ?? [], accepted, step);
     const found = findPendingOutcome([instance, ...(await readOwners(store, key, calls))], calls);
-    pending = found?.outcome;
+    interim = found?.outcome;
     return found?.isAsking === false;
   };
   const isEnough = async (one: InstanceReading): Promise<boolean> =>
     outcomeInSnapshot(one, step) !== undefined ||
-    (one.instance?.status === "active" && isPending(one.instance));
+    (one.instance?.status === "active" && hasInterim(one.instance));
   const ledgers = retryingLedgers(store, timeoutMs, signal);
   const reading = await settling.wait(key, timeoutMs, signal, isEnough);
   const ended = outcomeInSnapshot(reading, step);
@@ -118,7 +137,7 @@ export async function waitForStep(
     return { ...ended, mayHaveTakenEffect: mayHaveTakenEffect(ledger, step) };
   }
   if (ended !== undefined) return ended;
-  if (pending !== undefined && reading.instance?.status === "active") return pending;
+  if (interim !== undefined && reading.instance?.status === "active") return interim;
   await throwFailure(ledgers, key, reading);
   throw await readTimeout(store, key, reading);
 }

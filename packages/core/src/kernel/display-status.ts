@@ -1,9 +1,8 @@
 // `@sagascope/core/internal/status`: the statuses that the console, the CLI and the metrics report. Browser-safe, not published.
 
 /**
- * The possible statuses of an instance, most urgent first. Each instance has exactly one, which `displayStatusSql`
- * computes. The stored `status` and `phase` columns are only two of the inputs to that computation: never show them
- * instead of the display status.
+ * The possible statuses of an instance, most urgent first. Each instance has exactly one, by {@link STATUS_RULES}. The
+ * stored `status` and `phase` columns are only two of the inputs: never show them instead of the display status.
  */
 export const DISPLAY_STATUSES = [
   "held",
@@ -21,6 +20,27 @@ export const DISPLAY_STATUSES = [
 
 /** See {@link DISPLAY_STATUSES}. */
 export type DisplayStatus = (typeof DISPLAY_STATUSES)[number];
+
+/**
+ * An instance has the first status whose condition it meets, or else `otherwise`. Each store evaluates the conditions:
+ * PostgreSQL in `displayStatusSql`. `acceptance/client/get-status` compares the stores.
+ */
+export const STATUS_RULES = {
+  whileActive: {
+    order: ["held", "failed", "stuck", "overdue", "compensating"],
+    otherwise: "active",
+  },
+  afterEnd: {
+    order: ["completed", "failed", "terminated", "outcome_unknown", "cancelled"],
+    otherwise: "compensated",
+  },
+} as const satisfies Record<string, StatusRule>;
+
+/** See {@link STATUS_RULES}. */
+export interface StatusRule<Tested extends DisplayStatus = DisplayStatus> {
+  readonly order: readonly Tested[];
+  readonly otherwise: DisplayStatus;
+}
 
 /** The label of each status and its meaning. `docs/reference/statuses.md` repeats both, and a test compares them. */
 export const STATUS_TEXTS = {
@@ -150,7 +170,9 @@ export function shownStatusOf({
   retries = [],
   remains,
   shownAs,
-}: StatusFacts): ShownStatus {
+}: Omit<StatusFacts, "retries"> & {
+  readonly retries?: readonly unknown[] | undefined;
+}): Exclude<ShownStatus, "pending"> {
   if (shownAs !== undefined) return shownAs;
   if (displayStatus === "active" || displayStatus === "compensating")
     return retries.length > 0 ? "retrying" : displayStatus;

@@ -166,6 +166,13 @@ export function leavesOf(
   });
 }
 
+/** Whether an operator has left an effect. A resolution without an answer declares that nothing remains, whereas a skip without one leaves the effect. */
+export function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
+  return leavesOf(ledger).some(
+    ({ entry }) => "isLeftByOperator" in DISPOSITIONS[dispositionOf(entry)],
+  );
+}
+
 /** The first step that keeps a running saga from starting another, in itself or in a child that it has completed. */
 export function findContradicted(ledger: readonly LedgerEntry[]): Leaf | undefined {
   for (const entry of ledger) {

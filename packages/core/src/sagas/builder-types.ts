@@ -86,7 +86,13 @@ export type BuilderOfSchema<Schema, Event extends SagaEvent> = [Schema] extends 
   : never;
 
 /** A saga as an entry of a project's `machines`. */
-export interface SagaMachine<Input, Event extends SagaEvent, Results, Given = Input> {
+export interface SagaMachine<
+  Input,
+  Event extends SagaEvent,
+  Results,
+  Given = Input,
+  Sleeps = unknown,
+> {
   readonly chart: JsonObject;
   readonly logic: MachineLogic;
   /** Exists only for the type checker. */
@@ -96,6 +102,7 @@ export interface SagaMachine<Input, Event extends SagaEvent, Results, Given = In
     readonly context: SagaContext<Input, Partial<Results>>;
     readonly value: JsonValue;
     readonly output: Results;
+    readonly sleeps?: Sleeps;
   };
 }
 
@@ -104,12 +111,14 @@ export interface SagaMachine<Input, Event extends SagaEvent, Results, Given = In
  * sagas from the same first steps. `build` and `logic` return new objects on every call.
  *
  * @typeParam Given - the input that a caller passes, if the saga's schema transforms it
+ * @typeParam Sleeps - has the names of the sleeps as its keys, because `Results` lacks them
  */
 export interface SagaBuilder<
   Input = unknown,
   Event extends SagaEvent = AnyEvent,
   Results = unknown,
   Given = Input,
+  Sleeps = unknown,
 > {
   /**
    * Add a step, after those declared before.
@@ -141,7 +150,8 @@ export interface SagaBuilder<
     Input,
     Event,
     WithResult<Results, Name, Loaded<Result>, NoInfer<Holds | GoesOn>>,
-    Given
+    Given,
+    Sleeps
   >;
   /**
    * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
@@ -160,7 +170,8 @@ export interface SagaBuilder<
     Input,
     Event,
     Results & Merged<BranchResults<Returned<Branches, Invoked>, ConditionalNames<Holds>>>,
-    Given
+    Given,
+    Sleeps
   >;
   /**
    * Add a step that calls a service for each item of a list. The step's result is the list of item results, in order.
@@ -192,7 +203,8 @@ export interface SagaBuilder<
         : ItemOutcome<Loaded<Result>>)[],
       NoInfer<Holds>
     >,
-    Given
+    Given,
+    Sleeps
   >;
   /**
    * Add a step that waits for an event, such as an approval.
@@ -221,7 +233,8 @@ export interface SagaBuilder<
     Input,
     Event,
     WithResult<Results, Name, WaitResult<Event, Awaited, OnTimeout>, NoInfer<Holds>>,
-    Given
+    Given,
+    Sleeps
   >;
   /**
    * Add a step that another service performs: publish a command, and wait for its reply.
@@ -236,17 +249,18 @@ export interface SagaBuilder<
     Input,
     Event,
     WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>,
-    Given
+    Given,
+    Sleeps
   >;
   /**
    * Add a step that sleeps on a durable timer. Cancelling the saga ends the sleep immediately.
    *
    * @throws {InvalidSagaError} as `step` does
    */
-  sleep(
-    name: string,
+  sleep<Name extends string>(
+    name: Name,
     options: SleepOptions<Input, Results>,
-  ): SagaBuilder<Input, Event, Results, Given>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps & { readonly [Key in Name]?: true }>;
   /**
    * Functions, or the names of actions, to run once the saga has failed or was cancelled, and compensation is complete.
    *
@@ -257,7 +271,7 @@ export interface SagaBuilder<
       | string
       | ((call: SagaCall<Input, Partial<Results>> & SentKey) => unknown)
     )[]
-  ): SagaBuilder<Input, Event, Results, Given>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps>;
   /**
    * A new builder with the options and steps declared so far. Steps that are added to either do not affect the other.
    *
@@ -267,7 +281,7 @@ export interface SagaBuilder<
   branch(
     name?: string,
     options?: Pick<SagaOptions, "version" | "publishResults">,
-  ): SagaBuilder<Input, Event, Results, Given>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps>;
   /**
    * The saga as chart JSON.
    *
@@ -286,7 +300,7 @@ export interface SagaBuilder<
    */
   machine(
     named?: Pick<MachineLogic, "services" | "actions">,
-  ): SagaMachine<Input, Event, Merged<Results>, Given>;
+  ): SagaMachine<Input, Event, Merged<Results>, Given, Sleeps>;
   /** Frozen copies of the steps declared so far that call a service. */
   readonly steps: readonly SagaStep[];
 }

@@ -1,4 +1,5 @@
 import { ANSWERS, HTTP_WAIT_MAX_MS, LEDGER_STATES } from "@sagascope/core/internal";
+import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { z } from "zod";
 
 /** The path prefix of all operations, as spelled by the folders of `app/`. */
@@ -149,6 +150,15 @@ const sagaFailure = stepFailure.extend({
 
 export const instanceState = z.object({
   status: z.enum(["active", "done", "cancelled"]),
+  shownStatus: z
+    .enum(FILTER_STATUSES)
+    .exclude(["pending"])
+    .optional()
+    .describe("The status that the console shows."),
+  step: z
+    .string()
+    .optional()
+    .describe("The step that a saga is at. Absent while it compensates, and after its end."),
   value: z.unknown().describe("XState's state value."),
   context: z.unknown().describe(MASKED),
   output: z.unknown().optional().describe(`Present once the instance is done. ${MASKED}`),
@@ -182,7 +192,12 @@ const stepOutcome = z.union([
       .describe("Set if the saga is cancelled or has failed elsewhere."),
   }),
   z.object({ status: z.literal("skipped") }),
-  z.object({ status: z.literal("failed"), failure: sagaFailure, mayHaveTakenEffect: z.boolean() }),
+  z.object({
+    status: z.literal("failed"),
+    failure: sagaFailure,
+    mayHaveTakenEffect: z.boolean(),
+    roundsLeft: z.number().optional().describe("Set between two rounds of the step."),
+  }),
 ]);
 
 export const stepResult = z.union([

@@ -195,6 +195,7 @@ const post = (path: string, body: string) =>
 it("the HTTP client reads a saga's ledger, with secrets masked in its errors", async () => {
   await client.start(payment, "p-1", { password: "correct-horse" });
   await expect(client.result(payment, "p-1")).rejects.toThrow("was not accepted");
+  expect((await client.get(payment, "p-1"))?.shownStatus).toBe("compensated");
   expect((await client.get(payment, "p-1"))?.ledger).toMatchObject([
     { step: "reserve", state: "undone", key: "payment/p-1/reserve/1" },
     { step: "charge", state: "assumed", error: { message: "*** was not accepted" } },
@@ -211,6 +212,7 @@ it("the HTTP client starts an instance, reads it, sends it an event and awaits i
   }
   expect(await eventually("the instance", () => client.get(booking, subject))).toEqual({
     status: "active",
+    shownStatus: "active",
     value: "waiting",
     output: undefined,
     context: { input: { password: "***", nights: 2 } },
@@ -243,6 +245,7 @@ it("the HTTP client awaits a pending step and wakes it, with secrets masked by t
     until: expect.any(String),
   });
 
+  expect(await client.get("stay", "s-1")).toMatchObject({ step: expect.any(String) });
   const key = (await client.get("stay", "s-1"))?.ledger?.[0]?.child?.ledger[0]?.key ?? "";
   await client.wake("stay", "unknown");
   await client.wake("stay", "s-1", { key: "unknown" });

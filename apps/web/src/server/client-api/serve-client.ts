@@ -98,8 +98,15 @@ export const answerGet: Answer = operation("", async ({ token, machine, subject 
   const state = await client.get(machine, subject);
   if (state === undefined)
     return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
-  const { status, value, context, output } = state;
-  return ok({ status, value, ...(await data({ context, output })), ledger: await ledger(state) });
+  const { status, shownStatus, step, value, context, output } = state;
+  return ok({
+    status,
+    shownStatus,
+    step,
+    value,
+    ...(await data({ context, output })),
+    ledger: await ledger(state),
+  });
 });
 
 /** `GET …/result` */

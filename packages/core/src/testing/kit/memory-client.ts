@@ -20,6 +20,7 @@ import { directTopicOf } from "../../projects/names.ts";
 import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
+import { descendantsOf, readState } from "../../stores/memory/lanes/read-state.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
@@ -99,17 +100,8 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     return { instance, blocker: summaryOf(own ?? (hasFailed ? blockerBelow(key) : undefined)) };
   };
 
-  const descendantsOf = (key: InstanceKey): readonly InstanceKey[] => {
-    const calls = db.effects.rows().filter(isOf(key));
-    const children = calls.flatMap(
-      ({ progress = "null" }) => awaitedChildOf(JSON.parse(progress)) ?? [],
-    );
-    const distinct = new Map(children.map((child) => [child.subject, child]));
-    return [...distinct.values()].flatMap((child) => [child, ...descendantsOf(child)]);
-  };
-
   const blockerBelow = (key: InstanceKey): LetterRow | undefined => {
-    const letters = descendantsOf(key).flatMap(openLetters);
+    const letters = descendantsOf(db, key).flatMap(openLetters);
     return (
       letters.findLast(({ reason }) => reason === "dead_letter_state") ??
       letters.findLast(({ reason }) => reason === "unknown_outcome")
@@ -117,7 +109,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
   };
 
   const openCallsOfFamily = (key: InstanceKey) =>
-    [key, ...descendantsOf(key)].flatMap((member) =>
+    [key, ...descendantsOf(db, key)].flatMap((member) =>
       db.openEffects.rows().filter((row) => isOf(member)(row) && row.status === "pending"),
     );
 
@@ -154,6 +146,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),
     readLedger: async (key) => readLedger(db, key),
+    readState: async (key) => readState(db, key, engine.heldBecause),
     async findPending(key) {
       const instance = await instanceOf(key);
       return {

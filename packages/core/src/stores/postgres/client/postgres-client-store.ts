@@ -5,6 +5,7 @@ import type {
   PendingWork,
 } from "../../../client/client-store.ts";
 import { ErasedStartError, UnknownMachineError } from "../../../client/errors.ts";
+import { isSaga } from "../../../client/instance-outcome.ts";
 import { wrongShareError } from "../../../client/listed-share.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
@@ -28,11 +29,14 @@ import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { knownSubjects } from "./known-subjects.ts";
 import { postgresPendingCalls } from "./pending-calls.ts";
+import { stateReader } from "./read-state.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 const FIND_MACHINE_AND_SHARE = `SELECT ${STORED_SHARE} AS share FROM sagascope.machine WHERE machine_id = $1`;
 const LIST_VERSIONS = `SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE machine_id = $1 ORDER BY id DESC`;
 const UNDEFINED_TABLE = "42P01";
+/** An undefined table, column or function. */
+const OF_OLDER_SCHEMA = [UNDEFINED_TABLE, "42703", "42883"];
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
   'errorName', l.errors -> -1 ->> 'name', 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
@@ -141,7 +145,9 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
     return published;
   };
 
-  return {
+  const readState = stateReader(sql);
+
+  const store: ClientStore = {
     requireMachine(machineId) {
       const found = known.get(machineId) ?? findMachineAndShare(machineId);
       if (!known.has(machineId)) found.catch(() => known.delete(machineId));
@@ -184,6 +190,15 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       return readings;
     },
 
+    readState: (key) =>
+      readState(key).catch(async (error: unknown) => {
+        // During a rolling upgrade, a client may run before a migration that the status needs.
+        if (!OF_OLDER_SCHEMA.includes(sqlStateOf(error) ?? "")) throw error;
+        const instance = (await store.read([key]))[0]?.instance;
+        if (instance === undefined) return undefined;
+        return (isSaga(instance.snapshot) && (await readLedger(sql, key))) || { instance };
+      }),
+
     ...postgresPendingCalls(sql),
 
     async listCharts(machineId) {
@@ -204,6 +219,7 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       };
     },
   };
+  return store;
 }
 
 /** Every share has the same machines, so nothing else would reveal a transaction on another share's database. */

@@ -1,4 +1,5 @@
 import type { Client } from "../../../client/client.ts";
+import type { SagaReading } from "../../../client/client-store.ts";
 import { handingStartsOver } from "../../../client/local-worker.ts";
 import { notifiedSettling, type Subscribe } from "../../../client/notified-settling.ts";
 import { createStoreClient } from "../../../client/store-client.ts";
@@ -64,10 +65,18 @@ export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
     read: async (keys) =>
       (await plain.read(keys)).map(({ instance, ...reading }) => ({
         ...reading,
-        instance: instance && { ...instance, snapshot: maskKeptErrors(instance.snapshot) },
+        instance: instance && masked(instance),
       })),
+    async readState(key) {
+      const state = await plain.readState(key);
+      return state && { ...state, instance: masked(state.instance) };
+    },
   };
   return createStoreClient(store, notifiedSettling(store, subscribe));
+}
+
+function masked(instance: SagaReading["instance"]): SagaReading["instance"] {
+  return { ...instance, snapshot: maskKeptErrors(instance.snapshot) };
 }
 
 function instanceChanges(

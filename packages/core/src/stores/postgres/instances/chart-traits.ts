@@ -1,8 +1,8 @@
 import type { Chart } from "../../../charts/chart.ts";
-import { chartGraph } from "../../../charts/graph.ts";
+import { deadEndsOf } from "../../../charts/dead-ends.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
-import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { type ModelStep, sagaModelOf } from "../../../sagas/saga-model.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -17,16 +17,14 @@ const VERSIONS_IN_USE = `
 const CHARTS =
   "SELECT content_hash AS hash, chart FROM sagascope.machine_version WHERE id = ANY($1::int[])";
 
+type Wait = Extract<ModelStep, { readonly kind: "wait" }>;
+
 interface Traits {
   readonly isSaga: boolean;
   /** Whether it runs child sagas. */
   readonly isParent: boolean;
-  /** The names of its steps that wait for an event. */
-  readonly waits: readonly string[];
-  /**
-   * The states in which no event has a transition. Undefined if the root state has an event transition, which applies
-   * in every state.
-   */
+  /** Its steps that wait for an event. */
+  readonly waits: readonly Wait[];
   readonly deadEnds: readonly string[] | undefined;
 }
 
@@ -60,7 +58,17 @@ async function readVersions(sql: Sql): Promise<(Version & Partial<Traits>)[]> {
 
 /** The chart traits that `displayStatusSql` needs, as JSON text. */
 export async function readChartTraits(sql: Sql): Promise<string> {
-  const versions = await readVersions(sql);
+  return traitsText(await readVersions(sql));
+}
+
+/** {@link readChartTraits} for the instances of only these charts, by id. */
+export function chartTraitsOf(charts: ReadonlyMap<number, Chart>): string {
+  return traitsText([...charts].map(([id, chart]) => ({ id, ...traitsOf(chart) })));
+}
+
+function traitsText(
+  versions: readonly (Pick<Version, "id"> & Partial<Version & Traits>)[],
+): string {
   const live = versions.filter(({ status }) => status !== "done");
   return JSON.stringify({
     sagas: live.filter(({ isSaga }) => isSaga).map(({ id }) => id),
@@ -69,32 +77,24 @@ export async function readChartTraits(sql: Sql): Promise<string> {
   });
 }
 
-/** Returns a check of whether a step waits for an event. A parent's failure may name the step of any child. */
-export async function readWaits(sql: Sql): Promise<(machineId: string, step: string) => boolean> {
+/** Returns a lookup of the steps that wait for an event. A parent's failure may name the step of any child. */
+export async function readWaits(
+  sql: Sql,
+): Promise<(machineId: string, step: string) => Wait | undefined> {
   const versions = await readVersions(sql);
   return (machineId, step) => {
     const own = versions.filter((version) => version.machineId === machineId);
     const searched = own.some(({ isParent }) => isParent) ? versions : own;
-    return searched.some(({ waits }) => waits?.includes(step));
+    return searched.flatMap(({ waits = [] }) => waits).find(({ name }) => name === step);
   };
 }
 
-/** Derive a chart's traits. Wildcard transitions count as event transitions, and guards are assumed to pass. */
 function traitsOf(chart: Chart): Traits {
-  const graph = chartGraph(chart);
-  const parents = new Map(graph.states.map(({ path, parent }) => [path, parent]));
-  const sources = new Set(
-    graph.transitions.filter(({ kind }) => kind === "event").map(({ from }) => from),
-  );
-  const takesEvents = (path: string | undefined): boolean =>
-    path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
   const saga = sagaModelOf(chart);
   return {
     isSaga: saga !== undefined,
-    waits: saga?.steps.flatMap(({ kind, name }) => (kind === "wait" ? name : [])) ?? [],
+    waits: saga?.steps.filter((step) => step.kind === "wait") ?? [],
     isParent: childSagasOf(chart).length > 0,
-    deadEnds: sources.has("")
-      ? undefined
-      : [...parents.keys()].filter((path) => !takesEvents(path)),
+    deadEnds: deadEndsOf(chart),
   };
 }

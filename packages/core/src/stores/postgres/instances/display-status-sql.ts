@@ -1,5 +1,10 @@
 import { LATE_MS } from "../../../alerts/raised-within.ts";
-import type { DisplayStatus, FilterStatus } from "../../../kernel/display-status.ts";
+import {
+  type DisplayStatus,
+  type FilterStatus,
+  STATUS_RULES,
+  type StatusRule,
+} from "../../../kernel/display-status.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
@@ -157,40 +162,34 @@ export const isTerminated = (traits: string): string => `
   i.status = 'cancelled' AND NOT (i.states = '{failed}' AND (${traits} -> 'sagas') @> to_jsonb(i.chart_id))`;
 
 /**
- * The only definition of an instance's {@link DisplayStatus}: a SQL expression over a row `i` of `sagascope.instance`.
+ * An instance's {@link DisplayStatus}, as a SQL expression over a row `i` of `sagascope.instance`.
  *
  * @param traits - a `jsonb` expression for the result of `readChartTraits`
  * @param work - for a query that has already joined the calls and timers
  */
 export function displayStatusSql(traits: string, work: WorkConditions = WORK_BY_LOOKUP): string {
-  const whileActive = firstOf(
-    [
-      ["held", IS_HELD],
-      ["failed", "i.phase = 'failed'"],
-      ["stuck", isStuck(traits, work)],
-      ["overdue", IS_OVERDUE],
-      ["compensating", "i.phase = 'compensating'"],
-    ],
-    "active",
-  );
-  const afterEnd = firstOf(
-    [
-      ["completed", "i.phase = 'completed'"],
-      ["failed", "i.phase = 'failed'"],
-      ["terminated", isTerminated(traits)],
-      ["outcome_unknown", isInDoubtSql(traits)],
-      ["cancelled", "i.status = 'cancelled'"],
-    ],
-    "compensated",
-  );
+  const whileActive = firstOf(STATUS_RULES.whileActive, {
+    held: IS_HELD,
+    failed: "i.phase = 'failed'",
+    stuck: isStuck(traits, work),
+    overdue: IS_OVERDUE,
+    compensating: "i.phase = 'compensating'",
+  });
+  const afterEnd = firstOf(STATUS_RULES.afterEnd, {
+    completed: "i.phase = 'completed'",
+    failed: "i.phase = 'failed'",
+    terminated: isTerminated(traits),
+    outcome_unknown: isInDoubtSql(traits),
+    cancelled: "i.status = 'cancelled'",
+  });
   return `(CASE WHEN i.status = 'active' THEN ${whileActive} ELSE ${afterEnd} END)`;
 }
 
-function firstOf(
-  rules: readonly (readonly [DisplayStatus, string])[],
-  otherwise: DisplayStatus,
+function firstOf<Tested extends DisplayStatus>(
+  { order, otherwise }: StatusRule<Tested>,
+  conditions: Readonly<Record<Tested, string>>,
 ): string {
-  const branches = rules.map(([status, condition]) => `WHEN ${condition} THEN '${status}'`);
+  const branches = order.map((status) => `WHEN ${conditions[status]} THEN '${status}'`);
   return `CASE ${branches.join("\n")} ELSE '${otherwise}' END`;
 }
 

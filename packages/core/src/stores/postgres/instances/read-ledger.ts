@@ -14,9 +14,11 @@ import type { Sql } from "../sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "./read-charts.ts";
 
 /** One statement, so that the snapshot and the calls agree. Otherwise a call that has just returned would look skipped. */
-const COLUMNS = `
-  i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, sagascope.whole(i.snapshot) AS snapshot, ${SAGA_RECORDS} AS records,
+export const ledgerColumnsSql = (records = SAGA_RECORDS): string => `
+  i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, sagascope.whole(i.snapshot) AS snapshot, ${records} AS records,
   (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version`;
+
+const COLUMNS = ledgerColumnsSql();
 
 const READ = `SELECT ${COLUMNS} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
@@ -29,7 +31,8 @@ const FIND_PAST = `
   SELECT ${SAGA_RECORDS} AS records, ${IS_CANCEL_REQUESTED} AS "isCancelRequested"
   FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
-type Row = SagaReading["instance"] &
+/** A row of {@link ledgerColumnsSql}. */
+export type LedgerRow = SagaReading["instance"] &
   InstanceKey & { readonly records: SagaRecordsRow; readonly version: ChartVersion };
 
 type Reading = SagaReading & SagaLedger & InstanceKey;
@@ -39,7 +42,7 @@ export async function readLedger(
   sql: Sql,
   { machineId, subject }: InstanceKey,
 ): Promise<Reading | undefined> {
-  const rows = await sql.query<Row>("read ledger", READ, [machineId, subject]);
+  const rows = await sql.query<LedgerRow>("read ledger", READ, [machineId, subject]);
   return (await readingsOf(sql, rows))[0];
 }
 
@@ -50,7 +53,7 @@ export async function readLedgers(
 ): Promise<readonly Reading[]> {
   if (keys.length === 0) return [];
   const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
-  return readingsOf(sql, await sql.query<Row>("read child ledgers", READ_MANY, values));
+  return readingsOf(sql, await sql.query<LedgerRow>("read child ledgers", READ_MANY, values));
 }
 
 /** See {@link SagaPast}. */
@@ -66,7 +69,11 @@ export async function readSagaRecords(sql: Sql, row: SagaRecordsRow): Promise<Sa
   return { ...toSagaRecords(row), children: await readChildren(sql, [row]) };
 }
 
-async function readingsOf(sql: Sql, rows: readonly Row[]): Promise<readonly Reading[]> {
+/** The ledgers of those rows that are sagas. */
+export async function readingsOf(
+  sql: Sql,
+  rows: readonly LedgerRow[],
+): Promise<readonly Reading[]> {
   const charts = await readCharts(sql, [
     ...new Map(rows.map(({ version }) => [version.id, version])).values(),
   ]);

@@ -1,7 +1,7 @@
 import type { DisplayStatus, Remains, ShownAs } from "../../../kernel/display-status.ts";
-import { DISPOSITIONS, dispositionOf, leavesOf } from "../../../ledger/ledger-standing.ts";
+import { hasAcceptedEffect } from "../../../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../../ports/ledger-entry.ts";
+import { ANSWER_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
@@ -46,10 +46,15 @@ export interface WithStoredRemains extends InstanceKey {
   readonly shownAs?: ShownAs | null;
 }
 
-/** Confirm the rows' `remains`. A row gets that field and `shownAs` only if they have a value. */
+/**
+ * Confirm the rows' `remains`. A row gets that field and `shownAs` only if they have a value.
+ *
+ * @param read - for a caller that has the ledgers
+ */
 export async function withRemains<Row extends WithStoredRemains>(
   sql: Sql,
   rows: readonly Row[],
+  read: typeof readLedgers = readLedgers,
 ): Promise<
   (Omit<Row, "remains" | "shownAs"> & { readonly remains?: Remains; readonly shownAs?: ShownAs })[]
 > {
@@ -57,7 +62,7 @@ export async function withRemains<Row extends WithStoredRemains>(
     ({ remains, displayStatus }) =>
       remains === "in-effect" && (displayStatus === "compensated" || displayStatus === "cancelled"),
   );
-  const readings = await readLedgers(sql, suspected);
+  const readings = await read(sql, suspected);
   const confirmed = new Set(readings.filter(({ ledger }) => hasAcceptedEffect(ledger)).map(nameOf));
   return rows.map((row) => {
     const { remains, shownAs, ...rest } = row;
@@ -68,13 +73,6 @@ export async function withRemains<Row extends WithStoredRemains>(
 
 function nameOf({ machineId, subject }: InstanceKey): string {
   return JSON.stringify([machineId, subject]);
-}
-
-/** A resolution without an answer declares that nothing remains, whereas a skip without one leaves the effect. */
-function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
-  return leavesOf(ledger).some(
-    ({ entry }) => "isLeftByOperator" in DISPOSITIONS[dispositionOf(entry)],
-  );
 }
 
 const REPAIRS_MAX = 5_000;

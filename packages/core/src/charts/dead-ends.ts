@@ -1,0 +1,17 @@
+import type { Chart } from "./chart.ts";
+import { chartGraph } from "./graph.ts";
+
+/**
+ * The states in which no event has a transition. Undefined if the root state has an event transition, which applies in
+ * every state. Wildcard transitions count, and guards are assumed to pass.
+ */
+export function deadEndsOf(chart: Chart): readonly string[] | undefined {
+  const graph = chartGraph(chart);
+  const parents = new Map(graph.states.map(({ path, parent }) => [path, parent]));
+  const sources = new Set(
+    graph.transitions.filter(({ kind }) => kind === "event").map(({ from }) => from),
+  );
+  const takesEvents = (path: string | undefined): boolean =>
+    path !== undefined && (sources.has(path) || takesEvents(parents.get(path)));
+  return sources.has("") ? undefined : [...parents.keys()].filter((path) => !takesEvents(path));
+}

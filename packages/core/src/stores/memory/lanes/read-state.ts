@@ -1,0 +1,206 @@
+// The conditions of `STATUS_RULES` and `shownStatusOf` in memory. Each has the name of its SQL in `stores/postgres/instances`.
+import { LATE_MS } from "../../../alerts/raised-within.ts";
+import { deadEndsOf } from "../../../charts/dead-ends.ts";
+import { parseChart } from "../../../charts/parse-chart.ts";
+import type { StateReading } from "../../../client/client-store.ts";
+import {
+  type DisplayStatus,
+  type Remains,
+  type ShownAs,
+  STATUS_RULES,
+  type StatusRule,
+  type Stop,
+  shownStatusOf,
+} from "../../../kernel/display-status.ts";
+import { hasAcceptedEffect } from "../../../ledger/ledger-standing.ts";
+import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
+import { awaitedChildOf } from "../../../ports/child-calls.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { hasRolledBack, isTerminated, PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
+import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
+import type { MemoryDatabase } from "../memory-database.ts";
+import type { EffectRow, InstanceRow, LetterRow, TimerRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
+import { loadWork } from "./load-work.ts";
+import { readLedger } from "./read-ledger.ts";
+
+/** An instance with its open calls, timers and open dead letters. */
+interface Member extends InstanceRow {
+  readonly calls: readonly EffectRow[];
+  readonly timers: readonly TimerRow[];
+  readonly letters: readonly LetterRow[];
+}
+
+/**
+ * See `ClientStore.readState`. This store has no time budgets, so only late work makes an instance overdue.
+ *
+ * @param heldBecause - why the worker cannot run a chart
+ */
+export function readState(
+  db: MemoryDatabase,
+  key: InstanceKey,
+  heldBecause: (chartId: number) => string | undefined,
+): StateReading | undefined {
+  const reading = readLedger(db, key);
+  const instance = reading?.instance ?? loadWork(db, [key], []).instance(key);
+  const [own] = findMember(db, key);
+  if (instance === undefined || own === undefined) return undefined;
+  const { status, phase } = own;
+  if (status === "active") {
+    const displayStatus = firstOf(STATUS_RULES.whileActive, {
+      held: heldBecause(own.chartId) !== undefined,
+      failed: phase === "failed",
+      stuck: hasNoPendingWork(own) && (needsOperator(own) || isInDeadEnd(db, own)),
+      overdue: hasLateWork(db, own),
+      compensating: phase === "compensating",
+    });
+    const shownAs = ["held", "failed"].includes(displayStatus) ? undefined : stopOf(db, own);
+    const retries = retryingWorkOf(own, reading?.saga.steps ?? []);
+    return {
+      ...reading,
+      instance,
+      shownStatus: shownStatusOf({ displayStatus, shownAs, retries }),
+    };
+  }
+  const family = [own, ...descendantsOf(db, key).flatMap((child) => findMember(db, child))];
+  const doubts = family.flatMap(({ letters }) => letters.filter(isUnknownOutcome));
+  const isInDoubt = doubts.length > 0 || family.slice(1).some(hasNotCompensated);
+  const displayStatus = firstOf(STATUS_RULES.afterEnd, {
+    completed: phase === "completed",
+    failed: phase === "failed",
+    terminated: isTerminated(own, reading !== undefined),
+    outcome_unknown: isInDoubt,
+    cancelled: status === "cancelled",
+  });
+  const needsDecision =
+    displayStatus === "outcome_unknown" &&
+    !family.some(hasNotCompensated) &&
+    doubts.every(({ errors }) => errors.at(-1)?.name === "LateSuccess");
+  const shownAs: ShownAs | undefined = needsDecision ? "needs_decision" : undefined;
+  const isInEffect = hasRolledBack(own) && hasAcceptedEffect(reading?.ledger ?? []);
+  const remains: Remains | undefined = isInDoubt
+    ? "in-doubt"
+    : isInEffect
+      ? "in-effect"
+      : undefined;
+  return { ...reading, instance, shownStatus: shownStatusOf({ displayStatus, shownAs, remains }) };
+}
+
+/** The instances that an instance has run as children, directly or through other children. */
+export function descendantsOf(db: MemoryDatabase, key: InstanceKey): readonly InstanceKey[] {
+  const children = childrenOf(db.effects.rows().filter(isOf(key)));
+  return children.flatMap((child) => [child, ...descendantsOf(db, child)]);
+}
+
+function childrenOf(calls: readonly EffectRow[]): readonly InstanceKey[] {
+  const children = calls.flatMap(
+    ({ progress = "null" }) => awaitedChildOf(JSON.parse(progress)) ?? [],
+  );
+  return [...new Map(children.map((child) => [child.subject, child])).values()];
+}
+
+function firstOf<Tested extends DisplayStatus>(
+  { order, otherwise }: StatusRule<Tested>,
+  conditions: Readonly<Record<Tested, boolean>>,
+): DisplayStatus {
+  return order.find((status) => conditions[status]) ?? otherwise;
+}
+
+function isOf({ machineId, subject }: InstanceKey) {
+  return (row: { readonly machineId?: string; readonly subject: string }): boolean =>
+    row.machineId === machineId && row.subject === subject;
+}
+
+function findMember(db: MemoryDatabase, key: InstanceKey): readonly Member[] {
+  const row = db.instances.get(keyOf(key.machineId, key.subject));
+  if (row === undefined) return [];
+  const calls = db.openEffects.rows().filter(isOf(key));
+  const timers = db.timers.rows().filter(isOf(key));
+  const letters = db.letters
+    .rows()
+    .filter((letter) => isOf(key)(letter) && letter.resolvedAtMs === undefined);
+  return [{ ...row, calls, timers, letters }];
+}
+
+function isPending({ status }: EffectRow): boolean {
+  return status === "pending";
+}
+
+function isUnknownOutcome({ reason }: LetterRow): boolean {
+  return reason === "unknown_outcome";
+}
+
+function hasNotCompensated({ phase }: Member): boolean {
+  return phase === "failed" || phase === "compensating";
+}
+
+function hasNoPendingWork({ calls, timers }: Member): boolean {
+  const canAdvance = ({ dueAtMs, progress }: EffectRow): boolean =>
+    dueAtMs < PAUSED_DUE_AT_MS || progress !== undefined;
+  return timers.length === 0 && !calls.filter(isPending).some(canAdvance);
+}
+
+function hasStoppedStep({ states: [state = ""], calls }: Member): boolean {
+  return RegExp(PAUSED_REQUEST_STATE).test(state) || calls.some(({ status }) => status === "dead");
+}
+
+function needsOperator(member: Member): boolean {
+  const isDeadInput = ({ revision, reason, source }: LetterRow): boolean =>
+    revision === member.revision &&
+    reason === "max_attempts" &&
+    (source === "envelope" || source === "state");
+  return hasStoppedStep(member) || member.letters.some(isDeadInput);
+}
+
+function isInDeadEnd(db: MemoryDatabase, { machineId, subject, chartId, states }: Member): boolean {
+  const stored = db.charts.rows().find(({ id }) => id === chartId);
+  const deadEnds = stored && deadEndsOf(parseChart(stored.chart));
+  return (
+    states.every((state) => deadEnds?.includes(state)) &&
+    !db.deliveries.rows().some((row) => row.sink === machineId && row.subject === subject)
+  );
+}
+
+function hasLateWork(db: MemoryDatabase, { calls, timers }: Member): boolean {
+  const nowMs = db.nowMs();
+  const waiting = calls.filter(
+    (call) =>
+      isPending(call) &&
+      !isLimitQueue(call.queue) &&
+      !isWithdrawn(call) &&
+      (call.leasedUntilMs ?? -Infinity) < nowMs,
+  );
+  return [...timers, ...waiting].some(({ dueAtMs }) => dueAtMs < nowMs - LATE_MS);
+}
+
+function isPaused(member: Member): boolean {
+  return hasStoppedStep(member) && member.letters.some(({ reason }) => reason === "paused");
+}
+
+function stopOf(db: MemoryDatabase, own: Member): Stop | undefined {
+  if (isPaused(own)) return hasLateWork(db, own) ? undefined : "paused";
+  const below = ({ calls }: Member): readonly Member[] =>
+    childrenOf(calls.filter(isPending))
+      .flatMap((child) => findMember(db, child))
+      .flatMap((child) => [child, ...below(child)]);
+  const awaited = below(own).filter(({ status }) => status === "active");
+  if (awaited.some(isPaused)) return "paused";
+  return awaited.some((one) => needsOperator(one) && hasNoPendingWork(one)) ? "stuck" : undefined;
+}
+
+function retryingWorkOf(
+  { calls, timers }: Member,
+  steps: readonly { readonly retryTimer?: string }[],
+): readonly unknown[] {
+  const isRetried = (row: EffectRow): boolean => {
+    const { earlierAttempts, actor } = JSON.parse(row.call);
+    const hasRecovered = row.leasedBy !== undefined && actor?.kind === "callback";
+    const isOpen = !row.accepted && !isWithdrawn(row) && row.dueAtMs < PAUSED_DUE_AT_MS;
+    const hasFailed = row.errors.length > 0 || earlierAttempts !== undefined;
+    return row.kind === "invoke" && isOpen && hasFailed && !hasRecovered;
+  };
+  return [
+    ...timers.filter(({ ref }) => steps.some(({ retryTimer }) => retryTimer === ref)),
+    ...calls.filter(isPending).filter(isRetried),
+  ];
+}
