@@ -2,7 +2,7 @@ import type { Chart } from "../charts/chart.ts";
 import { transitionEventType } from "../charts/graph.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { type SagaModel, sagaModelOf } from "../sagas/saga-model.ts";
+import { namedStepsOf, type SagaModel, sagaModelOf } from "../sagas/saga-model.ts";
 import { SAGA_STATES, stepEventType } from "../sagas/saga-names.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
 import { declaredSchemas, schemaFor } from "./declared-schemas.ts";
@@ -64,7 +64,8 @@ export function sagaEventData(chart: Chart): ReadonlyMap<string, JsonObject> {
  * The input's fields and the results have no types, because masking replaces values of any type with text. Steps are
  * not enumerated, because adding one would then be a breaking change.
  */
-function contextSchema(chart: Chart, { steps, startEvent = START_EVENT }: SagaModel): JsonObject {
+function contextSchema(chart: Chart, model: SagaModel): JsonObject {
+  const { startEvent = START_EVENT, publishResults } = model;
   const { declared } = schemaFor(declaredSchemas(chart), startEvent);
   const named = (names: readonly string[]) => ({
     properties: Object.fromEntries(names.map((name) => [name, {}])),
@@ -73,8 +74,7 @@ function contextSchema(chart: Chart, { steps, startEvent = START_EVENT }: SagaMo
   const stepNames = (description: string) => ({ type: "array", description, items: TEXT });
   return {
     type: "object",
-    description:
-      "The saga's context, with secrets masked. Fields that are not listed here are internal. If it is too large, the attribute 'omitted' names the fields that were left out.",
+    description: `${publishResults ? "How the saga ended, with secrets masked." : "The saga's context, with secrets masked. Fields that are not listed here are internal."} If it is too large, the attribute 'omitted' names the fields that were left out.`,
     required: ["results", "compensated"],
     properties: {
       input: {
@@ -84,9 +84,11 @@ function contextSchema(chart: Chart, { steps, startEvent = START_EVENT }: SagaMo
       },
       results: {
         title: titleOf(`${chart.id} results`),
-        description: "The result of each completed step.",
+        description: publishResults
+          ? "The results that the saga names in 'publishResults', if their steps completed."
+          : "The result of each completed step.",
         type: "object",
-        ...named(steps.map(({ name }) => name)),
+        ...named(publishResults ?? namedStepsOf(model).map(({ name }) => name)),
       },
       compensated: stepNames("The steps that were compensated."),
       skipped: stepNames("The steps whose condition was false."),
