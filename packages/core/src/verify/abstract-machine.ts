@@ -6,9 +6,11 @@ import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { type LoadedMachine, machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { nodesOf } from "../charts/xstate/mark-machine.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
+import { CONTINUE_LOGIC } from "../sagas/continue-on.ts";
 import { isNamedPauseTest } from "../sagas/error-policies.ts";
 import { retryLogic } from "../sagas/retry-logic.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
+import { ROUND_LOGIC } from "../sagas/rounds.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
 import { attemptField } from "../sagas/saga-names.ts";
 import { retryPrefix } from "../sagas/saga-step.ts";
@@ -46,6 +48,10 @@ export function abstractLogic(
     ...logic,
     ...named,
     actions,
+    // These read only what the search knows, although it is stored beside unknown data. A guess would make rounds endless.
+    ...(sagaChart && {
+      guards: { ...named.guards, ...ROUND_LOGIC.guards, ...CONTINUE_LOGIC.guards },
+    }),
     steps,
     ...pausePolicy(logic, "pauseOn", choices),
   } as MachineLogic;

@@ -94,9 +94,11 @@ function leftFix(
   { name, isConfirmed, isReported }: Entry,
   isSilent: boolean,
 ): string {
-  const { child, tolerate } = saga?.calls.get(name) ?? {};
+  const { child, tolerate, rounds, continueOn } = saga?.calls.get(name) ?? {};
   if (isReported && child) return `handle the dead letters of '${child}', then replay the parent's`;
-  if (isReported && tolerate) return "replay the dead letter to compensate";
+  // These options exclude `compensateOnFailure`.
+  if (isReported && (tolerate || rounds || continueOn))
+    return "replay the dead letter to compensate";
   if (saga !== undefined && isReported)
     return "replay the dead letter to compensate, or set 'compensateOnFailure'";
   if (!isSilent) return "resume the instance, or replay the dead letter, once the cause is fixed";

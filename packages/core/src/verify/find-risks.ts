@@ -43,6 +43,8 @@ function waitWithoutTimeout(model: Model, node: Node): readonly Defect[] {
       (declared.compensable.has(name) || (saga === undefined && isConfirmed)),
   );
   if (standing.length === 0 || isSettled(model, node) || isTerminal(model, node)) return [];
+  const ofRounds = saga?.steps.find(({ state }) => statesOf(node).includes(state))?.betweenRoundsOf;
+  const timeout = ofRounds ? `step '${ofRounds}' a 'between.timeoutMs'` : "the step a 'timeoutMs'";
   const names = quoted([...new Set(standing.map(({ name }) => name))]);
   return [
     {
@@ -51,7 +53,7 @@ function waitWithoutTimeout(model: Model, node: Node): readonly Defect[] {
       severity: "warning",
       message: `${quoted(statesOf(node))} waits without a timeout while the effect of ${names} remains`,
       fix: saga
-        ? "give the step a 'timeoutMs' and raise the saga's 'version'"
+        ? `give ${timeout} and raise the saga's 'version'`
         : "add an 'after' transition to a compensation or to a state tagged 'dead-letter'; if the work is over here, list the state in 'verify.successStates' or 'verify.restingStates'",
       path: () => pathTo(node),
     },

@@ -4,6 +4,7 @@ import type { InstanceRecord } from "../ports/records.ts";
 import { stepCallsOf } from "../ports/saga-snapshot.ts";
 import type { EffectWrite, TimerWrite } from "../ports/step-commit.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
+import { roundOf } from "../sagas/saga-round.ts";
 import type { Assumptions } from "./guard-choices.ts";
 import type { Entry, Ledger } from "./ledger.ts";
 import type { Model } from "./model.ts";
@@ -38,8 +39,8 @@ export const EMPTY_WORLD: World = {
  * `UNREAD` matches the fields of a saga's context that never affect its transitions. `UNREAD_AFTER_STEPS` matches those
  * that have no effect once the saga has left its steps.
  */
-const UNREAD = /^(error|failures|attempt_.*_delay_ms)$/;
-const UNREAD_AFTER_STEPS = /^(error|failures|attempt_.*)$/;
+const UNREAD = /^(error|failures|continued|attempt_.*_delay_ms)$/;
+const UNREAD_AFTER_STEPS = /^(error|failures|continued|attempt_.*)$/;
 
 /**
  * A key that is equal for worlds that behave the same from now on. It omits revisions and serial numbers, which are
@@ -82,9 +83,18 @@ function sagaState(saga: SagaModel, instance: InstanceRecord): JsonValue {
     .filter(([, { unconfirmed }]) => unconfirmed !== undefined)
     .map(([name]) => name);
   const context = Object.fromEntries(fields);
+  // The rounds of the steps that the saga has left would otherwise multiply the states after them.
+  context.rounds = currentRoundOf(saga, instance);
   // Each wait for several events would otherwise multiply the states after it.
   if (!mayReadResults(saga, instance)) context.results = Object.keys(context.results ?? {}).sort();
   return { ...snapshot, context, stepCalls: doubts.sort() };
+}
+
+function currentRoundOf({ steps }: SagaModel, { states, snapshot }: InstanceRecord): number {
+  const step = steps.find(({ state }) => isActive(state, states));
+  return step
+    ? roundOf((snapshot as JsonObject).context, step.betweenRoundsOf ?? step.name).round
+    : 1;
 }
 
 /** Whether a `when` or a computed time lies ahead. Nothing else depends on which event ended a wait. */
