@@ -125,6 +125,7 @@ export interface ItemGroup {
 
 /** The options of a saga step that the engine applies to its call. */
 interface StepPolicy {
+  readonly rounds?: number;
   /** Used only for a step that can pause. Other steps have their retries and timeout in the chart. */
   readonly retry?: CallRetries | undefined;
   readonly timeoutMs?: number | undefined;

@@ -169,11 +169,13 @@ function roundOfCall(
   effect: EffectRecord,
 ): Pick<SagaRound, "round" | "received"> | undefined {
   const lookup = versionOf(machines, effect);
-  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
-  if (saga === undefined) return undefined;
+  if (lookup.kind !== "found" || lookup.runtime.saga === undefined) return undefined;
+  const { saga, compiled } = lookup.runtime;
   const { ref, call } = effect;
   const step = saga.calls.get(ownerOfCall(saga, call.asks ?? { ref }).step);
-  const name = step?.rounds === undefined ? step?.betweenRoundsOf : step.name;
+  // Code that has gained rounds expects one, also from the instances of an earlier chart.
+  const hasRounds = step && (step.rounds ?? compiled.logic.steps?.[step.name]?.rounds);
+  const name = hasRounds ? step.name : step?.betweenRoundsOf;
   if (name === undefined) return undefined;
   const { round, received } = roundOf(call.context, name);
   return { round, received };

@@ -104,12 +104,17 @@ export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   );
   const addsEvents =
     saga && omittedEventsOf(stored).length > 0 && omittedEventsOf(chart).length === 0;
-  const changesResults = saga && `${saga.publishResults}` !== `${publishResults}`;
+  const [was, now] = [saga?.publishResults, publishResults].map((names) =>
+    JSON.stringify(names?.toSorted()),
+  );
+  const ofResults = was
+    ? "the change to 'publishResults'"
+    : "'publishResults' (their end events still have every result)";
   return [
     ...ofCompensations,
     ...ofSteps,
     ...(addsEvents ? ["'stepEvents'"] : []),
-    ...(changesResults ? ["the change to 'publishResults'"] : []),
+    ...(saga && was !== now ? [ofResults] : []),
   ];
 }
 

@@ -72,8 +72,10 @@ export function sagaLogic(
     ...ofSaga.map((part) => part.timeouts),
   );
   const keyPerAttempt = steps.filter((step) => step.keyPerAttempt).map(({ name }) => name);
-  const policies = steps.flatMap(({ name, retry, timeoutMs, pauseOn }) =>
-    (retry ?? timeoutMs ?? pauseOn) ? [[name, { retry, timeoutMs, pauseOn }]] : [],
+  const policies = steps.flatMap(({ name, retry, timeoutMs, pauseOn, rounds }) =>
+    (retry ?? timeoutMs ?? pauseOn ?? rounds)
+      ? [[name, { retry, timeoutMs, pauseOn, ...(rounds && { rounds }) }]]
+      : [],
   );
   const waits = stages.filter((stage) => stage.kind === "wait");
   const fail = (args: LogicArgs, params: FailParams) =>
