@@ -1,6 +1,9 @@
 import { type Client, createClient, defineProject, type Engine } from "@sagascope/core";
+import { labelsOf } from "@sagascope/core/internal/sagas";
 import { startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { labelReport } from "../components/command/label-report.ts";
+import { branchLines } from "../components/command/report-format.ts";
 import { headlineOf } from "../components/diagnosis/cause-words.ts";
 import { marksOfRun } from "../components/saga/step-marks.ts";
 import { openTestDatabase, type WebTestDatabase } from "../server/testing/open-test-database.ts";
@@ -38,11 +41,11 @@ const EXPECTED: Record<keyof typeof ROUND_ORDERS, readonly [string, string]> = {
   ],
   paused: [
     "Skipped | Done round 2 of 3 | Paused | Not started",
-    "order has stopped at step deliver: deliver failed (address is undefined), which paused the saga. This step is the point of no return, and this or an earlier attempt may have taken effect.",
+    "order has stopped at step deliver: deliver failed 3 times (address is undefined), which paused the saga. This step is the point of no return, and this or an earlier attempt may have taken effect.",
   ],
   pausedRound: [
     "Skipped | Paused round 2 of 3 | Not started | Not started",
-    "order has stopped at step chargeCard in round 2 of 3: chargeCard failed (a bug), which paused the saga. The step may have taken effect.",
+    "order has stopped at step chargeCard in round 2 of 3: chargeCard failed 3 times (a bug), which paused the saga. The step may have taken effect.",
   ],
   retrying: [
     "Skipped | Done | Retrying | Not started",
@@ -151,6 +154,9 @@ it("masks every round's card, but not the round of a step whose name looks secre
   ]);
   const text = JSON.stringify([instance, shown], (_, one) => (typeof one === "bigint" ? 0 : one));
   expect(text).not.toMatch(/visa-\d/);
+  expect(JSON.stringify((await api().instances.get(keyOf("between"))).context)).toMatch(
+    /"chargeCard_wait":"\d{4}-/,
+  );
   expect(text).toContain('"chargeCard":{"round":3,"received":{"card":"***"}}');
 });
 
@@ -163,9 +169,41 @@ it("words the timeline by the declared step", async () => {
   expect(titles.join()).not.toMatch(/_notify|_wait|Again/);
 });
 
-it("finds no incident in an order that has survived a refusal", async () => {
-  const text = JSON.stringify(await api().incidents.list({}));
-  expect(text).toContain('"pausedRound"');
-  for (const subject of ["between", "betweenAgain", "secondCard", "bounced", "askBounced"])
-    expect(text).not.toContain(`"${subject}"`);
+it("counts no refusal that was survived as an incident or a failed saga", async () => {
+  const listed = async () =>
+    (await api().incidents.list({})).incidents
+      .map(({ name, error, parts }) => `${name}: ${error} (${parts.map(({ count }) => count)})`)
+      .sort();
+  await expect
+    .poll(listed, POLL)
+    .toEqual([
+      "approval: timed out (1)",
+      "chargeCard: *** is declined (1)",
+      "chargeCard: a bug (1)",
+      "chargeCard: timed out waiting for NEW_CARD (1)",
+      "chargeCard_notify: down (1)",
+      "deliver: address is undefined (1)",
+      "deliver: down (1)",
+      "deliver: no route (1)",
+    ]);
+});
+
+it("words the branches of a dry run by the refusal", async () => {
+  const key = keyOf("pausedRound");
+  const answer = await api().operations.resume({ ...key, dryRun: true });
+  const { chartId = 0 } = (await api().instances.saga(key)) ?? {};
+  const labels = labelsOf((await api().instances.chart({ chartId })).chart);
+  const report = answer.report && labelReport(answer.report, labels);
+  expect(report && branchLines(report).map(({ when, states }) => `${when}: ${states}`)).toEqual([
+    "if it succeeds: deliver",
+    "if it is refused and a round is left: chargeCard (notifying)",
+    "otherwise, if it fails without pausing: undo reserve",
+  ]);
+});
+
+it("shows an order that was cancelled between rounds as stopped at its step", async () => {
+  await client.cancel("order", "between");
+  await expect
+    .poll(() => shownOf("between"), POLL)
+    .toEqual(["Skipped | Stopped after round 1 of 3 | Not run | Not run", "order was cancelled."]);
 });

@@ -48,7 +48,11 @@ export function labelsOf(chart: Chart | undefined): Labels {
     isGeneratedField: (path) =>
       /^compensated(\[|$)/.test(path) ||
       (SURVIVAL_FIELD.test(path) && model.steps.some(maySurviveFailure)) ||
-      model.steps.some(({ name }) => counterFieldsOf(name).includes(path)),
+      model.steps.some(({ name }) => counterFieldsOf(name).includes(path)) ||
+      model.steps.some(
+        ({ name, betweenRoundsOf }) =>
+          betweenRoundsOf && [`results.${name}`, `wakeAt.${name}`].includes(path),
+      ),
   };
 }
 

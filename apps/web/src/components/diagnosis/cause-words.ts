@@ -8,9 +8,11 @@ import {
   storySentences,
   withFailedItem,
 } from "@sagascope/core/internal/words";
-import { formatAge } from "@/lib/format-duration.ts";
+import { formatAge, formatDuration } from "@/lib/format-duration.ts";
 import { PIVOT_LABEL } from "@/lib/step-options.ts";
 import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
+
+const DAY_MS = 86_400_000;
 
 type Cause = DiagnosedCause;
 type Ending = NonNullable<Cause["at"]["ending"]>;
@@ -55,7 +57,9 @@ export function headlineOf(
     return [cancelledText(at.machineId, cancellation), ...storySentences(cause)].join(" ");
   const when = (time: Date): string => {
     const leftMs = time.getTime() - now.getTime();
-    return leftMs < 1_000 ? "now" : `in ${formatAge(leftMs)}`;
+    if (leftMs < 1_000) return "now";
+    // In whole days, a deadline could be off by almost one.
+    return `in ${leftMs < DAY_MS ? formatAge(leftMs) : formatDuration(leftMs)}`;
   };
   return causeText(cause, { now, when, pivot: PIVOT_LABEL });
 }

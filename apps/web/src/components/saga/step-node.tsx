@@ -105,7 +105,12 @@ export function StepNode({
         )}
       </span>
       {(step.isPivot || round) && (
-        <span className="absolute top-full left-1/2 mt-0.5 flex -translate-x-1/2 items-center gap-0.5 text-11 leading-3.5 font-strong whitespace-nowrap text-ink-2">
+        <span
+          className={cx(
+            "absolute top-full left-1/2 flex -translate-x-1/2 items-center gap-0.5 text-11 leading-3.5 font-strong whitespace-nowrap text-ink-2",
+            isSelected ? "mt-[5px]" : "mt-0.5",
+          )}
+        >
           {step.isPivot && <Glyph name="lock" size="xs" />}{" "}
           {[step.isPivot && PIVOT_LABEL, round].filter(Boolean).join(", ")}
         </span>

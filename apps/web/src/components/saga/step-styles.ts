@@ -29,7 +29,7 @@ const STATUSES: Record<StepStatus, Style> = {
   stuck: { label: "Stuck", tone: "amber", glyph: "st-stuck" },
   done: { label: "Done", tone: "green", glyph: "st-done" },
   failed: { label: "Failed", tone: "red", glyph: "st-failed" },
-  continued: { label: "Failed, continued", tone: "amber", glyph: "right" },
+  continued: { label: "Failed, continued", tone: "amber", glyph: "alert" },
   stopped: { label: "Stopped", tone: "plain", glyph: "st-unreachable" },
 };
 

@@ -1,4 +1,4 @@
-import { labelsOf } from "@sagascope/core/internal/sagas";
+import { labelsOf, roundStateLabel } from "@sagascope/core/internal/sagas";
 import type { ReactNode } from "react";
 import { PendingTimes } from "@/components/saga/pending-times.tsx";
 import { eventWords, joinOr, triggerWords } from "@/lib/event-words.ts";
@@ -33,9 +33,10 @@ export function answersOf(moment: Moment, now: Date): Answer[] {
   ];
 }
 
-function stateAnswer({ instance, states, step, isLive }: Moment): Answer {
+function stateAnswer({ instance, states, step, isLive, graph }: Moment): Answer {
   const question = isLive ? "Current state" : `State at revision ${step?.revision}`;
-  const answer = states.join(" and ") || "not started";
+  const answer =
+    states.map((path) => roundStateLabel(path, graph) ?? path).join(" and ") || "not started";
   if (!isLive && step) return { question, answer, detail: <Time at={step.at} show="ms" /> };
   if (instance.finishedAt) {
     const took = formatDuration(instance.finishedAt.getTime() - instance.startedAt.getTime());
@@ -118,7 +119,7 @@ function causeOf(moment: Moment, step: Step): ReactNode {
   );
 }
 
-function nextStatesAnswer({ reachability, isLive, instance, chart }: Moment): Answer {
+function nextStatesAnswer({ reachability, isLive, instance, chart, graph }: Moment): Answer {
   const question = isLive ? "Possible next states" : "Possible next states at that revision";
   const next = reachability.possibleNext;
   if (isLive && instance.status !== "active") return { question, answer: "none: it has finished" };
@@ -136,7 +137,11 @@ function nextStatesAnswer({ reachability, isLive, instance, chart }: Moment): An
     };
   }
   const events = [...new Set(next.map(({ event }) => triggerWords(event)))];
-  return { question, answer: joinOr(targets), detail: joinOr(events) };
+  return {
+    question,
+    answer: joinOr(targets.map((path) => roundStateLabel(path, graph) ?? path)),
+    detail: joinOr(events),
+  };
 }
 
 function waitingForAnswer(moment: Moment, now: Date): Answer {

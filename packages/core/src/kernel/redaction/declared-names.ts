@@ -30,6 +30,7 @@ interface NameTests {
 const RECORD_FIELDS: readonly unknown[] = ["failures", "stepCalls", "answers", "children"];
 /** Captures the step in an idempotency key or a request id. */
 const STEP_OF_KEY = /\/([^/]+)(?:\/\d+){1,2}$|^[^:]+:([^:]+):/;
+const ISO_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const STATE_NAME = /^[A-Za-z]+$/;
 
 /** Supplies the names of each chart. Called at most once per redactor, when a key first looks secret. */
@@ -50,6 +51,7 @@ export function createNameTests(read: NameSource): NameTests {
         return is("steps", key) && !("received" in value && isBare(value.received));
       if (is("fields", key) || (is("stages", key) && holder.key === "steps")) return true;
       if (!is("steps", key)) return false;
+      if (holder.key === "wakeAt") return typeof value === "string" && ISO_TIME.test(value);
       if (is("stages", holder.key) && typeof value === "string") return STATE_NAME.test(value);
       // Only its step's name says what a bare result is: that of `apiToken` is the token.
       if (isBare(value)) return false;

@@ -11,6 +11,7 @@ import warehouse from "../../../../../../examples/fulfilment/charts/warehouse.js
 };
 import { fulfil } from "../../../../../../examples/fulfilment/machines/fulfil.ts";
 import { fittingViewport, overflows, READABLE_ZOOM } from "../../../lib/viewport.ts";
+import { roundOrder } from "../../../server/testing/round-order.ts";
 import { CHART_FIT_MAX, canvasStyle } from "../view/canvas-size.ts";
 import { layoutChart } from "./layout-chart.ts";
 import { findLayoutFaults } from "./testing/layout-faults.ts";
@@ -79,6 +80,30 @@ describe("a saga with every kind of step", { timeout: TIMEOUT_MS }, () => {
     );
     expect(words.filter((word) => /saga|always|after\.|_|\[/.test(word))).toEqual([]);
     expect(layout.by).toBe("elk");
+    expect(findLayoutFaults(layout)).toEqual([]);
+  });
+});
+
+describe("a saga with rounds", { timeout: TIMEOUT_MS }, () => {
+  it("keeps its steps in one row, with the way to each next round beside it", async () => {
+    const layout = await layoutOf(roundOrder.chart);
+    const rowOf = (name: string) => {
+      const node = layout.nodes.find((one) => one.name === name);
+      return node && node.box.y + node.box.height / 2;
+    };
+    const steps = ["reserve", "approval", "chargeCard", "deliver", "confirm"];
+    expect(new Set(steps.map(rowOf))).toEqual(new Set([expect.any(Number)]));
+    const words = [
+      ...layout.nodes.map(({ name }) => name),
+      ...layout.edges.map(({ lines }) => lines.join(" ")),
+    ];
+    expect(words).toEqual(
+      expect.arrayContaining([
+        ...["chargeCard: notify", "chargeCard: wait", "chargeCard: next round"],
+        ...["refused, rounds left", "timeout if a round is left"],
+      ]),
+    );
+    expect(words.filter((word) => /saga|Again|_(wait|notify)/.test(word))).toEqual([]);
     expect(findLayoutFaults(layout)).toEqual([]);
   });
 });

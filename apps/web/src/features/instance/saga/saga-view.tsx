@@ -1,3 +1,4 @@
+import { ownerNameOf } from "@sagascope/core/internal/sagas";
 import { useRef } from "react";
 import { statedErrorsOf } from "@/components/diagnosis/cause-words.ts";
 import { isRefusedStep } from "@/components/diagnosis/repair-choices.ts";
@@ -35,7 +36,8 @@ function Run({ run, children, ...found }: SagaViewProps & { readonly run: SagaRu
   const { machineId, subject } = found;
   const url = useUrlParams();
   const list = useRef<HTMLDivElement>(null);
-  const open = url.get("step");
+  const linked = url.get("step");
+  const open = linked && ownerNameOf({ steps: run.declared }, linked);
   const toggle = (step: string): void => url.set({ step: step === open ? undefined : step });
   const reveal = (step: string): void => {
     toggle(step);

@@ -171,7 +171,7 @@ function StepRow(props: RowsProps & { readonly step: StepRun }) {
         {step.notification && (
           <ActivityNote
             activity={step.notification}
-            isStated={isStated}
+            isStated={() => false}
             lead="Its notification failed: "
           />
         )}
@@ -180,7 +180,9 @@ function StepRow(props: RowsProps & { readonly step: StepRun }) {
           lead={
             step.tolerated
               ? `Tolerated errors in ${formatPlural(step.tolerated, "item")}${step.tolerated > 1 ? ", such as" : ""}: `
-              : compensation && "The step failed: "
+              : step.status === "continued"
+                ? "The saga continued without it: "
+                : compensation && "The step failed: "
           }
           isStated={isStated}
           timerText={timerTextOf(declared, step)}

@@ -59,6 +59,11 @@ export async function findFailureGroups(
   });
   if (groups.length === 0) return [];
   const apart = groupBy(await countApart(sql, since), ({ fingerprint }) => fingerprint);
+  const findWait = await readWaits(sql);
+  const timeoutText = ({ machineId, step }: FailureGroup): string => {
+    const wait = findWait(machineId, step);
+    return wait?.betweenRoundsOf ? `timed out waiting for ${wait.events[0]}` : "timed out";
+  };
   const parts = (["failed", "compensated"] as const).flatMap((kind) => {
     const counted = groups.map((group) => {
       const own = apart.get(group.fingerprint) ?? [];
@@ -69,7 +74,7 @@ export async function findFailureGroups(
       return {
         ...group,
         count: counts[kind],
-        error: group.reason === "timeout" ? "timed out" : group.error,
+        error: group.reason === "timeout" ? timeoutText(group) : group.error,
       };
     });
     return foldCauses(
@@ -84,11 +89,10 @@ export async function findFailureGroups(
   const callOf = ({ fingerprint }: FailureGroup) =>
     calls.find((one) => one.fingerprint === fingerprint);
   const weekAgoMs = now.getTime() - RECENT_MS;
-  const isWait = await readWaits(sql);
   const stepOf = (group: FailureGroup): FailedStep => {
     const { machineId, subject } = callOf(group) ?? {};
     if (machineId && subject) return { machineId, subject, step: group.step, kind: "call" };
-    return { ...group, kind: isWait(group.machineId, group.step) ? "wait" : "request" };
+    return { ...group, kind: findWait(group.machineId, group.step) ? "wait" : "request" };
   };
   const outages = await findOutages(
     sql,
@@ -117,9 +121,10 @@ export async function findFailureGroups(
     const outage = kind === "compensated" ? outages.get(keyOf(failedStep)) : undefined;
     const isOutage = outage && lastAt >= outage.since && (outage.of === "all" || isError);
     const isLarge = count >= LARGE_MIN && lastAt.getTime() >= weekAgoMs;
+    const name = findWait(machineId, step)?.betweenRoundsOf ?? step;
     return [
       {
-        ...{ consumer: call?.machineId ?? machineId, name: step, firstAt, lastAt, hasRisen },
+        ...{ consumer: call?.machineId ?? machineId, name, firstAt, lastAt, hasRisen },
         isCompensation: reason === "compensation",
         samples: named.map((one) => ({ ...one, subject: callOf(one)?.subject ?? one.subject })),
         varies: count > 1 && call?.varies,
