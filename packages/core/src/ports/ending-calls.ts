@@ -1,3 +1,4 @@
+import type { EffectRecord } from "./records.ts";
 import type { ReplayOrigin } from "./step-commit.ts";
 
 /**
@@ -6,6 +7,17 @@ import type { ReplayOrigin } from "./step-commit.ts";
  * has this mark is not revived again, and an operator's retry replaces the mark.
  */
 export const ENDING: ReplayOrigin = { actor: "engine", isEnding: true };
+
+/** Whether a call's last error is a definite refusal, and no attempt is in doubt unless that error covers it. */
+export function endsInRefusal({
+  errors,
+  deaths,
+}: Pick<EffectRecord, "errors" | "deaths">): boolean {
+  const last = errors.at(-1);
+  if (last?.refusal !== "definite") return false;
+  const coversAll = (last.found ?? last.child) !== undefined;
+  return coversAll || (deaths === 0 && !errors.some(({ outcomeUnknown }) => outcomeUnknown));
+}
 
 /** Whether a call must end by its key's history, without being sent. */
 export function isEnding({ replay }: { readonly replay?: ReplayOrigin | undefined }): boolean {

@@ -192,7 +192,8 @@ export function createEngineWith(
     async runCommand({ command }) {
       const outcome = await runCommand(operations, command);
       wakeJob(command);
-      if (outcome.commit?.settlements.some(({ kind }) => kind === "effect-due")) claims.runIn(0);
+      const kinds = outcome.commit?.settlements.map(({ kind }) => kind) ?? [];
+      if (kinds.includes("effect-due") || kinds.includes("effect-revived")) claims.runIn(0);
       return abortEnded(effects, outcome).effects;
     },
     onResult(result) {

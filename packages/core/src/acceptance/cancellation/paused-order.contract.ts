@@ -1,7 +1,14 @@
 import { describe, expect, it } from "vitest";
+import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import { createDice } from "../simulation/scenario.ts";
 import type { Backend } from "../simulation/worker.ts";
-import { MINUTE_MS, openPausedOrder, type Plot, type Shape } from "./paused-order.ts";
+import {
+  MINUTE_MS,
+  openContradictedOrder,
+  openPausedOrder,
+  type Plot,
+  type Shape,
+} from "./paused-order.ts";
 import type { Attempt, Lookup } from "./scripted-bank.ts";
 
 const SHAPES: readonly Shape[] = [
@@ -64,14 +71,19 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
     const order = await openPausedOrder(backend, plot);
     const status = async () => (await order.client.get("order", "o-1"))?.status;
     /** Only stores the command. */
-    const requestResume = () =>
+    const request = (action: InstanceAction, dryRun = false) =>
       backend.request({
-        ...{ project: "shop", actor: "operator", reason: "fixed", dryRun: false },
+        ...{ project: "shop", actor: "operator", reason: "fixed", dryRun },
         kind: "instance",
         target: { machineId: "order", subject: "o-1" },
-        action: { kind: "resume" },
+        action,
       });
-    return { ...order, backend, status, requestResume };
+    const dryRun = async (action: InstanceAction) => {
+      const id = await request(action, true);
+      await order.pass();
+      return (await backend.findCommand(id))?.result;
+    };
+    return { ...order, backend, status, request, dryRun };
   };
 
   it.each(Array.from({ length: seedCount }, (_, at) => first + at))(
@@ -90,6 +102,11 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
       const { lookupCount } = bank;
       bank.lookups = story.lookups;
 
+      const predicted = JSON.stringify(await order.dryRun({ kind: "compensate" }));
+      if (story.shape !== "child") expect(predicted, heading).toContain("ends without being sent");
+      if (story.shape !== "child" && !story.hasLookup)
+        expect(predicted.includes("a new dead letter"), heading).toBe(staysInDoubt(story));
+
       const hasFailingSibling = story.shape.endsWith("fails");
       if (hasFailingSibling) await order.failSibling();
       else if (story.by === "operator") await order.operate({ kind: "compensate" });
@@ -97,7 +114,7 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
         if (story.by === "client, twice") await order.client.cancel("order", "o-1");
         // A child would get its cancellation only after its resume has been sent.
         if (story.by === "client, after a resume" && story.shape !== "child")
-          await order.requestResume();
+          await order.request({ kind: "resume" });
         await order.cancel();
       }
       await order.pass(MINUTE_MS);
@@ -122,6 +139,9 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
 
   it("a saga from sagaBuilder compensates only after a resume, which sends the step", async () => {
     const { bank, ...order } = await open({ shape: "sagaBuilder", attempts: ["busy"] });
+    expect(JSON.stringify(await order.dryRun({ kind: "compensate" }))).toContain(
+      "once it is skipped or replayed",
+    );
     await order.cancel();
     expect([await order.status(), await order.letters()]).toEqual(["active", ["paused"]]);
     await order.operate({ kind: "resume" });
@@ -131,6 +151,42 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
       0,
     ]);
   });
+
+  it("a resume ends the step without sending it, if the saga was cancelled before it used defineSaga", async () => {
+    const { bank, ...order } = await open({ shape: "sagaBuilder", attempts: ["busy"] });
+    await order.cancel();
+    await order.useDefineSaga();
+    expect(await order.dryRun({ kind: "resume" })).toMatchObject({ effects: [], refusals: [] });
+    expect(await order.operate({ kind: "resume" })).toMatchObject({ outcome: "processed" });
+    expect([await order.status(), await order.letters(), bank.requests.length]).toEqual([
+      "cancelled",
+      [],
+      1,
+    ]);
+  });
+
+  it.each<Shape>(["call", "item"])(
+    "a contradicted saga ends its paused %s without a resume",
+    async (shape) => {
+      const { bank, ...order } = await openContradictedOrder(await openBackend(), shape === "item");
+      expect(await order.letters()).toEqual(expect.arrayContaining(["paused", "unknown_outcome"]));
+      await order.cancel();
+      expect([await order.state(), await order.letters(), bank.requests]).toEqual([
+        "failed",
+        ["unknown_outcome"],
+        [],
+      ]);
+    },
+  );
+
+  it.each<Shape>(["call", "branch", "item"])(
+    "a cancellation that crosses a pause ends it (%s)",
+    async (shape) => {
+      const { bank, ...order } = await open({ shape, attempts: ["busy"], crossesPause: true });
+      expect([await order.status(), await order.letters()]).toEqual(["cancelled", []]);
+      expect([bank.requests.length, bank.books.size]).toEqual([1, 0]);
+    },
+  );
 
   it("the failure of a group is that of the sibling, and not that of the branch that it ends", async () => {
     const order = await open({ shape: "branch whose sibling fails", attempts: ["busy"] });
@@ -171,6 +227,19 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
         expect([await order.state(), bank.refunds]).toEqual(["completed", []]);
       },
     );
+
+    it("a pivot that waits for a retry after it was turned away is paused, and not compensated", async () => {
+      const { bank, ...order } = await open({
+        shape: "pivot",
+        attempts: ["busy for an hour", "succeeds"],
+      });
+      await order.cancel();
+      expect([await order.status(), await order.letters(), bank.refunds]).toEqual([
+        "active",
+        ["paused"],
+        [],
+      ]);
+    });
 
     it("a pivot that has stayed paused can be abandoned", async () => {
       const { bank, ...order } = await open({ shape: "pivot", attempts: ["dropped"] });

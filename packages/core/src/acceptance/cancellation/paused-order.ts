@@ -32,6 +32,8 @@ export interface Plot {
   readonly hasLookup?: boolean;
   readonly compensateOnFailure?: boolean;
   readonly isLimited?: boolean;
+  /** Another worker commits a cancellation after the pause has been planned, and before it is committed. */
+  readonly crossesPause?: boolean;
 }
 
 /** Start the order, and run it until `charge` has used its attempts. */
@@ -41,7 +43,12 @@ export async function openPausedOrder(backend: Backend, plot: Plot) {
   const sibling = { hasFailed: false };
   const machinesOf = (declare: typeof defineSaga) => declareOrder(declare, plot, bank, sibling);
   const isOlder = shape === "older chart" || shape === "sagaBuilder";
-  const shop = await openShop(backend, ...machinesOf(isOlder ? sagaBuilder : defineSaga));
+  const machines = machinesOf(isOlder ? sagaBuilder : defineSaga);
+  const other = plot.crossesPause && (await openShop(backend, ...machines));
+  const shop = await openShop(
+    other ? beforeFirstPause(backend, other.cancel) : backend,
+    ...machines,
+  );
   await shop.start();
   for (let turn = 0; turn <= attempts.length; turn++) await shop.pass(MINUTE_MS);
   bank.respondLate();
@@ -51,12 +58,52 @@ export async function openPausedOrder(backend: Backend, plot: Plot) {
   return {
     ...shop,
     bank,
+    useDefineSaga: () => shop.deploy(...machinesOf(defineSaga)),
     /** Let the sibling's next attempt be refused. */
     failSibling(): Promise<void> {
       sibling.hasFailed = true;
       return shop.pass(HOUR_MS);
     },
   };
+}
+
+function beforeFirstPause(backend: Backend, interfere: () => Promise<void>): Backend {
+  let interference: Promise<void> | undefined;
+  return {
+    ...backend,
+    storesOf(worker) {
+      const stores = backend.storesOf(worker);
+      const commit: typeof stores.lanes.commit = async (commits) => {
+        if (commits.some(({ deadLetters }) => deadLetters.length > 0)) {
+          interference ??= interfere();
+          await interference;
+        }
+        return stores.lanes.commit(commits);
+      };
+      return { ...stores, lanes: { ...stores.lanes, commit } };
+    },
+  };
+}
+
+/** An order that does not start `charge`, because the bank has refused a deposit whose result an operator had supplied. */
+export async function openContradictedOrder(backend: Backend, hasItems: boolean) {
+  const deposits = createScriptedBank(["accepted"], () => {});
+  const bank = createScriptedBank([], () => {});
+  const { request, refund, lookup } = deposits;
+  const waiting = defineSaga("order")
+    .step("deposit", { invoke: request, compensate: refund, lookup, pendingMs: HOUR_MS } as never)
+    .sleep("cool", { durationMs: HOUR_MS });
+  const charge = { invoke: bank.request, compensate: bank.refund };
+  const order = hasItems
+    ? waiting.forEach("charge", { ...charge, items: () => [0] } as never)
+    : waiting.step("charge", charge as never);
+  const shop = await openShop(backend, order.machine());
+  await shop.start();
+  await shop.operate({ kind: "skip", output: {} });
+  await deposits.abort({ idempotencyKey: deposits.requests[0] ?? "" });
+  await shop.pass(MINUTE_MS);
+  await shop.pass(HOUR_MS);
+  return { ...shop, bank };
 }
 
 function declareOrder(

@@ -9,6 +9,7 @@ import { NonRetryableError } from "../../kernel/retry-errors.ts";
  */
 export type Attempt =
   | "busy"
+  | "busy for an hour"
   | "declined"
   | "dropped"
   | "lost"
@@ -49,6 +50,8 @@ export function createScriptedBank(script: readonly Attempt[], timeOut: () => vo
       const { idempotencyKey: key } = call;
       const attempt = script[bank.requests.push(key) - 1] ?? "succeeds";
       if (attempt === "busy") throw httpError(429);
+      if (attempt === "busy for an hour")
+        throw Object.assign(httpError(429), { retryAfterMs: 3_600_000 });
       if (attempt === "declined") throw new NonRetryableError("declined");
       if (attempt === "dropped") throw httpError(502);
       if (attempt === "accepted") {

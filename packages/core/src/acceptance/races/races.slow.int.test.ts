@@ -49,6 +49,10 @@ const SAMPLE: readonly string[] = [
   "skipped refund request in a child / restart at the parent / late refund",
   "replayed refund request / restart / late refund",
   "skipped refund of a restarted saga / resolve undone / late refund",
+  "paused call of defineSaga / compensate / late success",
+  "paused item of defineSaga / resume / job to compensate",
+  "paused pivot of defineSaga / compensate / finding refused",
+  "pending call of defineSaga past its deadline / compensate / pending call found applied",
 ];
 
 /** A regular expression for the names of cells, such as `^paused call / resume / `. */

@@ -50,6 +50,14 @@ const BRANCH = around({
 const PAUSING = around(single("charge", { ...asking, pauseOn: "any-error" }));
 const PAUSING_REQUEST = around(single("charge", { isRequest: true, pauseOn: "any-error" }));
 const LATER = around(single("charge", { ...asking, pends: true, pauseOn: "retryable-error" }));
+const PAUSING_ITEM = around({
+  kind: "forEach",
+  name: "charge",
+  steps: [
+    { ...item(0), pauseOn: "any-error" },
+    { ...item(1), pauseOn: "any-error" },
+  ],
+});
 const ABANDONING = around(single("charge", { ...asking, pends: true }));
 const CAUTIOUS = around(single("charge", { compensation: "alsoOnFailure" }));
 const RETRYING = around(single("charge", { attempts: 2 }));
@@ -137,6 +145,10 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
     "timeout",
     "skip kept",
   ],
+  "paused call of defineSaga": [PAUSING, SILENT, "timeout"],
+  "paused item of defineSaga": [PAUSING_ITEM, SILENT, "timeout"],
+  "paused pivot of defineSaga": [PIVOT, SILENT, "timeout"],
+  "pending call of defineSaga past its deadline": [LATER, { charge: "pends" }, "deadline"],
 };
 
 /** Each state in a saga of its own, and in the child of an order. A child cannot be restarted by itself. */
@@ -147,6 +159,7 @@ export const TROUBLES: readonly Trouble[] = Object.entries(STATES).flatMap(
       stages,
       layouts: [stages],
       pausesOnBugs: stages.includes(SLEEP),
+      isDefined: name.includes("defineSaga"),
     };
     const above = [single("hold"), single("pay", { child: saga }), single("deliver")];
     const parent: Saga = { name: `order${at}`, stages: above, layouts: [above] };

@@ -8,16 +8,19 @@ import { standingOf } from "../../ledger/ledger-standing.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
+import { endsInRefusal } from "../../ports/ending-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { OpenCall } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
-import { findStep, isIrreversible } from "../../sagas/saga-model.ts";
+import { findStep, isInLastStage, isIrreversible } from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { ActionContext, InstancePlan } from "./action-context.ts";
 import { endingFindings } from "./family.ts";
 import type { CompensateAction } from "./instance-action.ts";
 import { planAbandonPivot } from "./plan-abandon-pivot.ts";
 import { planEvent } from "./plan-send.ts";
+import { type PredictedEnding, predictEnding } from "./predict-ending.ts";
 
 const NO_RECORDS = { calls: [], letters: [] };
 const ABANDON_ADVICE =
@@ -67,8 +70,18 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
   const ledger = (read?.ledger ?? []).map(
     (entry): LedgerEntry => (isCleared(read, entry) ? { ...entry, state: "undone" } : entry),
   );
+  const endings = new Map(
+    situation.work.calls.flatMap((call) => {
+      const isRevived = call.status === "dead" && (call.ref !== pivot?.name || endsInRefusal(call));
+      const ending = isRevived && predictEnding(runtime, read, call);
+      return ending ? [[call.ref, ending] as const] : [];
+    }),
+  );
+  const waitsForPivot = pivot !== undefined && endings.get(pivot.name)?.maySucceed !== false;
   return [
-    ...(pivot ? pivotFindings(saga, pivot.name, ledger) : sagaFindings(saga, ledger, situation)),
+    ...(waitsForPivot
+      ? pivotFindings(saga, pivot.name, ledger)
+      : sagaFindings(saga, ledger, situation, endings)),
     ...endingFindings(situation.family),
   ];
 }
@@ -120,6 +133,7 @@ function sagaFindings(
   saga: SagaModel,
   ledger: readonly LedgerEntry[],
   { instance, work, read }: ActionContext,
+  endings: ReadonlyMap<string, PredictedEnding>,
 ): readonly Finding[] {
   const open = work.calls.filter(({ kind }) => kind === "invoke");
   const active = saga.steps.filter((step) => progressOf(step, instance).isAtStep);
@@ -127,7 +141,8 @@ function sagaFindings(
     step.kind === "request" && instance.states.includes(step.request.waiting) ? step.request : [],
   );
   const isRunning = (step: string): boolean =>
-    open.some(({ ref }) => ref === step) || awaited.some((one) => one.step === step);
+    open.some(({ ref }) => ref === step && endings.get(ref)?.maySucceed !== false) ||
+    awaited.some((one) => one.step === step);
   const applied = ledger.filter((entry) => standingOf(entry) === "in-effect");
   // The other items of a `forEach` may still need their compensation.
   const isWithheld = (step: string): boolean =>
@@ -143,24 +158,11 @@ function sagaFindings(
     .filter(isIrreversible)
     .map(({ name }) => name)
     .filter((name) => isRunning(name) || applied.some(({ step }) => step === name));
-  const last = saga.steps.at(-1);
   const decisive = saga.steps
-    .filter((step) => step === last || (step.group !== undefined && step.group === last?.group))
+    .filter((step) => isInLastStage(saga, step))
     .find(({ name }) => kept.includes(name));
   return [
-    ...open.map(({ ref, status }) =>
-      status === "dead"
-        ? finding(
-            "Running call",
-            "warning",
-            `'${callLabel(ref)}' is dead-lettered: compensation starts once it is skipped or replayed`,
-          )
-        : finding(
-            "Running call",
-            "fine",
-            `compensation starts once '${callLabel(ref)}' has settled`,
-          ),
-    ),
+    ...open.map((call) => endings.get(call.ref)?.finding ?? awaitedFinding(call)),
     ...awaited.map(({ command, service }) =>
       finding(
         "Open request",
@@ -200,6 +202,17 @@ function sagaFindings(
           ),
         ]),
   ];
+}
+
+function awaitedFinding({ ref, status }: OpenCall): Finding {
+  const call = `'${callLabel(ref)}'`;
+  return status === "dead"
+    ? finding(
+        "Running call",
+        "warning",
+        `${call} is dead-lettered: compensation starts once it is skipped or replayed`,
+      )
+    : finding("Running call", "fine", `compensation starts once ${call} has settled`);
 }
 
 /** Warn about effects that the saga's own compensations will not reach. */

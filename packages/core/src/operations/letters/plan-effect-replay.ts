@@ -2,7 +2,9 @@ import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { endsDeadCall } from "../../planner/saga/end-dead-calls.ts";
 import { type PauseRule, pauseRuleOf } from "../../planner/saga/pause-saga.ts";
+import { groupRefOf } from "../../ports/item-groups.ts";
 import type {
   CommandRecord,
   EffectRecord,
@@ -22,6 +24,7 @@ import {
   statusText,
 } from "../findings.ts";
 import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
+import { predictEnding } from "../instances/predict-ending.ts";
 import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
 import { contradictionFindings, holdOf } from "../ledger/contradiction-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
@@ -113,6 +116,9 @@ export function predictRepeat(
       branches: [],
       isMade: false,
     };
+  const isUnneeded = instance && endsDeadCall(runtime, instance, groupRefOf(call.ref));
+  const ending = isUnneeded && predictEnding(runtime, read, call);
+  if (ending) return { findings: [ending.finding], branches: [], isMade: false };
   const own = [...repeatedSuccessFindings(letter, call.src), ...(child?.findings ?? [])];
   const cancelling = cancellingFindings(runtime, instance, call);
   if (cancelling.length > 0)

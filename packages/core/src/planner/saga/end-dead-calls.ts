@@ -3,7 +3,7 @@
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import { isLastInconclusive } from "../../ledger/entries/call-attempts.ts";
 import type { KeyHistory } from "../../ledger/key-history.ts";
-import { isEnding } from "../../ports/ending-calls.ts";
+import { endsInRefusal, isEnding } from "../../ports/ending-calls.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
@@ -11,7 +11,6 @@ import { isInLastStage, isIrreversible } from "../../sagas/saga-model.ts";
 import { hasFailedInGroup } from "../../sagas/saga-state.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import { isItem, itemGroupOf } from "./item-groups.ts";
-import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
 
 type Runtime = Pick<MachineRuntime, "compiled" | "saga">;
 type Position = Pick<InstanceRecord, "snapshot" | "states">;
@@ -55,7 +54,7 @@ export function staysDead(
   const step = saga?.calls.get(groupRefOf(call.ref));
   if (saga === undefined || step === undefined || history?.isRefused) return false;
   if (step.isPivot) {
-    const isInDoubt = history?.mayHaveTakenEffect || unconfirmedBecause(call) !== undefined;
+    const isInDoubt = history?.mayHaveTakenEffect || !endsInRefusal(call);
     return isInDoubt || isLastInconclusive(call.errors);
   }
   // The items of a `forEach` keep their results.
@@ -73,9 +72,9 @@ export function revivalsOfStep(
   const { compiled, saga, machineId } = runtime;
   if (saga === undefined || !compiled.logic.endsDeadCalls) return [];
   const revivals: Settlement[] = [];
-  for (const { name: ref, state, src } of saga.calls.values()) {
+  for (const { name: ref, state, src, isPivot } of saga.calls.values()) {
     if (!position.states.includes(state) || !endsDeadCall(runtime, position, ref)) continue;
-    revivals.push({ kind: "effect-revived", ref });
+    revivals.push({ kind: "effect-revived", ref, onlyIfRefused: isPivot });
     if (itemGroupOf(runtime, src))
       revivals.push({ kind: "items-revived", machineId, subject, ref });
   }

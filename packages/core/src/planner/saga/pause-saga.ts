@@ -16,7 +16,7 @@ import {
   StepContradictedError,
 } from "../errors.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
-import { endsDeadCall } from "./end-dead-calls.ts";
+import { canEndDeadCall, endsDeadCall, staysDead } from "./end-dead-calls.ts";
 import { willRetry } from "./saga-events.ts";
 import { mustStop } from "./stop-steps.ts";
 import { unconfirmedBecause } from "./unknown-outcome-letter.ts";
@@ -40,6 +40,10 @@ export function pausesSaga(
   // The items of a `forEach` pause individually.
   if (declared === undefined || error instanceof ItemsFailedError) return false;
   if (declared.isPivot && (unconfirmedBecause(effect) !== undefined || isUndecided(effect, error)))
+    return true;
+  // A cancellation between a pivot's attempts ends it only if it would also end the paused pivot.
+  const isCutShort = declared.isPivot && effect.errors.at(-1)?.code === "CALL_NOT_MADE";
+  if (isCutShort && canEndDeadCall(runtime, effect) && staysDead(runtime, effect, undefined))
     return true;
   if (mustStop(runtime, instance, declared.name) || endsDeadCall(runtime, instance, declared.name))
     return false;

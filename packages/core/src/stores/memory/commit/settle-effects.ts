@@ -1,5 +1,5 @@
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
-import { ENDING, isEnding } from "../../../ports/ending-calls.ts";
+import { ENDING, endsInRefusal, isEnding } from "../../../ports/ending-calls.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { PAUSED_DUE_AT_MS, putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -115,10 +115,11 @@ export function dropWaitingItems(db: MemoryDatabase, group: EffectRow): void {
 export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
   for (const settlement of commit.settlements) {
     if (settlement.kind !== "effect-withdrawn" && settlement.kind !== "effect-revived") continue;
-    const settle = settlement.kind === "effect-revived" ? reviveEffect : withdrawEffect;
     for (const row of db.openEffects.rows()) {
       const isOwn = row.machineId === commit.machineId && row.subject === commit.subject;
-      if (isOwn && row.kind === "invoke" && row.ref === settlement.ref) settle(db, row);
+      if (!isOwn || row.kind !== "invoke" || row.ref !== settlement.ref) continue;
+      if (settlement.kind === "effect-withdrawn") withdrawEffect(db, row);
+      else if (!settlement.onlyIfRefused || endsInRefusal(row)) reviveEffect(db, row);
     }
   }
 }

@@ -5,6 +5,7 @@ import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { ENDING } from "../../../ports/ending-calls.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { overRows, splitLargeRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
@@ -95,9 +96,15 @@ export const reviveSql = (from: string): string => `
   FROM ${from}
   WHERE e.kind = 'invoke' AND (e.status = 'dead') IS TRUE AND e.replay::text IS DISTINCT FROM '${JSON.stringify(ENDING)}'`;
 
+const ERRORS = `(${escapedJson("e.errors")})::jsonb`;
+
+/** The condition of `endsInRefusal`. */
+const ENDS_IN_REFUSAL = `${ERRORS} -> -1 ->> 'refusal' = 'definite'
+  AND (${ERRORS} -> -1 ?| '{found,child}' OR (e.deaths = 0 AND NOT ${ERRORS} @> '[{"outcomeUnknown": true}]'))`;
+
 /** Follows `WITHDRAW_EFFECTS`, so that its snapshot includes a dead letter's commit that the withdrawal has waited for. */
-const REVIVE_EFFECTS = `${reviveSql("unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)")}
-    AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref`;
+const REVIVE_EFFECTS = `${reviveSql("unnest($1::text[], $2::text[], $3::text[], $4::int[]) AS s (machine_id, subject, ref, if_refused)")}
+    AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND (s.if_refused = 0 OR (${ENDS_IN_REFUSAL}))`;
 
 /** Cancels the open calls of exited states, and finishes any replay command that was retrying one of them. */
 const CANCEL_EFFECTS = `
@@ -189,35 +196,30 @@ export function cutEffects(cut: readonly Cut[]): readonly Statement[] {
  * commits' new calls are written.
  */
 export function withdrawEffects(commits: readonly StepCommit[]): readonly Statement[] {
-  return [
-    ...byRef(commits, "effect-withdrawn", {
-      operation: "withdraw service calls",
-      text: WITHDRAW_EFFECTS,
-    }),
-    ...byRef(commits, "effect-revived", {
-      operation: "revive service calls",
-      text: REVIVE_EFFECTS,
-    }),
-  ];
-}
-
-function byRef(
-  commits: readonly StepCommit[],
-  kind: "effect-withdrawn" | "effect-revived",
-  statement: Pick<Statement, "operation" | "text">,
-): readonly Statement[] {
   const calls = gather(commits, ({ machineId, subject, settlements }) =>
     settlements
-      .filter((one): one is Extract<Settlement, { kind: typeof kind }> => one.kind === kind)
-      .map(({ ref }) => ({ machineId, subject, ref })),
+      .filter((one) => one.kind === "effect-withdrawn" || one.kind === "effect-revived")
+      .map((settlement) => ({ machineId, subject, ...settlement })),
   );
   if (calls.length === 0) return [];
-  const values = [
-    calls.map((call) => call.machineId),
-    calls.map((call) => call.subject),
-    calls.map((call) => call.ref),
+  const withdrawn = calls.filter((call) => call.kind === "effect-withdrawn");
+  const revived = calls.filter((call) => call.kind === "effect-revived");
+  const keysOf = (some: typeof calls) => [
+    some.map((call) => call.machineId),
+    some.map((call) => call.subject),
+    some.map((call) => call.ref),
   ];
-  return [{ ...statement, values }];
+  const withdrawal = {
+    operation: "withdraw service calls",
+    text: WITHDRAW_EFFECTS,
+    values: keysOf(withdrawn),
+  };
+  const values = [...keysOf(revived), revived.map((call) => Number(call.onlyIfRefused === true))];
+  const revival = { operation: "revive service calls", text: REVIVE_EFFECTS, values };
+  return [
+    ...(withdrawn.length === 0 ? [] : [withdrawal]),
+    ...(revived.length === 0 ? [] : [revival]),
+  ];
 }
 
 /** Cancel the open calls of exited states. A call already in flight returns as a late result. */
