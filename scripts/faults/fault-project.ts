@@ -41,8 +41,17 @@ const shop = describeProject(
   [...sagas, ...families.flatMap((root) => withDescendants(root, version))],
   { version, listsPrevious: true },
   (step, isCompensation) =>
-    async ({ subject, idempotencyKey, stepIdempotencyKey, attempt, context, signal }) => {
-      const call = { subject, idempotencyKey, stepIdempotencyKey, attempt, context };
+    async ({ subject, idempotencyKey, stepIdempotencyKey, attempt, context, signal, ...rest }) => {
+      const { round, received } = rest as { round?: number; received?: unknown };
+      const call = {
+        subject,
+        idempotencyKey,
+        stepIdempotencyKey,
+        attempt,
+        context,
+        round,
+        received,
+      };
       const obeysSignal = createDice(seed, subject, step.name).chance(0.5);
       const behaviour = await post(
         "call",

@@ -5,6 +5,7 @@ import {
   buildMovingFamily,
 } from "../../packages/core/src/acceptance/simulation/families/family-scenario.ts";
 import { withForwardSagas } from "../../packages/core/src/acceptance/simulation/forward-scenario.ts";
+import { withRoundSagas } from "../../packages/core/src/acceptance/simulation/round-scenario.ts";
 import {
   buildScenario,
   createDice,
@@ -80,10 +81,11 @@ export interface Plan {
 /** Plan one wave for each of `faults`, in a random order. */
 export function planFaults(seed: number, faults: readonly Fault[]): Plan {
   const dice = createDice(seed, "faults");
-  const { sagas, orders } = withForwardSagas(
+  const forward = withForwardSagas(
     buildScenario(seed, ORDERS_PER_WAVE * faults.length),
     Math.ceil(faults.length / 2),
   );
+  const { sagas, orders } = withRoundSagas(forward, Math.ceil(faults.length / 2));
   const shuffled: Fault[] = [];
   for (const fault of faults) shuffled.splice(dice.int(0, shuffled.length), 0, fault);
   const random = buildFamilyScenario(seed, RANDOM_FAMILIES).families.map(({ nested }) => nested);

@@ -89,7 +89,8 @@ export async function startServices(
       async call({ step: name, isCompensation, call }, pid) {
         const orderIn = (list: Order[]) => findOrder(list, call.subject ?? "", call.context?.input);
         const order = (orderIn(orders) ?? orderIn(familyOrders)) as Order;
-        const step = stepsUpTo(order.saga).find((one) => one.name === name && !one.child) as Step;
+        const steps = stepsUpTo(order.saga).flatMap((one) => [one, one.notify ?? one]);
+        const step = steps.find((one) => one.name === name && !one.child) as Step;
         const whole = { ...call, signal: new AbortController().signal } as ServiceCall;
         const behaviour = await Promise.race([
           providers.call({ isRemote: true }, order, step, isCompensation, whole),

@@ -9,7 +9,7 @@ import type { Report } from "./world.ts";
 export interface Case extends Report {
   readonly ledger: readonly LedgerEntry[];
   readonly context: SagaContext<unknown, Record<string, { readonly id: string } | undefined>>;
-  /** How the tolerated items and timed-out waits ended, by name. `context` has no results for them. */
+  /** How the tolerated items, timed-out waits, `continueOn` steps and unneeded fallbacks ended, by name. `context` has no results for them. */
   readonly passedOver: ReadonlyMap<string, string>;
 }
 
@@ -41,6 +41,11 @@ export function caseOf(report: Report): Case {
     if (result !== undefined) continue;
     delete results[name];
     passedOver.set(name, status);
+  }
+  const { continued = [] } = context as { readonly continued?: readonly string[] };
+  for (const { name, continueOn, fallbackOf } of stepsOf(report.order.saga)) {
+    if (continueOn && continued.includes(name)) passedOver.set(name, "continued");
+    if (fallbackOf && fallbackOf in results) passedOver.set(name, "unneeded");
   }
   return {
     ...report,

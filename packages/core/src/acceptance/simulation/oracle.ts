@@ -30,6 +30,12 @@ import {
   readOnlyStepsRaiseNoAlarm,
   statusAndResultAgree,
 } from "./report-rules.ts";
+import {
+  cardsAreUsedOrDeadLettered,
+  onlyNamedResultsArePublished,
+  ROUND_RULES,
+} from "./round-rules.ts";
+import { isNotification } from "./round-scenario.ts";
 import type { Report } from "./world.ts";
 
 const ALWAYS: readonly Rule[] = [
@@ -44,6 +50,8 @@ const ALWAYS: readonly Rule[] = [
   nothingWaitsInVain,
   noChildIsOrphaned,
   ledgerMatchesTheChildren,
+  ...ROUND_RULES,
+  onlyNamedResultsArePublished,
 ];
 const AT_THE_END: readonly Rule[] = [
   ...ALWAYS,
@@ -56,6 +64,7 @@ const AFTER_OPERATOR: readonly Rule[] = [
   ...AT_THE_END,
   stepsTakeEffectOnce,
   everyEventIsHandledOrDeadLettered,
+  cardsAreUsedOrDeadLettered,
 ];
 const AFTER_RESTART: readonly Rule[] = [...AT_THE_END, restartDoublesNothing];
 
@@ -176,7 +185,9 @@ function* nothingIsLeftToDo({ order, result, letters }: Case): Iterable<string> 
  */
 function* stepsTakeEffectOnce(one: Case): Iterable<string> {
   const runCount = eventsByRun(one).length;
-  const entries = one.entries.filter(({ request, step }) => request && !step.keyPerAttempt);
+  const entries = one.entries.filter(
+    ({ request, step }) => request && !step.keyPerAttempt && !isNotification(one.order.saga, step),
+  );
   for (const [at, { step, doubles }] of entries.entries()) {
     const earlier = entries.slice(0, at).filter((entry) => entry.step === step);
     const isDoubled = earlier.some(
@@ -201,7 +212,13 @@ function* compensationsRunInReverse({ order, context }: Case): Iterable<string> 
   if (`${inReverse}` !== `${context.compensated}`) yield `compensated ${context.compensated}`;
 }
 
-function* conditionsDecideSteps({ order, requests, context, result }: Case): Iterable<string> {
+function* conditionsDecideSteps({
+  order,
+  requests,
+  context,
+  result,
+  passedOver,
+}: Case): Iterable<string> {
   const { skipped = [], compensated = [], results } = context;
   for (const name of order.skips) {
     if (
@@ -212,7 +229,9 @@ function* conditionsDecideSteps({ order, requests, context, result }: Case): Ite
       yield `${name} ran or was compensated, although its condition does not hold`;
     if (result === "completed" && !skipped.includes(name)) yield `${name} is not listed as skipped`;
   }
-  for (const name of skipped) if (!order.skips.includes(name)) yield `${name} was skipped`;
+  for (const name of skipped)
+    if (!order.skips.includes(name) && passedOver.get(name) !== "unneeded")
+      yield `${name} was skipped`;
 }
 
 function* everyEventIsHandledOrDeadLettered({
@@ -223,6 +242,7 @@ function* everyEventIsHandledOrDeadLettered({
 }: Case): Iterable<string> {
   const { results, error } = context;
   for (const { id, kind, wait } of order.messages) {
+    if (kind === "card") continue;
     const isFirst = order.messages.find((other) => other.wait === wait)?.id === id;
     const isHandled =
       kind === "cancel"

@@ -3,11 +3,13 @@ import { engineNow } from "../../kernel/engine-time.ts";
 import { abandonedCallOf } from "../../ports/saga-work-keys.ts";
 import type { MachineDefinition, RelayDefinition } from "../../projects/project.ts";
 import type { RelayPublish } from "../../projects/relay-publish.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import type { ChildInput } from "./children.ts";
 import { buildInvokingMachine } from "./invoking-machine.ts";
 import {
+  DEFINED_STEP,
   ITEM_CONCURRENCY,
   KEY_LIFETIME_TICKS,
   LIMITED_CALLS_PER_TICK,
@@ -101,21 +103,24 @@ export function buildMachine(
     buildMachine(child as Saga, version, serviceOf, { tickMs, defaultTimeoutMs });
   const own = versionIn(saga, version ?? 0);
   if (saga.isXState) return buildInvokingMachine(saga, `${own}.0.0`, childOf, tickMs);
-  const builder = sagaBuilder(saga.name, {
-    version: `${own}.0.0`,
-    stepEvents: !saga.omitsStepEvents,
-    ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
-    ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
-  });
   const timeoutOf = ({ timeoutMs }: Step) => timeoutMs && (timeoutMs / TICK_MS) * tickMs;
   const retryOf = (maxAttempts: number, forMs?: number) =>
-    maxAttempts === 1
+    maxAttempts === 1 && !saga.isDefined
       ? undefined
       : new RetryPolicy({
           ...(forMs ? { maxElapsedMs: (forMs / TICK_MS) * tickMs } : { maxAttempts }),
           baseMs: 0.7 * tickMs,
           jitter: "none",
         });
+  const options = { version: `${own}.0.0`, stepEvents: !saga.omitsStepEvents };
+  const retry = retryOf(DEFINED_STEP.attempts);
+  const builder = saga.isDefined
+    ? defineSaga(saga.name, { ...options, defaults: { retry, compensateRetry: retry } })
+    : sagaBuilder(saga.name, {
+        ...options,
+        ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
+        ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
+      });
   const stages = saga.layouts?.[own] ?? saga.stages;
   const renamed = saga.layouts
     ? undefined
@@ -140,7 +145,7 @@ export function buildMachine(
   };
   const policiesOf = ({ isPivot, pauseOn, tolerate, isLimited, compensation }: Step): object => ({
     ...(isPivot && { pivot: true }),
-    ...(pauseOn && { pauseOn }),
+    ...(pauseOn && !(saga.isDefined && pauseOn === DEFINED_STEP.pauseOn) && { pauseOn }),
     ...(tolerate && { tolerate }),
     ...(isLimited && { limit, ...(compensation !== "none" && { compensateLimit: limit }) }),
   });
@@ -154,6 +159,16 @@ export function buildMachine(
       abort: serviceOf(step, false, "abort"),
       ...(step.attempts > 1 && { abortAfterMs: 3.5 * tickMs }),
       ...(step.compensation !== "none" && { compensatePendingMs: PENDING_TICKS * tickMs }),
+    }),
+  });
+  const sequelsOf = ({ name, continueOn, rounds, notify, cardWaitMs }: Step): object => ({
+    ...(continueOn && { continueOn }),
+    ...(rounds && { rounds }),
+    ...((notify ?? cardWaitMs) && {
+      between: {
+        ...(notify && { notify: serviceOf(notify, false) }),
+        ...(cardWaitMs && { event: `${name}_card`, timeoutMs: (cardWaitMs / TICK_MS) * tickMs }),
+      },
     }),
   });
   const childCallOf = (step: Step) => ({
@@ -178,6 +193,7 @@ export function buildMachine(
   const serviceCallOf = (step: Step) => ({
     ...policiesOf(step),
     ...keysOf(step),
+    ...sequelsOf(step),
     invoke: named(
       step === renamed && version !== undefined ? `${step.name}_v${version}` : step.name,
       serviceOf(step, false),
@@ -239,6 +255,7 @@ export function buildMachine(
       const events = { event: `${name}_paid`, rejectEvent: `${name}_declined` };
       builder.waitFor(name, {
         ...events,
+        ...sequelsOf(first),
         timeoutMs: timeoutOf(first),
         ...compensationOf(first),
         ...conditionOf(first),
@@ -248,7 +265,12 @@ export function buildMachine(
   return builder.machine({ services });
 }
 
-function conditionOf({ name, isConditional }: Step) {
+function conditionOf({ name, isConditional, fallbackOf }: Step) {
+  if (fallbackOf !== undefined)
+    return {
+      when: ({ context }: { context: { results: unknown } }) =>
+        !(fallbackOf in Object(context.results)),
+    };
   const when = ({ context }: { context: { input: unknown } }) =>
     !(context.input as { skips: string[] }).skips.includes(name);
   return isConditional ? { when } : {};

@@ -44,6 +44,9 @@ export interface Request {
   /** For a compensation, the key that it undoes; otherwise `key`. */
   readonly stepKey: string;
   readonly attempt: number;
+  /** For a step with rounds: its round, and the id of the event that brought its card. */
+  readonly round?: number | undefined;
+  readonly card?: string | undefined;
   readonly tick: number;
   readonly caller: Caller;
   /** The bank changes it when it refuses a pending request. */
@@ -241,7 +244,10 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
           ? pending.treat(key, mayPend ? usual : "fails", sameKey)
           : undefined;
         const behaviour = later ?? (isRefund ? keys.treatRefund(key, usual) : usual);
+        const { round, received: card } = call as { round?: number; received?: { id: string } };
         const request: Request = {
+          round,
+          card: card?.id,
           order,
           step,
           place: placeOf(order, step),

@@ -145,7 +145,7 @@ export function* eventsMatchTheBooks(one: Case): Iterable<string> {
   }
 }
 
-/** Require `willRetry` to predict whether the step goes on. Only a cancellation may prevent an announced retry. */
+/** Require `willRetry` to predict whether the step goes on. Only a cancellation, or a card that never comes, may prevent an announced retry. */
 export function* failuresAnnounceRetries(one: Case): Iterable<string> {
   for (const events of eventsByRun(one)) yield* wrongAnnouncementsOf({ ...one, events });
 }
@@ -157,9 +157,10 @@ function* wrongAnnouncementsOf(one: Case): Iterable<string> {
       ({ type }) => type === `${prefix}.failed` || type === `${prefix}.completed`,
     );
     const hasSilentEnd = one.order.saga.omitsStepEvents && hasResult(one, name);
+    const lacksCard = one.events.some(({ type }) => type === `${prefix}_wait.failed`);
     for (const [at, { type, envelope }] of ends.entries()) {
       const willRetry = JSON.parse(envelope).data?.willRetry;
-      const isLast = at === ends.length - 1 && !hasSilentEnd;
+      const isLast = at === ends.length - 1 && !hasSilentEnd && !lacksCard;
       if (
         type.endsWith(".failed") &&
         willRetry !== !isLast &&
@@ -171,7 +172,9 @@ function* wrongAnnouncementsOf(one: Case): Iterable<string> {
 }
 
 function hasResult({ context, passedOver }: Case, step: string): boolean {
-  return step in context.results || passedOver.has(step);
+  return (
+    step in context.results || ![undefined, "continued", "unneeded"].includes(passedOver.get(step))
+  );
 }
 
 /** The declared names of the steps that can have an effect. */

@@ -67,6 +67,14 @@ export interface Step {
   readonly keys?: "lifetime" | "lookup";
   /** Whether the bank may finish the step and its compensation later. Needs `keys: "lookup"`. */
   readonly pends?: boolean;
+  readonly continueOn?: "refusal" | "any-error";
+  readonly rounds?: number;
+  /** The call that runs between two rounds. It is in no stage. */
+  readonly notify?: Step;
+  /** For a call with rounds: how long it waits for another card after a refusal. */
+  readonly cardWaitMs?: number;
+  /** The `continueOn` step that must have been refused for this one to run. */
+  readonly fallbackOf?: string;
   /** For a sleep: replaces the function that computes its end. */
   readonly until?: () => number;
 }
@@ -88,13 +96,15 @@ export interface Saga {
   readonly distrustsErrors?: boolean;
   /** Whether the saga has `stepEvents: false`. The timing rules need those events to judge a wait or a sleep. */
   readonly omitsStepEvents?: boolean;
+  /** Whether it is declared with `defineSaga`, and leaves `pauseOn` and the error policies to that. See {@link asDefined}. */
+  readonly isDefined?: boolean;
   /** Whether it is an XState machine that invokes the children of its steps. */
   readonly isXState?: boolean;
 }
 
 /** A message from a customer. A redelivery has the same id. */
 export type Message = { readonly tick: number; readonly id: string } & (
-  | { readonly kind: "paid" | "declined"; readonly wait: string }
+  | { readonly kind: "paid" | "declined" | "card"; readonly wait: string }
   | { readonly kind: "cancel"; readonly wait?: undefined }
 );
 
@@ -155,6 +165,18 @@ export interface Scenario {
 
 export function stepsOf({ stages }: Saga): readonly Step[] {
   return stages.flatMap(({ steps }) => steps);
+}
+
+/** The options that `defineSaga` gives a call, with its retries shortened. */
+export const DEFINED_STEP = {
+  attempts: 2,
+  compensationAttempts: 2,
+  pauseOn: "retryable-error",
+} as const;
+
+/** A saga that is declared with `defineSaga`, with the policies that the oracle must then expect. */
+export function asDefined(saga: Saga): Saga {
+  return { ...saga, isDefined: true, distrustsErrors: true, pausesOnBugs: true };
 }
 
 /** The steps of the layouts up to this version. */

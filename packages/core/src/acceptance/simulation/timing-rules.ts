@@ -7,6 +7,7 @@ import {
   LIMITED_CALLS_PER_TICK,
   type Message,
   type Stage,
+  type Step,
   stepsOf,
   TICK_MS,
 } from "./scenario.ts";
@@ -186,15 +187,19 @@ function* sleepsLastTheirDuration(one: TimedCase): Iterable<string> {
 }
 
 /**
- * The tick by which the saga had published a completed or skipped event for every step of the stage; infinity if any is
+ * The tick by which the saga had published the event with which it passed each step of the stage; infinity if any is
  * missing.
  */
-function completedTick({ order, published }: TimedCase, stage: Stage | undefined): number {
-  const ticks = (stage?.steps ?? []).map(
-    ({ name, group = name }) =>
-      published.find(({ type }) =>
-        ["completed", "skipped"].some((end) => type === `${order.saga.name}.${group}.${end}`),
-      )?.tick,
+function completedTick(
+  { order, published, passedOver }: TimedCase,
+  stage: Stage | undefined,
+): number {
+  const ticks = (stage?.steps ?? []).map(({ name, group = name }) =>
+    passedOver.get(name) === "continued"
+      ? published.findLast(({ type }) => type === `${order.saga.name}.${name}.failed`)?.tick
+      : published.find(({ type }) =>
+          ["completed", "skipped"].some((end) => type === `${order.saga.name}.${group}.${end}`),
+        )?.tick,
   );
   return Math.max(...ticks.map((tick) => tick ?? Number.POSITIVE_INFINITY));
 }
@@ -206,9 +211,11 @@ function completedTick({ order, published }: TimedCase, stage: Stage | undefined
 function* deadlinesDecideWaits(one: TimedCase): Iterable<string> {
   const { results, error } = one.context;
   for (const { name, messages, deadlineTick } of enteredWaits(one)) {
+    // The wait takes no event while its notification runs.
+    if (one.context.cancellation?.step === `${name}_notify`) continue;
     const first = messages.find(({ tick }) => tick < deadlineTick);
     const expected = first
-      ? { paid: first.id, declined: "rejected", cancel: "cancelled" }[first.kind]
+      ? { paid: first.id, declined: "rejected", card: "", cancel: "cancelled" }[first.kind]
       : "timeout";
     const actual = results[name]?.id ?? one.passedOver.get(name) ?? error?.reason;
     if (actual !== expected) yield `${name} ended with ${actual} instead of ${expected}`;
@@ -224,23 +231,35 @@ interface Wait {
 
 export function enteredWaits(one: TimedCase): readonly Wait[] {
   const { saga, messages } = one.order;
-  const cancelledAt = saga.stages.findIndex(({ name }) => name === one.context.cancellation?.step);
-  return saga.stages.flatMap(
-    ({ kind, name, steps: [{ timeoutMs = Number.POSITIVE_INFINITY }] }, at) => {
-      const enteredTick = completedTick(one, saga.stages[at - 1]);
-      if (
-        kind !== "wait" ||
-        one.order.skips.includes(name) ||
-        !Number.isFinite(enteredTick) ||
-        (cancelledAt >= 0 && cancelledAt < at)
-      )
-        return [];
-      const own = messages.filter(({ wait }) => (wait ? wait === name : !hasPassedPivot(one)));
-      return [
-        { name, messages: own, enteredTick, deadlineTick: enteredTick + timeoutMs / TICK_MS },
-      ];
-    },
+  const cancelledStep = one.context.cancellation?.step.replace(/_(notify|wait)$/, "");
+  const cancelledAt = saga.stages.findIndex(({ name }) => name === cancelledStep);
+  return saga.stages.flatMap(({ kind, name, steps: [step] }, at) => {
+    const { timeoutMs = Number.POSITIVE_INFINITY } = step;
+    const enteredTick = completedTick(one, saga.stages[at - 1]);
+    if (
+      kind !== "wait" ||
+      one.order.skips.includes(name) ||
+      !Number.isFinite(enteredTick) ||
+      (cancelledAt >= 0 && cancelledAt < at)
+    )
+      return [];
+    const own = messages.filter(({ wait }) => (wait ? wait === name : !hasPassedPivot(one)));
+    const deadlineTick = (lastRoundTick(one, step) ?? enteredTick) + timeoutMs / TICK_MS;
+    return [{ name, messages: own, enteredTick, deadlineTick }];
+  });
+}
+
+/** The tick in which the last round of a wait with rounds began; infinity if it never did. */
+function lastRoundTick(
+  { order, published }: TimedCase,
+  { name, rounds, notify }: Step,
+): number | undefined {
+  if (rounds === undefined) return undefined;
+  const ends = notify ? [`${notify.name}.completed`, `${notify.name}.failed`] : [`${name}.failed`];
+  const starts = published.filter(({ type }) =>
+    ends.some((end) => type === `${order.saga.name}.${end}`),
   );
+  return starts[rounds - 2]?.tick ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -270,11 +289,12 @@ function* cancelStopsTheSaga(one: TimedCase): Iterable<string> {
   }
   const isLate = ({ type, tick }: TimedCase["published"][number]) =>
     type.endsWith(".completed") && tick > seenTick;
-  // A cancellation is too late once the last stage is running, if that stage cannot be undone.
+  // A cancellation is too late once the pivot or the last stage is running, if that stage cannot be undone.
   const last = order.saga.stages.findLast(({ steps }) =>
     steps.some(({ name }) => !order.skips.includes(name)),
   );
-  const isTooLate = result === "completed" && last?.steps.some(isIrreversible);
+  const isTooLate =
+    result === "completed" && (hasPassedPivot(one) || last?.steps.some(isIrreversible));
   if (result !== "cancelled" && !isTooLate && published.some(isLate))
     yield `it continued, and the result is '${result}'`;
 }

@@ -3,10 +3,11 @@
 import { keyOfChild } from "../../../kernel/share.ts";
 import type { LedgerEntry } from "../../../ports/ledger-entry.ts";
 import { refusalOf } from "../behaviours.ts";
-import { isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
+import { caseOf, isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
 import { STOPPED } from "../invoking-machine.ts";
 import type { Entry, Request } from "../providers.ts";
+import { onlyRefusalsAreSurvived } from "../round-rules.ts";
 import { isIrreversible, stepsUpTo } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Taken } from "./actions.ts";
@@ -25,6 +26,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noEffectIsHidden,
   noUndoingIsHidden,
   completedSagasHaveEveryEffect,
+  noEffectIsPassedOver,
 ];
 
 /** These hold once the queues are empty and an operator has followed all the advice. */
@@ -184,6 +186,7 @@ function* completedSagasHaveEveryEffect(root: Report, taken: readonly Taken[]): 
   if (taken.some(({ name }) => name === "skip child")) return;
   const accounted = [
     ...standingPlacesOf(root),
+    ...membersOf(root).flatMap(continuedPlacesOf),
     ...taken
       .filter(({ name }) => name.endsWith("pass-over"))
       .flatMap((one) => placesOfRows(root, one)),
@@ -193,6 +196,18 @@ function* completedSagasHaveEveryEffect(root: Report, taken: readonly Taken[]): 
   ];
   for (const place of placesOf(order))
     if (!accounted.includes(place)) yield `it completed without '${place}'`;
+}
+
+/** {@link noEffectIsPassedOver} requires that these have had no effect. */
+function continuedPlacesOf({ order, state }: Report): readonly string[] {
+  const { continued = [] } = Object(state?.context);
+  return stepsUpTo(order.saga)
+    .filter(({ name, continueOn }) => continueOn && continued.includes(name))
+    .map((step) => placeOf(order, step));
+}
+
+function* noEffectIsPassedOver(root: Report): Iterable<string> {
+  for (const member of membersOf(root)) yield* onlyRefusalsAreSurvived(caseOf(member));
 }
 
 function placesOfRows(root: Report, { order, rows = [] }: Taken): readonly string[] {

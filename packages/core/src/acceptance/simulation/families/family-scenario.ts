@@ -1,15 +1,19 @@
 // Random sagas whose steps are spread over children and grandchildren, differently in each version.
 import { ownSubject, type Share } from "../../../kernel/share.ts";
 import {
+  asDefined,
   buildOrder,
   createDice,
+  DEFINED_STEP,
   type Dice,
   type Order,
   type Saga,
   type Stage,
   type Step,
+  stepsUpTo,
   TICK_MS,
   times,
+  withDescendants,
 } from "../scenario.ts";
 
 /** The levels of a family, including its root. */
@@ -33,12 +37,17 @@ export interface FamilyScenario {
 
 /**
  * @param options.forgetsKeys - whether the bank forgets the keys of every third family, and finishes those of every sixth later
+ * @param options.hasRounds - whether calls have `rounds` or `continueOn`, and every second family uses `defineSaga`
  * @param options.share - the share that owns all orders
  */
 export function buildFamilyScenario(
   seed: number,
   familyCount: number,
-  { forgetsKeys = false, share }: { readonly forgetsKeys?: boolean; readonly share?: Share } = {},
+  {
+    forgetsKeys = false,
+    hasRounds = false,
+    share,
+  }: { readonly forgetsKeys?: boolean; readonly hasRounds?: boolean; readonly share?: Share } = {},
 ): FamilyScenario {
   const dice = createDice(seed, "families");
   const families = times(familyCount, (at) =>
@@ -47,6 +56,7 @@ export function buildFamilyScenario(
       isXState: (seed + at) % 5 === 2,
       pends: forgetsKeys && (seed + at) % 6 === 4,
       keyDice: forgetsKeys && (seed + at) % 3 === 2 ? createDice(seed, at, "keys") : undefined,
+      roundDice: hasRounds ? createDice(seed, at, "rounds") : undefined,
     }),
   );
   const orders = families.flatMap(({ nested }) =>
@@ -54,7 +64,33 @@ export function buildFamilyScenario(
       buildFamilyOrder(dice, ownSubject(share, `${nested.name}-${at}`), nested),
     ),
   );
-  return { seed, families, orders };
+  return { seed, families, orders: hasRounds ? orders.map(withDeclines) : orders };
+}
+
+/** Random faults alone seldom end a round. */
+function withDeclines(order: Order): Order {
+  const dice = createDice(order.subject, order.startTick, order.faultRate);
+  const scripts = [
+    [],
+    ["declines"],
+    ["declines"],
+    ["declines", "declines"],
+    ["losesAnswer", "declines"],
+  ] as const;
+  const declines = times(5, (at) => [`step${at}`, dice.pick(scripts)]);
+  const repeats = new Set(
+    withDescendants(order.saga)
+      .flatMap((saga) => stepsUpTo(saga))
+      .filter((step) => step.rounds ?? step.continueOn)
+      .map(({ name }) => name),
+  );
+  return {
+    ...order,
+    script: {
+      ...order.script,
+      ...Object.fromEntries(declines.filter(([name]) => repeats.has(`${name}`))),
+    },
+  };
 }
 
 export function buildFamilyOrder(dice: Dice, subject: string, saga: Saga): Order {
@@ -111,15 +147,42 @@ interface KeyOptions {
 function buildFamily(
   dice: Dice,
   name: string,
-  { isXState, ...keys }: KeyOptions & { readonly isXState: boolean },
+  {
+    isXState,
+    roundDice,
+    ...keys
+  }: KeyOptions & { readonly isXState: boolean; readonly roundDice: Dice | undefined },
 ): Family {
   const distrustsErrors = dice.chance(0.3);
-  const stages = buildStages(dice, name, keys);
-  const flat = { name, stages, layouts: [stages], distrustsErrors };
-  const nesting = { dice, name, children: new Map<string, Saga>() };
+  const isDefined = roundDice?.chance(0.5);
+  const declare = (saga: Saga): Saga => (isDefined ? asDefined(saga) : saga);
+  const drawn = buildStages(dice, name, keys);
+  const stages = roundDice ? drawn.map((stage) => withRounds(roundDice, stage, isDefined)) : drawn;
+  const flat = declare({ name, stages, layouts: [stages], distrustsErrors });
+  const nesting = { dice, name, children: new Map<string, Saga>(), declare };
   if (isXState) return { flat, nested: buildInvoker(nesting, stages) };
   const layouts = drawLayouts(nesting, stages, 1);
-  return { flat, nested: { name, stages: layouts[0] ?? [], layouts, distrustsErrors } };
+  return { flat, nested: declare({ name, stages: layouts[0] ?? [], layouts, distrustsErrors }) };
+}
+
+/** Give a call in sequence `rounds`, `continueOn` or both. */
+function withRounds(dice: Dice, stage: Stage, isDefined: boolean | undefined): Stage {
+  if (stage.kind === "request" || stage.steps[0].child) return stage;
+  const steps = stage.steps.map((step) => (isDefined ? { ...step, ...DEFINED_STEP } : step));
+  const [step] = steps as [Step];
+  if (stage.kind !== "step") return { ...stage, steps: steps as never };
+  const sequels = [
+    { rounds: 2 },
+    { rounds: 3 },
+    { continueOn: "refusal" },
+    { rounds: 2, continueOn: "refusal" },
+  ] as const;
+  const compensation = step.compensation === "none" ? "none" : "afterSuccess";
+  return single({
+    ...step,
+    compensation,
+    ...dice.pick(step.isPivot ? sequels.slice(0, 2) : sequels),
+  });
 }
 
 function buildStages(dice: Dice, family: string, { keyDice, pends }: KeyOptions): readonly Stage[] {
@@ -167,6 +230,7 @@ interface Nesting {
   readonly name: string;
   /** By name. Versions that wrap the same steps share the child, whose own layout changes too. */
   readonly children: Map<string, Saga>;
+  readonly declare?: (child: Saga) => Saga;
 }
 
 /** An XState machine that invokes the stages as two sagas, and may leave each before it has ended. */
@@ -222,13 +286,19 @@ function wrapParts(nesting: Nesting, stage: Stage, level: number): Stage {
 
 /** A step that runs these stages as a child. It takes the name of one of them, which a migration may mistake for that stage. */
 function wrap(nesting: Nesting, run: readonly Stage[], level: number): Step {
-  const { dice, children } = nesting;
+  const { dice, children, declare = (child) => child } = nesting;
   const name = [nesting.name, level, ...run.map((stage) => stage.name)].join("_");
   if (!children.has(name)) {
     const layouts = drawLayouts(nesting, run, level + 1);
-    children.set(name, { name, stages: layouts[0] ?? [], layouts });
+    children.set(name, declare({ name, stages: layouts[0] ?? [], layouts }));
   }
-  const { pauseOn: _, group: _group, ...step } = dice.pick(run).steps[0];
+  const {
+    pauseOn: _,
+    group: _group,
+    rounds: _rounds,
+    continueOn: _continueOn,
+    ...step
+  } = dice.pick(run).steps[0];
   return {
     ...step,
     name: dice.pick(run).name,
