@@ -5,10 +5,10 @@ import { undoable } from "./shop-project.ts";
 type Order = { readonly order: string };
 
 const { defineProject, recommendedOptions, sagaBuilder } = sagascope;
-const { defineSaga }: Partial<typeof sagascope> = sagascope;
+const { defineSaga } = sagascope as Partial<typeof sagascope>;
 const declare = (name: string) =>
   defineSaga?.<Order>(name) ?? sagaBuilder<Order>(name, recommendedOptions);
-const ifKnown = (options: object): object => (defineSaga ? options : {});
+const ifKnown = (options: object): object => (defineSaga === undefined ? {} : options);
 const step = (name: string) => ({ ...undoable(name), pauseOn: "retryable-error" }) as const;
 
 const between = { notify: undoable("notify").invoke, event: "GO" };
