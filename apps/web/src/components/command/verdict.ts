@@ -92,6 +92,11 @@ function actionOf(report: Report): OperatorAction | "instance" {
 function detailOf(report: Report, action: ReturnType<typeof actionOf>): string {
   const { dryRun, outcome, delivery, effects, publications } = report;
   const called = `${effects.map(({ src }) => src).join(", ") || "The service"} ${dryRun ? "would be" : "is being"} called`;
+  const isEnded = report.checks.some((one) =>
+    ["running_call", "cancellation"].includes(checkCodeOf(one) ?? ""),
+  );
+  if (outcome === "retrying" && effects.length === 0 && isEnded)
+    return "The step ends without being sent again, and the saga compensates.";
   if (outcome === "retrying")
     return action === "undo"
       ? `${called} to undo the step. The step itself is not retried.`
