@@ -166,7 +166,10 @@ export function leavesOf(
   });
 }
 
-/** Whether an operator has left an effect. A resolution without an answer declares that nothing remains, whereas a skip without one leaves the effect. */
+/**
+ * Whether an operator has left an effect. A resolution without an answer declares that nothing remains, whereas a skip
+ * without one leaves the effect.
+ */
 export function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
   return leavesOf(ledger).some(
     ({ entry }) => "isLeftByOperator" in DISPOSITIONS[dispositionOf(entry)],

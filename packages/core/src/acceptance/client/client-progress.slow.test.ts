@@ -86,6 +86,14 @@ describe("client.get", () => {
     expect(await shop.whereAfter(0)).toBe("terminated");
   });
 
+  it("reports an effect that an operator has kept", async () => {
+    const shop = openShop({ pack: declined("1"), release: OUTAGE });
+    await shop.start();
+    await shop.advance(0);
+    await shop.act({ kind: "skip", answer: "kept" });
+    expect(await shop.whereAfter(0)).toBe("effect_remains");
+  });
+
   it("reports a step during its backoff, and a timer that no worker has fired", async () => {
     const retry = new RetryPolicy({ maxAttempts: 2 });
     const { client, advance, clock } = sagaBench(() =>
