@@ -170,22 +170,28 @@ it("words the timeline by the declared step", async () => {
 });
 
 it("counts no refusal that was survived as an incident or a failed saga", async () => {
-  const listed = async () =>
-    (await api().incidents.list({})).incidents
-      .map(({ name, error, parts }) => `${name}: ${error} (${parts.map(({ count }) => count)})`)
-      .sort();
-  await expect
-    .poll(listed, POLL)
-    .toEqual([
-      "approval: timed out (1)",
-      "chargeCard: *** is declined (1)",
+  const listed = async () => {
+    const { incidents, quiet } = await api().incidents.list({});
+    return [incidents, quiet].map((list) =>
+      list
+        .map(({ name, error, parts }) => `${name}: ${error} (${parts.map(({ count }) => count)})`)
+        .sort(),
+    );
+  };
+  await expect.poll(listed, POLL).toEqual([
+    [
       "chargeCard: a bug (1)",
-      "chargeCard: timed out waiting for NEW_CARD (1)",
       "chargeCard_notify: down (1)",
       "deliver: address is undefined (1)",
       "deliver: down (1)",
+    ],
+    [
+      "approval: timed out (1)",
+      "chargeCard: *** is declined (1)",
+      "chargeCard: timed out waiting for NEW_CARD (1)",
       "deliver: no route (1)",
-    ]);
+    ],
+  ]);
 });
 
 it("words the branches of a dry run by the refusal", async () => {

@@ -1,4 +1,5 @@
 import { defineSaga, NonRetryableError, RetryPolicy } from "@sagascope/core";
+import { roundOf } from "../../../../../packages/core/src/sagas/saga-round.ts";
 
 const DAY_MS = 86_400_000;
 const done = async (): Promise<string> => "ok";
@@ -31,8 +32,8 @@ export const roundOrder = defineSaga<RoundOrder, Events>("order", { defaults: { 
     when: ({ context }) => context.input.approvalMs !== undefined,
     event: "APPROVE",
     rejectEvent: "REJECT",
-    timeoutMs: ({ context: { input, rounds } }) =>
-      input.approvalMs?.slice(0, rounds?.approval?.round ?? 1).at(-1) ?? DAY_MS,
+    timeoutMs: ({ context }) =>
+      context.input.approvalMs?.slice(0, roundOf(context, "approval").round).at(-1) ?? DAY_MS,
     rounds: 4,
     between: { notify: done },
   })
