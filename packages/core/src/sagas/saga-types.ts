@@ -1,37 +1,16 @@
 import type { CallLimit } from "../charts/call-limit.ts";
 import type { ServiceCall } from "../charts/logic.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
 import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import type { SagaStepOptions } from "./saga-step.ts";
+import type { ChildFailure, SagaFailure } from "./step-failure.ts";
+
+export type { ChildFailure, SagaFailure };
 
 /** An event as a client sends it. */
 export interface SagaEvent {
   readonly type: string;
-}
-
-/** Why a step failed. */
-export interface SagaFailure {
-  readonly step: string;
-  readonly reason: "error" | "timeout" | "rejected" | "compensation" | "cancelled";
-  /** The error's name. */
-  readonly type: string;
-  readonly message: string;
-  /** The error's `code`, if it has one. */
-  readonly code?: string;
-  /** For a rejection: the data of the `rejectEvent` or the failure reply, if it has any. */
-  readonly data?: JsonObject;
-  /** If the step ran a child saga that failed: the failure at the root of that, however deep. */
-  readonly child?: ChildFailure;
-}
-
-/** The failure of a child saga, or of a descendant of it. */
-export interface ChildFailure extends Omit<SagaFailure, "child"> {
-  /** The saga in which `step` failed. */
-  readonly machineId: string;
-  readonly subject: string;
-  /** The steps that lead from the child down to `step`, which is the last. */
-  readonly path: readonly string[];
 }
 
 /** The context of a saga. */
