@@ -82,6 +82,5 @@ export function revivedCallsContract(options: EngineContractOptions): void {
         expect(await claim()).toMatchObject([{ id: item.id, replay: ENDING }]);
       },
     );
-
   });
 }
