@@ -155,6 +155,8 @@ export const ACTIONS = {
   "migrate to usual by force": migrate("usual", true),
   "migrate to moved by force": migrate("moved", true),
   ...CARD_ACTIONS,
+  /** Only the shape `fallback` has this version. */
+  "drop continueOn": migrate("strict"),
 } satisfies Record<string, Action>;
 
 export type Move = keyof typeof EVENTS | keyof typeof ACTIONS;

@@ -311,6 +311,39 @@ describe("an order with a second card", () => {
   );
 });
 
+describe("a dry run", () => {
+  const KEPT_LATE: readonly Move[] = [
+    "hold charges",
+    "approve",
+    "answer no-effect",
+    "the first card works",
+    "restart",
+    "approve",
+    "apply charge",
+    "answer kept",
+    "shipping fails",
+    "pack",
+    "restart",
+  ];
+  const lastDryRunOf = async (shape: Shape, moves: readonly Move[]) => {
+    const { log } = await play(await openShop(shape, SLOW), (_, at) => moves[at]);
+    return log.findLast((line) => line.includes("dry run:"));
+  };
+
+  it.each<[string, Shape, readonly Move[]]>([
+    ["'firstCard' stays refused", "fallback", [...LOST, "answer kept", "restart"]],
+    ["'charge' repeats the key of an earlier run as round 1", "round", KEPT_LATE],
+    ["'charge' has been refused", "round", [...WAITING, "migrate from the wait to packing"]],
+    ["has no 'continueOn'", "fallback", ["approve", "drop continueOn"]],
+  ])("says %s", async (text, shape, moves) => {
+    expect(await lastDryRunOf(shape, moves)).toContain(text);
+  });
+
+  it("does not mention the round that a restart keeps", async () => {
+    expect(await lastDryRunOf("round", [...LOST, "answer kept", "restart"])).not.toContain("round");
+  });
+});
+
 describe("the judge", () => {
   const violationsOf = async (shop: Shop, moves: readonly Move[]) =>
     (await play(shop, (_, at) => moves[at])).violations;

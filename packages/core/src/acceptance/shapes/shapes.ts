@@ -23,8 +23,8 @@ export const SHAPES = [
 
 export type Shape = (typeof SHAPES)[number];
 
-/** The versions of the order. `moved` charges before the approval, `free` does not charge, and `plain` has a plain call. */
-export const VERSIONS = ["usual", "moved", "free", "plain"] as const;
+/** The versions of the order. `moved` charges before the approval, `free` does not charge, `plain` has a plain call, and `strict` has a fallback's steps without `continueOn`. */
+export const VERSIONS = ["usual", "moved", "free", "plain", "strict"] as const;
 
 export type Version = (typeof VERSIONS)[number];
 
@@ -93,6 +93,7 @@ export function machinesOf(shape: Shape, steps: Steps) {
         return saga
           .step("firstCard", { ...firstCard, ...condition, continueOn: "refusal" })
           .step("charge", { ...call, when: isFirstCardRefused });
+      if (part === "strict") return saga.step("firstCard", firstCard).step("charge", call);
       if (part !== "branch") return saga.step("charge", { ...options, ...condition });
       return saga.parallel("pay", { charge: { ...options, ...condition }, quote });
     };
@@ -104,6 +105,7 @@ export function machinesOf(shape: Shape, steps: Steps) {
     usual: (saga) => charge(approve(saga)),
     moved: (saga) => approve(charge(saga)),
     free: approve,
+    strict: (saga) => chargeOf(["strict"])(approve(saga)),
     plain: (saga) => chargeOf(["call"])(approve(saga)),
   };
   const orderOf = (version: Version): MachineDefinition =>

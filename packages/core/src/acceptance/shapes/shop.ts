@@ -128,7 +128,9 @@ export async function openShop(shape: Shape, settings: Settings) {
   }
   const sendReplies = () => engine.publish("shop.commands", ...replies.splice(0));
   const relays = [{ name: "bank", topic: "events", types: ["charge", "refund"], publish }];
-  const versions = VERSIONS.filter((one) => one !== "plain" || hasSecondCard(shape));
+  const versions = VERSIONS.filter((one) =>
+    one === "strict" ? shape === "fallback" : one !== "plain" || hasSecondCard(shape),
+  );
   const projectOf = (version: Version) => {
     const previous = versions.filter((other) => other !== version).map(orderOf);
     const machines = [{ ...orderOf(version), previous }, ...children];

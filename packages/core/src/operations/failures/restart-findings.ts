@@ -2,8 +2,9 @@ import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
 import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
-import { refusalsToRepeat } from "../../ledger/reused-keys.ts";
+import { keysToReuse, refusalsToRepeat } from "../../ledger/reused-keys.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
@@ -49,6 +50,7 @@ export function restartFindings(
         `step '${step}' stays refused and is not sent again, because the later step '${keptStep}' keeps its key`,
       ),
     ),
+    ...lostRoundFindings(saga, instance, ledger),
     ...rerunFindings(situation.family),
     ...openWorkFindings(situation, saga, ledger),
     ...ofConsumers,
@@ -86,6 +88,21 @@ function repeatFindings({ steps }: SagaModel, name: string): readonly Finding[] 
     return [refuse("Repeat", `step '${name}' needs no permission to run again: ${remove}`)];
   const choose = repeatable.length === 0 ? "" : `, or choose from '${repeatable.join("', '")}'`;
   return [refuse("Repeat", `the saga has no step '${name}': ${remove}${choose}`)];
+}
+
+/** A saga records only the round of a step's latest key, and a restart may have to repeat an earlier one. */
+function lostRoundFindings(
+  saga: SagaModel,
+  instance: InstanceRecord,
+  ledger: readonly LedgerEntry[],
+): readonly Finding[] {
+  return Object.entries(keysToReuse(saga, instance, ledger)).flatMap(([name, [key]]) => {
+    const step = saga.calls.get(name);
+    if (step?.rounds === undefined) return [];
+    const latest = keyOfStepCall(instance, name) ?? progressOf(step, instance).reusedKeys[0];
+    const detail = `step '${name}' repeats the key of an earlier run as round 1: if that key was sent in a later round, its provider gets other arguments with it`;
+    return key === latest ? [] : finding("Saga", "warning", detail);
+  });
 }
 
 function compensationFinding(ledger: readonly LedgerEntry[]): Finding {
