@@ -206,12 +206,6 @@ export {
 } from "./projects/intake.ts";
 export {
   /** @deprecated Internal. */
-  type ObservedEnvelope,
-  /** @deprecated Internal. */
-  observerOf,
-} from "./projects/observers.ts";
-export {
-  /** @deprecated Internal. */
   machineDocumentOf,
   /** @deprecated Internal. */
   systemDocumentOf,
@@ -224,6 +218,12 @@ export {
   /** @deprecated Internal. */
   type StoredRule,
 } from "./projects/redaction-rules.ts";
+export {
+  /** @deprecated Internal. */
+  type ObservedEnvelope,
+  /** @deprecated Internal. */
+  observerOf,
+} from "./projects/senders.ts";
 export {
   /** @deprecated Internal. */
   type AlertWatch,

@@ -13,7 +13,6 @@ export { type EngineProblem, listEngineProblems } from "./alerts/engine-problems
 export { type IncidentFacts, SEVERITIES } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
-export { brokerTopicsOf, withBrokerTopics } from "./asyncapi/broker-topics.ts";
 export {
   type ChangeClass,
   compareDocuments,
@@ -38,6 +37,7 @@ export {
   withoutBrokerHosts,
 } from "./asyncapi/generated-servers.ts";
 export { fieldOf, locationOf } from "./asyncapi/instance-keys.ts";
+export type { MatchedMessage, MatchedService } from "./asyncapi/match-documents.ts";
 export { addressesOf, type MessageAddress } from "./asyncapi/message-addresses.ts";
 export { type MessageData, messageData } from "./asyncapi/message-data.ts";
 export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline.ts";
@@ -168,6 +168,7 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
+export { withRejections } from "./operations/story/rejected-hops.ts";
 export { letterIdsOf, mainSubjectsOf, type Story } from "./operations/story/story.ts";
 export { isNamesake } from "./operations/story/story-members.ts";
 export { isLimitQueue } from "./ports/call-limits.ts";
@@ -181,17 +182,18 @@ export { isReferring } from "./ports/referring-form.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
+export { describeCreatedResources } from "./projects/created-resources.ts";
 export { openDeadLetterQueue } from "./projects/dead-letter-source.ts";
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";
 export type { MachineStart } from "./projects/machine-starts.ts";
 export { versionsOf } from "./projects/machine-versions.ts";
 export { directTopicOf, machineOfTopic } from "./projects/names.ts";
-export { type ObservedEnvelope, observerOf } from "./projects/observers.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export { intakesOfShare, projectOfShare } from "./projects/project-of-share.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
 export { fieldKeyOf } from "./projects/searchable-fields.ts";
+export { findSender, type ObservedEnvelope } from "./projects/senders.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { createEngineWith } from "./runtime/engine.ts";
 export { wrongSealKey } from "./runtime/inputs/seal-guard.ts";
@@ -339,6 +341,7 @@ export {
   listDocumentVersions,
   type StoredDocument,
 } from "./stores/postgres/documents/list-documents.ts";
+export { listImportedServices } from "./stores/postgres/documents/list-services.ts";
 export { arePagesPublic, setPagesPublic } from "./stores/postgres/documents/public-pages.ts";
 export { sampleEnvelopes } from "./stores/postgres/documents/sample-envelopes.ts";
 export {
@@ -419,7 +422,7 @@ export {
   stopSql,
 } from "./stores/postgres/instances/stop-sql.ts";
 export {
-  LATE_INSTANCES,
+  lateInstancesSql,
   stuckInstancesSql,
 } from "./stores/postgres/instances/stuck-sql.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";

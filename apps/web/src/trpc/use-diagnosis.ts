@@ -17,8 +17,9 @@ export function useDiagnosis(key: SubjectKey, changes = SUBJECT_CHANGES) {
   const trpc = useTRPC();
   return useLiveQuery(trpc.subjects.diagnosis.queryOptions(subjectKeyOf(key)), changes, {
     ...SUBJECT_PACE,
-    // No notification announces a repeated lookup, or a change in a child that the role cannot see.
+    // No notification announces an observed event, a repeated lookup, or a change in a child that the role cannot see.
     pollWhile: ({ instances }) =>
+      instances.length === 0 ||
       instances.some(({ diagnosis }) =>
         diagnosis.causes.some(({ problem }) => ["pending", "awaits-child"].includes(problem.kind)),
       ),

@@ -6,7 +6,7 @@ import type { Harm, IncidentFacts, Severity } from "./incident-facts.ts";
  * - `incident`: the sagas or messages that need a person at each step, and each problem of the engine
  * - `new-letter`: a consumer's open dead letters that were created, or recurred, within the last five minutes
  * - `stuck-compensation`: a machine's compensating instances that have no call or timer to advance them
- * - `overdue`: a machine's instances that are older than the sum of their chart's timeouts, or have an overdue timer
+ * - `overdue`: a machine's instances that are older than the sum of their chart's timeouts, have an overdue timer, or are in an overdue state
  * - `oldest-waiting`: the age in seconds of the oldest due item of any kind, such as a delivery, a feed's event or a
  *   schedule's run
  * - `no-worker`: 1 if a project has no live worker, otherwise 0

@@ -72,6 +72,10 @@ export interface OverdueCount {
   readonly count: number;
   /** How late the most overdue instance is. */
   readonly byMs: number;
+  /** Set for those in a state that their chart tags as overdue. The others have late work, or have exceeded their time budget. */
+  readonly state?: string | undefined;
+  /** With `state`: the subjects that have waited longest. */
+  readonly subjects?: readonly string[] | undefined;
 }
 
 /** A project has lost its workers once it has had none for this long, which a restart rarely takes. */

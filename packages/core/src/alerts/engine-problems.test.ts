@@ -120,6 +120,24 @@ it.each<[string, object[], string[]]>([
     ["none: Source billing fails on some workers"],
   ],
   [
+    "an intake that never finds a subject",
+    [source({ kind: "intake", withoutSubject: 12 })],
+    [
+      "none: Intake billing has found no subject in any of its last 12 messages: check its subjectFrom",
+    ],
+  ],
+  [
+    "instances that have just entered an overdue state, which explain no late timer",
+    [
+      { overdueByMachine: [{ machineId: "order", state: "picking.late", count: 2, byMs: 1 }] },
+      due("timer", 90),
+    ],
+    [
+      "delayed: Timers of order are late",
+      "overdue: 2 instances of order are overdue in picking.late",
+    ],
+  ],
+  [
     "stuck instances that have dead letters",
     [{ stuckGroups: [stuck(200, { unreported: 0 })] }],
     [],

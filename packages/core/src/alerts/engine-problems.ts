@@ -43,6 +43,12 @@ export type EngineProblem = Described &
     | { readonly kind: "no-worker" | "overdue" | "loss" }
     | { readonly kind: "input"; readonly isUnread: boolean }
     | { readonly kind: "stuck"; readonly state: string }
+    | {
+        readonly kind: "overdue-state";
+        readonly state: string;
+        /** A few of them. Alerts leave them out, because erasure cannot reach a sent notification. */
+        readonly subjects: readonly string[];
+      }
     | { readonly kind: "stalled"; readonly stalled: StalledWork }
     | { readonly kind: "held"; readonly held: HeldInstances }
     | { readonly kind: "late"; readonly work: DueWork }
@@ -80,6 +86,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...heldInstances(facts),
     ...stuckInstances(facts),
     ...lateWork(facts),
+    ...overdueStates(facts),
     ...overdueInstances(facts),
   ];
 }
@@ -164,9 +171,11 @@ function unreadInputs(facts: EngineFacts): EngineProblem[] {
       return problem("has no live worker", true, isSettled ? "delayed" : undefined);
     }
     if (state === "missing") return problem("is waiting for an optional queue", false);
-    return state === "reading" && workers.failing > 0
-      ? problem("fails on some workers", false)
-      : [];
+    if (state === "reading" && workers.failing > 0) return problem("fails on some workers", false);
+    if (input.withoutSubject === undefined) return [];
+    const messages = counted(input.withoutSubject, "message");
+    const detail = `has found no subject in any of its last ${messages}: check its subjectFrom`;
+    return problem(detail, false).map((one) => ({ ...one, error: undefined }));
   });
 }
 
@@ -245,7 +254,7 @@ function lateWork(facts: EngineFacts): EngineProblem[] {
     const isOverdue =
       kind !== "delivery" &&
       MACHINE_WORK.includes(kind) &&
-      facts.overdueByMachine.some(({ machineId }) => machineId === name);
+      facts.overdueByMachine.some(({ machineId, state }) => machineId === name && !state);
     return {
       ...{ kind: "late", key: `late ${project} ${kind} ${name}`, place: `${kind} ${name}`, work },
       ...{ label, name, count: 1, ageMs: oldestSeconds * 1_000, link: { label: "Status", path } },
@@ -261,9 +270,29 @@ function lateWork(facts: EngineFacts): EngineProblem[] {
   });
 }
 
+/** The chart has decided that these instances have waited too long, so they need a person at once. */
+function overdueStates({ overdueByMachine }: EngineFacts): EngineProblem[] {
+  return overdueByMachine.flatMap((group): EngineProblem[] => {
+    const { machineId: machine, state, subjects = [], count, byMs } = group;
+    if (state === undefined) return [];
+    return [
+      {
+        ...{ kind: "overdue-state", key: `overdue ${machine} ${state}`, state, subjects, count },
+        ...{ label: `${counted(count, "instance")} of`, name: machine, owners: [machine] },
+        place: `${machine} › ${state}`,
+        detail: `${count === 1 ? "is" : "are"} overdue in ${state}`,
+        ageMs: byMs,
+        link: listOf({ is: "overdue", machine, state }),
+        harm: "overdue",
+      },
+    ];
+  });
+}
+
 /** An instance may exceed its time budget for business reasons, so only late work makes this more than a warning. */
 function overdueInstances(facts: EngineFacts): EngineProblem[] {
-  return facts.overdueByMachine.map(({ machineId: machine, count, byMs }) => {
+  const late = facts.overdueByMachine.filter(({ state }) => state === undefined);
+  return late.map(({ machineId: machine, count, byMs }) => {
     const [oldest] = workOf(facts, machine);
     const seconds = Math.max(Math.min(byMs / 1_000, LATE_SECONDS), machineWaitOf(facts, machine));
     return {

@@ -81,6 +81,11 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
     counted: (count) => plural(count, "dead letter"),
     action: "Fix the cause, then replay the dead letters, or resolve them.",
   },
+  overdue: {
+    severity: "error",
+    counted: (count) => `${count} overdue`,
+    action: "Open one to see which event it waits for, and check the service that sends it.",
+  },
   "lasting-retries": {
     severity: "error",
     counted: (count) => `${count} retrying, with no success in 5 minutes`,

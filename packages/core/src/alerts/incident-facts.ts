@@ -13,6 +13,7 @@ export const HARMS = [
   "failing-step",
   "lookups",
   "dead-letter",
+  "overdue",
   "lasting-retries",
   "compensated",
   "retrying",

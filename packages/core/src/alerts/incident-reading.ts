@@ -35,6 +35,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   stuck: [],
   late: ["oldest-waiting"],
   overdue: ["oldest-waiting", "overdue"],
+  "overdue-state": ["overdue"],
 };
 
 export function incidentReading(incident: Incident): IncidentReading {
@@ -75,7 +76,7 @@ export function problemReadings(problem: EngineProblem): IncidentReading[] {
   const isStuck = problem.kind === "stuck";
   const facts: IncidentFacts = {
     ...{ id, harm, severity, count, saga: name, parents: [], isCompensation: false },
-    step: isStuck ? problem.state : "",
+    step: "state" in problem ? problem.state : "",
     cause: causeOf(problem.error ?? ""),
     impact: `${[label, name].filter(Boolean).join(" ")} ${detail}`,
     action: isStuck ? "Open each instance to see what it needs." : action,

@@ -4,6 +4,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import type { BrokerServer } from "./broker-server.ts";
+import type { CreatedResource } from "./created-resource.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -238,6 +239,8 @@ export interface Endpoint {
 export interface BrokerInput extends Endpoint {
   /** What reading from this input does to the broker, as a clause for `doctor`'s output. */
   readonly effect: string;
+  /** What reading creates at the broker, which a worker reports when it starts. */
+  readonly created?: CreatedResource | undefined;
   /**
    * Check, without reading a message, that the account may read the input.
    *

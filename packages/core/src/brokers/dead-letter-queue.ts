@@ -2,6 +2,7 @@ import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { ExpiredMessages } from "./broker-driver.ts";
+import type { CreatedResource } from "./created-resource.ts";
 
 /**
  * A queue in which another service keeps its failed messages. Every implementation passes `deadLetterQueueContract`,
@@ -24,6 +25,8 @@ export interface DeadLetterQueue {
   readonly replaysLatestRecord?: boolean;
   /** The queue that copy mode creates at the broker, if it needs one. */
   readonly copyQueue?: string;
+  /** What importing creates at the broker, which a worker reports when it starts. */
+  readonly created?: CreatedResource | undefined;
   /** True if `inspect` also counts messages that are already imported, so that its count is not a backlog. */
   readonly countsImported?: boolean;
   /** The destination that delivers to this queue itself, if there is one. Replays to it are refused. */

@@ -1,4 +1,5 @@
 import { dataToBytes } from "../envelope/data-bytes.ts";
+import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { InvalidConfigError, InvalidJsonError } from "../kernel/errors.ts";
@@ -14,6 +15,7 @@ import {
   problemOfField,
   readField,
 } from "./message-field.ts";
+import { findNestData } from "./nest-packet.ts";
 import { textOf } from "./raw-headers.ts";
 
 /** Maps the fields of a plain JSON message to event attributes. Give `type`, `typeFrom`, or both for a fallback. */
@@ -54,6 +56,8 @@ export interface JsonForm {
 
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
 const FIND_SUBJECT = Symbol.for("sagascope.findSubject");
+/** Set on a message for which `decodeJson` may return an event without a subject. */
+const NEEDS_NO_SUBJECT = Symbol.for("sagascope.needsNoSubject");
 
 type FindSubject = (message: RawMessage) => string | undefined;
 
@@ -89,7 +93,7 @@ function fieldWords(field: MessageField): string {
 /**
  * An intake's `decode` for plain JSON. The body becomes the event's data, with its numbers as written. For a Redis
  * entry without a body, the entry's fields become the data. A Kafka tombstone is left undecodable. If the subject
- * is only inside an SNS or EventBridge envelope, its content becomes the data.
+ * is only inside an SNS or EventBridge envelope, or NestJS's `{ pattern, data }`, its content becomes the data.
  *
  * @throws {InvalidConfigError} if the mapping cannot be used
  */
@@ -107,12 +111,15 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     if (json === undefined) throw new InvalidJsonError("syntax", "the body is not JSON");
     const find = (name: (typeof FIELDS)[number]) => content.read(mapping[name]);
     const get = (name: (typeof FIELDS)[number]) => find(name) ?? missing(name, mapping[name]);
+    const hasNoSubject = NEEDS_NO_SUBJECT in message && find("subjectFrom") === undefined;
     const attributes = JSON.stringify({
       specversion: "1.0",
-      id: eventIdOf(message, content, mapping),
+      id:
+        findEventId(message, content, mapping) ??
+        (hasNoSubject ? brokerIdOf(message) : missing("idFrom", mapping.idFrom)),
       source,
       type: find("typeFrom") ?? mapping.type ?? get("typeFrom"),
-      subject: `${subjectPrefix}${get("subjectFrom")}`,
+      subject: hasNoSubject ? undefined : `${subjectPrefix}${get("subjectFrom")}`,
       correlationid: find("correlationIdFrom") ?? textOf(message.properties.correlationId),
       datacontenttype: "application/json",
     });
@@ -145,28 +152,30 @@ function contentOf(message: RawMessage, { subjectFrom }: JsonMapping): Content {
   const body = dataOf(message);
   const json = bodyJson(body);
   const readOuter: Content["read"] = (field) => readField(field, message, json);
-  const inner = findWrapped(message, json);
+  const aws = findWrapped(message, json);
+  const inner = aws ?? findNestData(message, json);
   if (inner === undefined) return { body, json, read: readOuter };
   // A function is written for one form of the body, and may throw on the other.
   const readInner: Content["read"] = (field) =>
-    typeof field === "function" ? undefined : readField(field, inner.message, inner.json);
+    typeof field === "function" || (aws === undefined && field === "/pattern")
+      ? undefined
+      : readField(field, inner.message, inner.json);
   if (readOuter(subjectFrom) !== undefined) return { body, json, wrapped: inner, read: readOuter };
   const read: Content["read"] = (field) =>
     readInner(field) ?? readOuter(field) ?? (field === "/detail-type" ? inner.type : undefined);
   return { body: inner.message.body, json: inner.json, wrapped: inner, read };
 }
 
-function eventIdOf(
+function findEventId(
   message: RawMessage,
   { wrapped, read }: Content,
   { idFrom }: JsonMapping,
-): string {
+): string | undefined {
   if (idFrom === undefined) return wrapped?.id ?? brokerIdOf(message);
   const inEvent = typeof idFrom === "string" ? textOf(valueAt(wrapped?.event, idFrom)) : undefined;
   // Unless the detail is a CloudEvent, its `id` may name an entity, whose later events would be dropped as duplicates.
   const isEventFirst = idFrom === "/id" && valueAt(wrapped?.json, "/specversion") === undefined;
-  const id = isEventFirst ? (inEvent ?? read(idFrom)) : (read(idFrom) ?? inEvent);
-  return id ?? missing("idFrom", idFrom);
+  return isEventFirst ? (inEvent ?? read(idFrom)) : (read(idFrom) ?? inEvent);
 }
 
 function dataOf({ body, headers }: RawMessage): Uint8Array {
@@ -197,6 +206,26 @@ export function findUndecodableSubject(
     return find?.(message);
   } catch {
     return undefined; // a `subjectFrom` function may need the body that could not be parsed
+  }
+}
+
+/**
+ * The event of a message that `decode` refused only because {@link decodeJson} found no subject. It calls `decode` again, so
+ * that a function of the application that changes the event still does. Never throws.
+ *
+ * @param error - what `decode` threw
+ */
+export function decodeWithoutSubject(
+  message: RawMessage,
+  decode: DecodeMessage<"skip">,
+  error: unknown,
+): Envelope | undefined {
+  if (!isError(error) || !(FIND_SUBJECT in error)) return undefined;
+  try {
+    const decoded = decode(Object.assign({ [NEEDS_NO_SUBJECT]: true }, message));
+    return typeof decoded === "object" && decoded.subject === undefined ? decoded : undefined;
+  } catch {
+    return undefined;
   }
 }
 

@@ -10,5 +10,6 @@ export {
   type GraphState,
   type GraphTransition,
 } from "./graph.ts";
+export { overdueStatesOf } from "./overdue-tag.ts";
 export { type Reachability, reachabilityOf } from "./reachability.ts";
 export { derivedFactsOf } from "./xstate/derived-facts.ts";

@@ -1,6 +1,7 @@
 import { isCompensating } from "./compensating.ts";
 import type { ChartGraph, GraphInvoke, GraphState } from "./graph.ts";
 import type { RepeatedWait } from "./logic.ts";
+import { OVERDUE_TAG } from "./overdue-tag.ts";
 
 /** Time limits that are defined outside the chart. */
 export interface TimeLimits {
@@ -23,9 +24,11 @@ const DELAY_PREFIX = "after.";
  * The maximum time until an instance finishes or starts compensating: the sum, over all non-transient states, of the
  * time that timers, calls and step retries allow. The initial idle state and compensation have no timeout, so they are
  * excluded. Returns undefined if there is no bound: another state waits for an event without a timer, a delay is
- * computed, or the chart has a cycle other than a bounded retry or loop.
+ * computed, or the chart has a cycle other than a bounded retry or loop. A chart that tags its overdue states has none
+ * either, because an exceeded budget would keep its instance overdue after it has moved on.
  */
 export function timeBudgetMs(graph: ChartGraph, limits: TimeLimits): number | undefined {
+  if (graph.states.some(({ tags }) => tags.includes(OVERDUE_TAG))) return undefined;
   const chart = walkable(graph);
   const retries = new Map([...retriesOf(chart, limits), ...(limits.loops ?? [])]);
   if (hasCycle(chart, new Set(retries.keys()))) return undefined;

@@ -25,6 +25,8 @@ export interface LetterFacts {
   readonly subject: string;
   readonly revision?: number;
   readonly states?: readonly string[];
+  /** The dead-letter states, which distinguish the causes of dead letters that have no error. */
+  readonly causeStates?: readonly string[];
   readonly snapshot?: JsonValue;
   readonly topic?: string;
   readonly eventType: string;

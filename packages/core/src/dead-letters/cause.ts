@@ -13,7 +13,7 @@ const VARIANT_DIGITS = 8;
 export interface Cause {
   /**
    * The group's id: `<family>` or `<family>.<variant>`. The family is a hash of the masked message; the variant is a
-   * hash of the status codes, event type and underlying error. Stored dead letters may have only a family. A family's
+   * hash of the status codes, event type and underlying error, or without an error, of the dead-letter state. Stored dead letters may have only a family. A family's
    * notes and assignee apply to all its variants.
    */
   readonly fingerprint: string;
@@ -30,7 +30,7 @@ export interface Cause {
  *   be written
  */
 export function causeOf(
-  letter: CauseFacts & { readonly source?: string },
+  letter: CauseFacts & { readonly source?: string; readonly causeStates?: readonly string[] },
   rule?: CauseRule,
 ): Cause {
   const error = letter.error && inFormerWording(letter.error);
@@ -47,7 +47,12 @@ export function causeOf(
     ? `${error.name}: ${normaliseMessage(error.message)}`
     : `${letter.reason} ${letter.eventType}`;
   const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
-  if (error === undefined) return { fingerprint: family, title: truncateTitle(pattern) };
+  if (error === undefined) {
+    const { causeStates: states = [] } = letter;
+    const title =
+      states.length > 0 ? `entered the dead-letter state ${states.join(", ")}` : pattern;
+    return { fingerprint: withVariant(family, states), title: truncateTitle(title) };
+  }
   const root = error.causes?.at(-1);
   // For relays and feeds, leave the event type out of the variant unless the error mentions it: a destination that is
   // down fails every event type in the same way, which is one cause.
@@ -60,12 +65,14 @@ export function causeOf(
   const shown = [letter.error, letter.error?.causes?.at(-1)];
   const lines = shown.flatMap((each) => (each ? [shownErrorLine(each.message)] : []));
   return {
-    fingerprint:
-      variant.length === 0
-        ? family
-        : `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`,
+    fingerprint: withVariant(family, variant),
     title: truncateTitle([error.name, ...lines].filter((part) => part !== "").join(": ")),
   };
+}
+
+function withVariant(family: string, variant: readonly string[] = []): string {
+  if (variant.length === 0) return family;
+  return `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`;
 }
 
 function inFormerWording(error: NonNullable<CauseFacts["error"]>): typeof error {

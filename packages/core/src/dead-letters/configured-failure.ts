@@ -1,6 +1,7 @@
 import { findWrapped, type Wrapped } from "../brokers/aws-envelope.ts";
 import { type FailedMessage, type Failure, MARKER_HEADER } from "../brokers/dead-letter-queue.ts";
 import { bodyJson, type MessageField, readField } from "../brokers/message-field.ts";
+import { findNestData } from "../brokers/nest-packet.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
 import { unwrapBody } from "./body-encoding.ts";
@@ -24,6 +25,8 @@ export interface MessageFields {
    * still imported.
    */
   read(field: MessageField | undefined): string | undefined;
+  /** Like `read`, but also looks inside NestJS's `{ pattern, data }`, as an intake does. */
+  readSubject(field: MessageField): string | undefined;
 }
 
 /** See {@link MessageFields}. A compressed or prefixed body is unwrapped first. */
@@ -37,7 +40,11 @@ export function fieldsOf(message: RawMessage): MessageFields {
       return undefined;
     }
   };
-  return { json, wrapped, read: (field) => read(field, { message, json }) ?? read(field, wrapped) };
+  const readAny: MessageFields["read"] = (field) =>
+    read(field, { message, json }) ?? read(field, wrapped);
+  const readSubject: MessageFields["readSubject"] = (field) =>
+    readAny(field) ?? read(field, findNestData(message, json));
+  return { json, wrapped, read: readAny, readSubject };
 }
 
 /** Override the broker's error, id and origin with those that the source's settings extract. */

@@ -6,6 +6,7 @@ import { newId } from "../kernel/ids.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import type { Project } from "../projects/define-project.ts";
 import { unwrapBody } from "./body-encoding.ts";
 import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
@@ -13,6 +14,7 @@ import { configuredFailure, fieldsOf, type MessageFields } from "./configured-fa
 import { cutStack } from "./cut-stack.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
 import { maskedMessageView, NAME_CHARACTERS_MAX, storable } from "./message-view.ts";
+import { findObservedType } from "./observed-type.ts";
 import { digest, importWorkKey, markedWorkKey } from "./replay-marker.ts";
 import { type MessageOrigin, packMessage } from "./stored-message.ts";
 
@@ -23,6 +25,8 @@ const ATTEMPTS_MAX = 1_000_000_000;
 export interface ImportContext {
   readonly project: string;
   readonly source: DeadLetterSourceDefinition;
+  /** They give a type to a message that has none of its own. */
+  readonly intakes?: Project["intakes"];
   readonly queue: MessageOrigin;
   readonly capture: LetterCapture;
   readonly at: Date;
@@ -67,6 +71,9 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
   };
   return {
     ...letter,
+    // Set after the fingerprint, so that the dead letter stays in the group of those that have no type.
+    eventType:
+      letter.eventType || storable(cut(findObservedType(context.intakes, failed, fields)) ?? ""),
     causeTitle: storable(letter.causeTitle),
     envelope: { ...storable(facts), ...(view.value as JsonObject) },
     redactedPaths: view.paths,
@@ -101,7 +108,7 @@ export function missingSealKey(): InvalidConfigError {
 
 function namesOf(
   failed: FailedMessage,
-  { json, wrapped, read }: MessageFields,
+  { json, wrapped, read, readSubject }: MessageFields,
   source: DeadLetterSourceDefinition,
 ) {
   const { headers, properties } = wrapped?.message ?? failed.message;
@@ -111,7 +118,7 @@ function namesOf(
   const subject =
     source.subjectFrom === undefined
       ? (attribute("subject") ?? propertyText(properties.key ?? properties.MessageGroupId))
-      : read(source.subjectFrom);
+      : readSubject(source.subjectFrom);
   return {
     subject: cut(subject && `${source.subjectPrefix ?? ""}${subject}`) ?? "",
     eventType:

@@ -30,6 +30,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly expired?: number;
   /** Time since a worker last found such messages. Absent if that worker runs 0.8.0 or older. */
   readonly expiredAgoMs?: number;
+  /** Messages that an intake has stored without a subject. Set only if none of the workers that read it has found one. */
+  readonly withoutSubject?: number;
   /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
@@ -132,8 +134,16 @@ function statusOf(
     depth,
     backlog: state === "paused" || described?.countsImported ? null : depth,
     ...lossOf(seen),
+    ...withoutSubjectOf(inState("reading")),
     workers: { reading: inState("reading").length, failing: failing.length },
   };
+}
+
+function withoutSubjectOf(reading: readonly Seen[]): Pick<InputStatus, "withoutSubject"> {
+  const withoutSubject = reading.reduce((sum, one) => sum + (one.withoutSubject ?? 0), 0);
+  return withoutSubject === 0 || reading.some((one) => one.hasFoundSubject)
+    ? {}
+    : { withoutSubject };
 }
 
 function lossOf(seen: readonly Seen[]): Pick<InputStatus, "expired" | "expiredAgoMs"> {

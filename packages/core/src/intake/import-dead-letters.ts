@@ -6,7 +6,7 @@ import type {
 } from "../brokers/dead-letter-queue.ts";
 import { isOutage } from "../brokers/errors.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
-import { importedLetter } from "../dead-letters/imported-letter.ts";
+import { type ImportContext, importedLetter } from "../dead-letters/imported-letter.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Clock } from "../kernel/clock.ts";
 import { watchDestination } from "../kernel/destination-outage.ts";
@@ -30,6 +30,7 @@ const REFUSED_ACK_MS = 60_000;
 export interface ImportOptions {
   readonly project: string;
   readonly source: DeadLetterSourceDefinition;
+  readonly intakes?: ImportContext["intakes"];
   readonly queue: DeadLetterQueue;
   readonly lanes: Pick<LaneStore, "commit">;
   readonly capture: LetterCapture;
@@ -48,7 +49,7 @@ export async function importDeadLetters(
   options: ImportOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const { project, source, queue, lanes, capture, clock, logger, outcomes } = options;
+  const { project, source, intakes, queue, lanes, capture, clock, logger, outcomes } = options;
   const about = { source: source.name, broker: queue.kind, queue: queue.name };
   const broker = watchDestination(logger, "a dead-letter source", about);
   const database = watchDestination(logger, "a dead-letter source's database", about);
@@ -82,7 +83,7 @@ export async function importDeadLetters(
   );
   /** Bodies are outside the heap, but sealing and writing them makes copies on it. */
   const commitInParts = async (batch: readonly FailedMessage[]): Promise<void> => {
-    const context = { project, source, queue: origin, capture, at: clock.now() };
+    const context = { project, source, intakes, queue: origin, capture, at: clock.now() };
     for (const rest = [...batch]; rest.length > 0; ) {
       const part = rest.splice(0, fitting(rest).length);
       await commit(part.map((failed) => importedLetter(failed, context)));

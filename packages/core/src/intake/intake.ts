@@ -25,6 +25,7 @@ import type { IntakeStore } from "../ports/intake-store.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { fromName, type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
 import { type InputWatch, PROBE_TIMEOUT_MS, watchInput } from "./input-watch.ts";
+import type { IntakeDecoder } from "./intake-decoder.ts";
 import { receivedEventOf } from "./received-event.ts";
 import type { TimerHold } from "./timer-hold.ts";
 
@@ -65,6 +66,8 @@ export interface IntakeOptions {
   readonly bytesMax?: number;
   /** For an intake with `holdTimersMs`. It is started and stopped with the intake. */
   readonly hold?: TimerHold | undefined;
+  /** Replaces the intake's `decode`. */
+  readonly decoder?: IntakeDecoder;
 }
 
 /**
@@ -73,7 +76,7 @@ export interface IntakeOptions {
  * messages of a subject, and the next batch does not wait for its acknowledgements.
  */
 export function createIntake(options: IntakeOptions): Intake {
-  const { intake, store, lanes, hold, logger } = options;
+  const { intake, store, lanes, hold, decoder, logger } = options;
   const { broker } = intake;
   const [from, topic] = [fromName(intake), intakeTopic(intake)];
   const about = { broker: broker.name, topic: from };
@@ -244,7 +247,7 @@ export function createIntake(options: IntakeOptions): Intake {
         isPipelined: true,
         onExpired: watch.expired,
         logger,
-        decode: intake.decode,
+        decode: decoder?.decode ?? intake.decode,
         onUndecodable: ({ error }, raw, identity) => deadLetter(error, raw, identity),
       });
       running ??= loop(subscription);
@@ -257,7 +260,7 @@ export function createIntake(options: IntakeOptions): Intake {
       await Promise.all([running, holdStopped]);
     },
     received: () => received,
-    watch,
+    watch: { ...watch, report: () => ({ ...watch.report(), ...decoder?.report() }) },
   };
 }
 

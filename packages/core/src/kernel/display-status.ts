@@ -61,7 +61,8 @@ export const STATUS_TEXTS = {
   },
   overdue: {
     label: "Overdue",
-    meaning: "A timer or call is more than 5 seconds late, or it has exceeded its time budget.",
+    meaning:
+      "A timer or call is more than 5 seconds late, it has exceeded its time budget, or its chart marks its state as overdue.",
   },
   compensating: { label: "Compensating", meaning: "It is undoing its completed steps." },
   active: {

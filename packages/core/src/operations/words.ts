@@ -1,7 +1,9 @@
 // `@sagascope/core/internal/words`: what the console and the CLI call each operator action, outcome and cause. Browser-safe, not published.
 
+import type { MatchedMessage } from "../asyncapi/match-documents.ts";
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { plural } from "../kernel/plural.ts";
 import { isKnownInEffect, isNotSent } from "../ledger/ledger-standing.ts";
 import type { Answer } from "../ports/answer.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
@@ -19,6 +21,31 @@ export {
 export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
 export { isSerial } from "./story/namesakes.ts";
+
+/** What to say of a subject that has no diagnosis. */
+export function absenceText(unrecorded: { readonly isPartial: boolean } | undefined): string {
+  if (unrecorded === undefined) return "This subject has no instance and no open dead letter.";
+  return `Nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for this subject.`;
+}
+
+/** Why a subject that has failed in a service may have no record. */
+export const EARLIER_FAILURES_TEXT =
+  "A dead-letter source with 'copy' lacks the messages that failed before it first started, so also look in the service's own dead-letter queue.";
+
+/** How many of an imported document's messages reach a project's topic, followed by a line for each that does not. */
+export function matchLines(messages: readonly MatchedMessage[]): string[] {
+  const unmatched = messages.filter(({ events }) => events.length === 0);
+  const types = new Set(messages.flatMap(({ events }) => events.map(({ type }) => type)));
+  const count = `${messages.length - unmatched.length} of ${plural(messages.length, "message")}`;
+  return [
+    `Matched ${count} to events${types.size === 0 ? "." : `: ${[...types].join(", ")}`}`,
+    ...unmatched.map(({ type, address }) => `Not matched: ${type} at ${address}`),
+    ...(unmatched.length > 0 ? [UNMATCHED_TEXT] : []),
+  ];
+}
+
+export const UNMATCHED_TEXT =
+  "A channel matches once a worker has registered an intake, relay or topic with its address. On RabbitMQ, its bindings must name the same exchange.";
 
 interface ActionWords {
   /** Its name in a selector and in the audit log. */

@@ -50,7 +50,7 @@ import {
 } from "./saga/saga-requests.ts";
 import { runOfStep, withoutUsedKeys } from "./saga/saga-run.ts";
 import { stopsOfStep } from "./saga/stop-steps.ts";
-import { stateLetter } from "./state-letter.ts";
+import { endStateLetters, stateLetter } from "./state-letter.ts";
 import { lateCancellationLetter, unusedEventLetters } from "./unused-events.ts";
 import { storedCorrelationOf, withSagaCorrelation } from "./work-correlation.ts";
 
@@ -143,6 +143,7 @@ export function buildStepCommit(
       ...stopsOfStep(runtime, instance, step),
       ...revivalsOfStep(runtime, subject, step),
       ...pause.settlements,
+      ...endStateLetters(runtime, instance, position, cause),
       ...(step.status === "active" ? [] : wakeParent(parentOf(snapshot))),
       ...(childStep === undefined
         ? []

@@ -150,6 +150,9 @@ function planResolved(handling: ResolvedHandling): Plan {
     refuseStart(env, work, envelope, runtime) ??
     (isUnobserved ? refuseCancellation(work, runtime, undoesChild) : undefined) ??
     (isFromParent ? undefined : refuseEvent(env, work, envelope, runtime));
+  const ignoresEnded = runtime.definition.afterEnd === "ignore" && type !== CANCEL_EVENT;
+  if (refusal?.reason === "instance_done" && ignoresEnded)
+    return settledPlan("ignored", work, settlements);
   if (refusal !== undefined) return refusedPlan(handling, refusal);
   if (delivery.attempts >= attemptsMaxOf(handling)) return attemptsExhaustedPlan(handling);
   try {

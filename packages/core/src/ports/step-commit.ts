@@ -170,6 +170,15 @@ export type Settlement =
       readonly kind: "letters-of-effect-resolved";
       readonly effectId: string;
       readonly resolution: string;
+    }
+  | {
+      /** Resolves the instance's dead letters of states that a timer entered, if they were written in one of `left`, and in none of `kept`. */
+      readonly kind: "letters-of-states-resolved";
+      readonly left: readonly string[];
+      readonly kept: readonly string[];
+      /** Of the step that leaves them. Dead letters from this revision on stay open. */
+      readonly revision: number;
+      readonly resolution: string;
     };
 
 /** The operator command behind a retried call, for the audit entry written when the call ends. */

@@ -21,6 +21,11 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
   }
   if (typeof includeSnapshot !== "boolean")
     throw new InvalidProjectError(`${field}.includeSnapshot`, "must be true or false");
+  const { afterEnd = "dead_letter" } = settings;
+  if (afterEnd !== "dead_letter" && afterEnd !== "ignore") {
+    const problem = `must be 'dead_letter' or 'ignore', got '${String(afterEnd)}'`;
+    throw new InvalidProjectError(`${field}.afterEnd`, problem);
+  }
   requireRedaction(`${field}.redaction`, redaction);
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { defineProject } from "./define-project.ts";
-import { observerOf } from "./observers.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
+import { findSender, observerOf } from "./senders.ts";
 import { ANY_TYPE, subscriptionsOf } from "./subscriptions.ts";
 
 const order = {
@@ -64,6 +64,14 @@ describe("a project with observers", () => {
       [carrier, { ...carrier, name: "courier" }],
       "observers[1].source must distinguish 'courier' from 'carrier'",
     ],
+    [
+      "two that list one type",
+      [
+        { ...carrier, types: ["a", "b"] },
+        { ...carrier, name: "courier", types: ["b"] },
+      ],
+      "or list 'b' for only one",
+    ],
   ])("is rejected with %s", (_what, observers, message) => {
     expect(() => shop(observers)).toThrow(message);
   });
@@ -71,6 +79,30 @@ describe("a project with observers", () => {
   it("is rejected if an observed topic sets onUnknown to dead_letter", () => {
     const topics = [{ name: "parcels", onUnknown: "dead_letter" as const }, "commands", "events"];
     expect(() => shop([carrier], { topics })).toThrow("remove its onUnknown");
+  });
+});
+
+describe("findSender", () => {
+  const { observers } = shop([
+    carrier,
+    { name: "depot", topic: "parcels", types: ["packed"] },
+    { name: "customs", topic: "parcels", types: ["cleared"] },
+    { name: "post", topic: "parcels" },
+  ]);
+  const sending = (name: string, ...types: string[]) => ({
+    name,
+    passages: types.map((type) => ({ direction: "sends" as const, topic: "parcels", type })),
+  });
+  const services = [sending("van", "packed", "left", "lost"), sending("ship", "lost")];
+
+  it.each([
+    ["/carrier", "packed", "carrier"],
+    ["/external", "packed", "depot"],
+    ["/external", "left", "van"],
+    ["/external", "lost", "post"],
+    ["/external", "unheard", "post"],
+  ])("gives an event from %s of the type %s to %s", (source, type, sender) => {
+    expect(findSender({ observers, services }, { topic: "parcels", source, type })).toBe(sender);
   });
 });
 

@@ -2,30 +2,6 @@ import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
 
-/** The envelope fields that identify its producer. */
-export interface ObservedEnvelope {
-  readonly topic: string;
-  readonly source: string;
-  /** The machine that published the envelope, if any. */
-  readonly machineId?: string | null | undefined;
-}
-
-/**
- * Find the observer that an envelope belongs to. One with a matching `source` takes precedence over one without a
- * `source`.
- */
-export function observerOf<Observer extends Pick<ObserverDefinition, "topic" | "source">>(
-  observers: readonly Observer[],
-  { topic, source, machineId }: ObservedEnvelope,
-): Observer | undefined {
-  if (typeof machineId === "string") return undefined;
-  const onTopic = observers.filter((observer) => observer.topic === topic);
-  return (
-    onTopic.find((observer) => observer.source === source) ??
-    onTopic.find((observer) => observer.source === undefined)
-  );
-}
-
 /**
  * @throws {InvalidProjectError} if an observer is indistinguishable from another observer or a machine, or has
  *   conflicting settings
@@ -70,7 +46,7 @@ function requireTypes(field: string, types: readonly string[] | undefined): void
 
 function requireDistinguishable(
   field: string,
-  { name, topic, source }: ObserverDefinition,
+  { name, topic, source, types }: ObserverDefinition,
   before: readonly ObserverDefinition[],
 ): void {
   for (const other of before) {
@@ -78,9 +54,11 @@ function requireDistinguishable(
     if (other.name === name) {
       throw new InvalidProjectError(`${field}.name`, `'${name}' observes '${topic}' twice`);
     }
-    if (other.source === source) {
-      const problem = `must distinguish '${name}' from '${other.name}', which is on the same topic`;
-      throw new InvalidProjectError(`${field}.source`, problem);
-    }
+    if (other.source !== source) continue;
+    const shared = types?.find((type) => other.types?.includes(type));
+    if (shared === undefined && (types ?? other.types) !== undefined) continue;
+    const fix = shared === undefined ? "or list their types" : `or list '${shared}' for only one`;
+    const problem = `must distinguish '${name}' from '${other.name}', which is on the same topic: give them different sources, ${fix}`;
+    throw new InvalidProjectError(`${field}.source`, problem);
   }
 }

@@ -161,6 +161,11 @@ export interface MachineDefinition {
   readonly receiptTtlMs?: number | null;
   /** Attempts before an envelope, or a timer that crashes workers, is dead-lettered; default 5. */
   readonly attemptsMax?: number;
+  /**
+   * What happens to an event for an instance that has finished; by default it becomes a dead letter. Ignore such events only
+   * if the chart merely follows other services. They are still recorded, and a late cancellation is still a dead letter.
+   */
+  readonly afterEnd?: "dead_letter" | "ignore";
   /** Key names whose values are masked besides the built-in ones. */
   readonly redactKeys?: readonly string[];
   /** What is masked in this machine's dead letters, reports and announcements; default the project's. */
@@ -262,7 +267,8 @@ export interface ObserverDefinition {
    */
   readonly source?: string;
   /**
-   * The exact event types that the service publishes, which the choreography map shows as declared. Default: any type.
+   * The exact event types that the service publishes. They name an event's sender if no `source` does, so observers with
+   * the same `source`, or none, must list different types. Default: any type.
    */
   readonly types?: readonly string[];
 }

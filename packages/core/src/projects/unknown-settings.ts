@@ -34,6 +34,7 @@ export const MACHINE_SETTINGS = fieldsOf<Omit<MachineDefinition, "chart" | "logi
   dedupKey: true,
   receiptTtlMs: true,
   attemptsMax: true,
+  afterEnd: true,
   redactKeys: true,
   redaction: true,
   includeSnapshot: true,

@@ -4,6 +4,7 @@ import type { InputReport } from "../dead-letters/input-report.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
 import { createIntake, intakeName } from "../intake/intake.ts";
+import { createIntakeDecoder } from "../intake/intake-decoder.ts";
 import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { createTimerHold, heldAfterOf, type TimerHold } from "../intake/timer-hold.ts";
@@ -56,7 +57,13 @@ export function createEngineIntakes(options: {
   const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger, bytesMax };
   const holds = createHolds(project, stores.intake, { intervalMs: options.holdIntervalMs, logger });
   const intakes = (project.intakes ?? []).map((intake) =>
-    createIntake({ ...parts, intake, store: stores.intake, hold: holds.get(intake) }),
+    createIntake({
+      ...parts,
+      intake,
+      store: stores.intake,
+      hold: holds.get(intake),
+      decoder: createIntakeDecoder(project, intake, logger),
+    }),
   );
   const dueTimers: LaneStore["dueTimers"] = async (shards, limit, after) =>
     stores.lanes.dueTimers(shards, limit, after, await heldAfterOf([...holds.values()]));
@@ -73,7 +80,12 @@ export function createEngineIntakes(options: {
     const store = stores.commands.imported;
     const keyed = store && { name: open.source.name, queue: open.queue, keys, store, capture };
     const lanes = keyed ? joiningLanes(stores.lanes, keyed) : stores.lanes;
-    imports.push(importDeadLetters({ ...open, ...parts, lanes, outcomes }, stopped.signal));
+    imports.push(
+      importDeadLetters(
+        { ...open, ...parts, intakes: project.intakes, lanes, outcomes },
+        stopped.signal,
+      ),
+    );
     if (keyed) imports.push(reconcileDeadLetters(keyed, logger, stopped.signal));
   };
   return {

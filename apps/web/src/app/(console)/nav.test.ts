@@ -52,6 +52,11 @@ it("hides the sections about machines in a project that has only dead-letter sou
   ]);
 });
 
+it("keeps the map if such a project also observes services", () => {
+  const labels = navSections({ hasOnlySources: true, hasServices: true }).map(({ label }) => label);
+  expect(labels.slice(0, 4)).toEqual(["Incidents", "Dead letters", "Choreography", "AsyncAPI"]);
+});
+
 it("has one count, that of what needs a person", () => {
   const counted = navSections({ instancesActive: 201, lettersOpen: 202 }, 3).filter(
     ({ count }) => count,

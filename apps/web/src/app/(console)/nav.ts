@@ -45,7 +45,7 @@ export function navSections(
     },
     {
       label: "Choreography",
-      needsMachines: true,
+      needsMachines: !counts.hasServices,
       pages: [{ href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" }],
     },
     {

@@ -44,6 +44,8 @@ const SAGA_FAILED = {
   box: "border-violet-line bg-violet-tint",
 } as const;
 
+const LAST_SEEN = { tone: "plain", glyph: "conversation", box: PLAIN } as const;
+
 const CAUSES_SHOWN = 4;
 
 interface DiagnosisPanelProps {
@@ -189,6 +191,14 @@ function appearanceOf({ status, causes }: Diagnosis): {
     causes.every(({ problem }) =>
       ["stopped", "stuck", "held", "awaits-child"].includes(problem.kind),
     );
+  // Without a chart, the last event may well be the end, so it is no warning.
+  if (
+    causes.every(
+      ({ problem, silent, otherFailures }) =>
+        problem.kind === "last-seen" && !silent && !otherFailures,
+    )
+  )
+    return LAST_SEEN;
   return APPEARANCES[isStuck ? "unknown" : status];
 }
 
@@ -230,6 +240,11 @@ function CauseRow(
               Open dead letter
             </Link>
           )}
+          {cause.otherFailures?.map((one) => (
+            <Link key={one.letterId} href={paths.deadLetter(one.letterId)} className="link">
+              Open the dead letter of {one.service}
+            </Link>
+          ))}
         </div>
       </div>
       {props.children}

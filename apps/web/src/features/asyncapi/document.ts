@@ -14,19 +14,43 @@ export type TypeTraffic = Traffic["types"][number];
 export type Changes = RouterOutputs["asyncapi"]["changes"];
 export type Change = Changes["changes"][number];
 
-/** The traffic of the message's type on its topic. Undefined if no route delivers the message. */
-export function trafficOf(message: Message, traffic: Traffic | undefined): TypeTraffic | undefined {
-  return traffic?.types.find(
-    ({ type, direction, topic }) =>
-      type === message.type && direction === message.direction && topic === message.topic,
-  );
+/** The topics and types under which a message's events are stored. An imported document may have other names for them. */
+export function eventsOf(message: Message): readonly Pick<Message, "topic" | "type">[] {
+  return message.events?.length ? message.events : [message];
+}
+
+/**
+ * The traffic of the message's events; undefined if there is none. A message with several types has no count of subjects,
+ * because one subject may have each of them.
+ */
+export function trafficOf(
+  message: Message,
+  traffic: Traffic | undefined,
+): (Omit<TypeTraffic, "subjects"> & { readonly subjects: number | undefined }) | undefined {
+  const [newest, ...others] = (traffic?.types ?? [])
+    .filter(({ direction }) => direction === message.direction)
+    .filter(({ topic, type }) =>
+      eventsOf(message).some((one) => one.topic === topic && one.type === type),
+    )
+    .sort((one, other) => other.lastAt.getTime() - one.lastAt.getTime());
+  if (newest === undefined || others.length === 0) return newest;
+  return {
+    ...newest,
+    count: others.reduce((sum, { count }) => sum + count, newest.count),
+    trend: newest.trend.map((own, at) =>
+      others.reduce((sum, { trend }) => sum + (trend[at] ?? 0), own),
+    ),
+    subjects: undefined,
+  };
 }
 
 /** A document's message, with the addresses, keys and schema that all documents give its type. */
-export function messageOfType(message: Message, view: EventType): Message {
+export function messageOfType(message: Message, view: EventType, type: string): Message {
   const keys = view.consumers.flatMap(({ key }) => key ?? []);
   return {
     ...message,
+    type,
+    events: message.events?.filter((one) => one.type === type),
     addresses: view.addresses,
     bindings: {}, // those of one document need not apply to these addresses
     keys: [...new Map(keys.map((key) => [JSON.stringify(key), key])).values()],

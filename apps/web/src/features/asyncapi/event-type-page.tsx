@@ -49,7 +49,7 @@ export function EventTypePage({ type }: { readonly type: string }) {
             <div className="grid min-h-0 flex-1 gap-3.5 narrow:grid-cols-[240px_minmax(0,1fr)] wide:grid-cols-[260px_minmax(0,1fr)_300px]">
               <TypesCard current={type} />
               {view.source ? (
-                <TypeMessage view={view} source={view.source} />
+                <TypeMessage type={type} view={view} source={view.source} />
               ) : (
                 <NoDocument type={type} />
               )}
@@ -67,6 +67,7 @@ export function EventTypePage({ type }: { readonly type: string }) {
 }
 
 function TypeMessage(props: {
+  readonly type: string;
   readonly view: EventType;
   readonly source: NonNullable<EventType["source"]>;
 }) {
@@ -83,7 +84,7 @@ function TypeMessage(props: {
         const message = document.messages.find(({ key }) => key === source.message);
         return message ? (
           <MessageCard
-            message={messageOfType(message, view)}
+            message={messageOfType(message, view, props.type)}
             document={document}
             changes={undefined}
             traffic={traffic.data}

@@ -1,6 +1,6 @@
 "use client";
 
-import { EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
+import { EARLIER_FAILURES_TEXT, EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
 import { skipToken } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
@@ -30,7 +30,10 @@ export function ChoreographyPage() {
   const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
     { anyInstance: true, deadLetters: true, workers: true },
-    { intervalMs: REFRESH_MS },
+    {
+      intervalMs: REFRESH_MS,
+      pollWhile: ({ nodes }) => nodes.every(({ kind }) => kind !== "machine"),
+    },
   );
   const path = useLiveQuery(
     trpc.choreography.path.queryOptions(subject === undefined ? skipToken : { subject, machineId }),
@@ -85,9 +88,12 @@ function isEmpty({ envelopes, diagnosis }: SubjectPath): boolean {
   return envelopes.length === 0 && diagnosis === undefined;
 }
 
-/** A relay's delivery changes no instance, so no notification reports it. */
-function isInFlight({ envelopes }: SubjectPath): boolean {
-  return envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"));
+/** A relay's delivery and an observed event change no instance, so no notification reports them. */
+function isInFlight({ envelopes, instances }: SubjectPath): boolean {
+  return (
+    instances.length === 0 ||
+    envelopes.some(({ consumers }) => consumers.some(({ outcome }) => outcome === "pending"))
+  );
 }
 
 function PathSummary(props: {
@@ -130,6 +136,7 @@ function PathSummary(props: {
       }
     >
       Its path appears here when its first event arrives.
+      {path.unrecorded?.hasSources && ` ${EARLIER_FAILURES_TEXT}`}
     </Note>
   );
 }

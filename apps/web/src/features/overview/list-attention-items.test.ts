@@ -27,6 +27,14 @@ describe("listAttentionItems", () => {
     expect(read({ projects: [] })).toEqual(["No live worker: events and timers are not processed"]);
   });
 
+  it("names an overdue state and its first subjects", () => {
+    const group = { machineId: "order", state: "picking.late", byMs: 1, subjects: ["o-1", "o-2"] };
+    expect([2, 5].flatMap((count) => read({ overdueByMachine: [{ ...group, count }] }))).toEqual([
+      "2 instances of order are overdue in picking.late: o-1, o-2",
+      "5 instances of order are overdue in picking.late: o-1, o-2 and 3 more",
+    ]);
+  });
+
   it("links stuck instances to their list, and held ones to an example", () => {
     const states = { states: ["steps.capturing"], stateLabels: ["capturing"] };
     const items = listAttentionItems(

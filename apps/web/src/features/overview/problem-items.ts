@@ -29,7 +29,7 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
       state: stateOf(first),
       ...(kind === "held" && { isBlocking: true }),
       what: `${label} ${names.join(", ")}${more}`.trim(),
-      detail: first.error && line.length === 1 ? `${detail}: ${first.error}` : detail,
+      detail: [detail, line.length === 1 && particularsOf(first)].filter(Boolean).join(": "),
       since: ages.length > 0 ? new Date(at.getTime() - Math.max(...ages)) : undefined,
       action:
         first.kind === "held"
@@ -39,8 +39,14 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
   });
 }
 
+function particularsOf(problem: Problem): string | undefined {
+  if (problem.kind !== "overdue-state") return problem.error;
+  const more = problem.count - problem.subjects.length;
+  return problem.subjects.join(", ") + (more > 0 ? ` and ${formatCount(more)} more` : "");
+}
+
 function stateOf(problem: Problem): AttentionItem["state"] {
   if (problem.kind === "input") return problem.isUnread ? "failed" : "stuck";
   if (problem.kind === "held" || problem.kind === "stuck") return "stuck";
-  return problem.kind === "late" || problem.kind === "overdue" ? "overdue" : "failed";
+  return ["late", "overdue", "overdue-state"].includes(problem.kind) ? "overdue" : "failed";
 }

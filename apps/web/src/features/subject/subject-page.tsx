@@ -1,5 +1,6 @@
 "use client";
 
+import { absenceText, EARLIER_FAILURES_TEXT } from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { OverallStatus } from "@/components/overall-status.tsx";
@@ -61,19 +62,21 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
         consequence="Its instances may still be running."
         rows={10}
       >
-        {({ letters, story }) => (
+        {({ letters, story, unrecorded }) => (
           <>
             <SubjectTabs {...key} current={section ?? "timeline"} />
             {diagnosis === undefined ? (
               <Note
                 kind="info"
-                title="This subject has no instance and no open dead letter."
+                title={absenceText(unrecorded)}
                 action={
                   <ButtonLink size="sm" href={paths.search(subject)}>
                     Search
                   </ButtonLink>
                 }
-              />
+              >
+                {unrecorded?.hasSources && EARLIER_FAILURES_TEXT}
+              </Note>
             ) : (
               !shown && <DiagnosisPanel diagnosis={diagnosis} />
             )}

@@ -84,7 +84,6 @@ export async function readEnvelope(envelope: Envelope, seq: number): Promise<Env
     delivery: { findMany: nothing },
     deadLetter: { findMany: nothing },
     observer: { findMany: nothing },
-    asyncapiDocument: { findMany: nothing },
   } as unknown as PrismaClient;
   return roundTripWire(await getEnvelope(prisma, id));
 }

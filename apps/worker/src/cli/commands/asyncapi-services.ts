@@ -41,7 +41,10 @@ export const asyncapiImport = defineCommand({
   options: { name: text("service name (default: the document's title)") },
   run: async (invocation) => {
     const { InvalidDocumentError } = await import("@sagascope/core");
-    const { readForeignDocument, importDocument } = await import("@sagascope/core/internal");
+    const { readForeignDocument, importDocument, listImportedServices } = await import(
+      "@sagascope/core/internal"
+    );
+    const { matchLines } = await import("@sagascope/core/internal/words");
     const { readDocument } = await import("../read-document.ts");
     const { FILE: file } = invocation.args;
     const document = await readDocument(file, invocation, (text, location) =>
@@ -49,10 +52,14 @@ export const asyncapiImport = defineCommand({
     );
     const { name } = invocation.options;
     try {
-      const kept = await withDatabase(invocation, (sql) =>
-        importDocument(sql, { document, actor: currentActor(), name }),
-      );
-      invocation.output.result(kept, kept.name);
+      const { kept, services } = await withDatabase(invocation, async (sql) => ({
+        kept: await importDocument(sql, { document, actor: currentActor(), name }),
+        services: await listImportedServices(sql),
+      }));
+      const messages = services.find((one) => one.name === kept.name)?.messages ?? [];
+      const matched = messages.filter(({ events }) => events.length > 0).length;
+      invocation.output.result({ ...kept, messages: messages.length, matched }, kept.name);
+      for (const line of matchLines(messages)) invocation.output.note(line);
     } catch (error) {
       if (!(error instanceof InvalidDocumentError)) throw error;
       throw new UsageError(`${file}: ${error.message}`, { cause: error });

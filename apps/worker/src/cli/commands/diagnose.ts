@@ -2,7 +2,11 @@ import type { Diagnosis, SubjectChoice, SubjectReport } from "@sagascope/core/in
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { mostUrgentStatus, type StatusFacts, shownStatusOf } from "@sagascope/core/internal/status";
-import { choicesText, EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
+import {
+  choicesText,
+  EARLIER_FAILURES_TEXT,
+  EXPIRED_STORY_TEXT,
+} from "@sagascope/core/internal/words";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
@@ -29,9 +33,7 @@ export const diagnose = defineCommand({
     }));
     if (found.diagnosis === undefined) {
       const hint = await withClient(invocation, (client) => ownerHint(client, subject));
-      throw new NotFoundError(
-        `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`,
-      );
+      throw new NotFoundError(missingText(subject, machine, found, hint));
     }
     if (found.choices) return invocation.output.result(found, listChoices(subject, found.choices));
     // A console before 0.9 sends no overall status.
@@ -42,6 +44,18 @@ export const diagnose = defineCommand({
     );
   },
 });
+
+function missingText(
+  subject: string,
+  machine: string | undefined,
+  { unrecorded }: SubjectReport,
+  hint: string,
+): string {
+  if (machine !== undefined || unrecorded === undefined)
+    return `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`;
+  const lead = `nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for subject '${subject}'${hint}`;
+  return unrecorded.hasSources ? `${lead}. ${EARLIER_FAILURES_TEXT}` : lead;
+}
 
 /** The unrelated instances that have one number. None of their repairs is offered, because the user has not said which they mean. */
 function listChoices(subject: string, choices: readonly SubjectChoice[]): string {

@@ -64,6 +64,12 @@ function findingOf(found: EngineProblem): Finding {
       );
     case "late":
       return warning("due work", describeDueWork(found.work), ADVICE[found.work.kind]);
+    case "overdue-state":
+      return warning(
+        "overdue instances",
+        `${text}, such as '${found.subjects.join("', '")}'`,
+        "run 'sagascope diagnose' on one of them",
+      );
     case "input":
       return warning("inputs", text, "check its broker: 'sagascope workers list'");
     case "loss":

@@ -4,7 +4,7 @@ import type { DiagnosedCause, Diagnosis, SuggestedAction } from "@sagascope/core
 /** Diagnoses and repairs subjects, with the operator commands and guards of the CLI. Dry runs and repairs need a running worker. */
 export interface Operator {
   /**
-   * Why a subject is in its state, and what can be done. Undefined if it has no instance and no open dead letter.
+   * Why a subject is in its state, and what can be done. Undefined if it has no instance, open dead letter or observed event.
    * If unrelated instances can have the same number, such as order 42 and payment 42, pass the `machineId` of the one that you mean.
    *
    * @throws {SagascopeError} with the code `FOREIGN_SUBJECT` if another share owns the subject

@@ -32,16 +32,12 @@ export async function checkProjectForParent(file: string): Promise<Project> {
   }
 }
 
-/** Report the copy queues that the dead-letter sources create, or have left behind, at their brokers. Never rejects. */
-export async function reportCopyQueues({ name, deadLetterSources = [] }: Project): Promise<void> {
+/** Report the copy queues that dead-letter sources have left behind at their brokers. Never rejects. */
+export async function reportLeftovers({ name, deadLetterSources = [] }: Project): Promise<void> {
   const reporting = deadLetterSources.map(async (source) => {
     const queue = openDeadLetterQueue(name, source);
     const about = `dead-letter source '${source.name}'`;
     try {
-      if (queue.copyQueue !== undefined && !source.paused) {
-        const notice = `${about} copies failures through the durable queue '${queue.copyQueue}', which it creates; that queue keeps filling while Sagascope is stopped, until you delete it`;
-        await reportToParent({ notice });
-      }
       for (const { found, advice } of (await queue.findLeftovers?.()) ?? [])
         await reportToParent({ notice: `warning: ${about}: ${found}; ${advice}` });
     } finally {

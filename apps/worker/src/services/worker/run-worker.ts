@@ -1,11 +1,11 @@
 import { jsonLogger, type Project, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { isPasswordRejected, waitAtMost } from "@sagascope/core/internal";
+import { describeCreatedResources, isPasswordRejected, waitAtMost } from "@sagascope/core/internal";
 import type { Env } from "../../env.ts";
 import { announceDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { type LaunchedWorker, launchWorker } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
-import { reportCopyQueues, reportToParent } from "./report-to-parent.ts";
+import { reportLeftovers, reportToParent } from "./report-to-parent.ts";
 import { startTracing } from "./start-tracing.ts";
 
 const FLUSH_TRACES_MS = 5_000;
@@ -50,7 +50,11 @@ export async function runWorker(
     stopTracing = await startTracing(env.otlpEndpoint, { protocol: env.otlpProtocol, logger });
     worker = launchWorker({ project, env, logger, signal });
     hasStarted = await worker.started;
-    if (env.announcesDrains && hasStarted) void reportCopyQueues(project);
+    for (const notice of hasStarted ? await describeCreatedResources(project, env.share) : []) {
+      if (env.announcesDrains) void reportToParent({ notice });
+      else logger.info(notice);
+    }
+    if (env.announcesDrains && hasStarted) void reportLeftovers(project);
     await worker.stopped;
   } catch (error) {
     const isRefusal = error instanceof SagascopeError && error.fault !== "infrastructure";

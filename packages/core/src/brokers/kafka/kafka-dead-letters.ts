@@ -1,4 +1,5 @@
 import type { Arrival } from "../broker-driver.ts";
+import { createdKafkaGroup } from "../created-resource.ts";
 import type { DeadLetterAdapter, FailedMessage } from "../dead-letter-queue.ts";
 import { textHeaders } from "../raw-headers.ts";
 import { rawMessageOf } from "../read-arrival.ts";
@@ -46,6 +47,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       ownDestination: topic,
       leavesMessages: true,
       importEffect: "reads through its own consumer group and leaves records in the topic",
+      created: createdKafkaGroup(group),
       async inspect() {
         // Tolerate a failed lag query: the lag is unknown while a partition has no leader, but the other partitions are
         // still imported.

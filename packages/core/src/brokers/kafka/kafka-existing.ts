@@ -1,5 +1,6 @@
 import { checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
+import { createdKafkaGroup } from "../created-resource.ts";
 import { withContentType } from "../existing-endpoints.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import type { KafkaConnection } from "./kafka-connection.ts";
@@ -26,6 +27,7 @@ export function kafkaExisting(
       const group = share?.groupOf(named) ?? named;
       return {
         effect: `reads through consumer group '${group}'`,
+        created: address.group === undefined ? createdKafkaGroup(group) : undefined,
         layout: { protocol: "kafka", addresses: [topic], group },
         async check() {
           const partitions = await kafka.partitionsOf(topic);

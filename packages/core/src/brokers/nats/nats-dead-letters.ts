@@ -1,5 +1,6 @@
 import type { JsMsg } from "@nats-io/jetstream";
 import { checkUrl } from "../check-broker-options.ts";
+import { createdNatsConsumer } from "../created-resource.ts";
 import type { DeadLetterAdapter, DeadLetterReader, FailedMessage } from "../dead-letter-queue.ts";
 import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import { failedMessageOf, identifyNatsMessage, refusalOfAdvisory } from "./nats-advisory.ts";
@@ -49,6 +50,7 @@ export function natsDeadLetters(options: NatsDeadLetterOptions): DeadLetterAdapt
       leavesMessages: true,
       importEffect:
         "reads through its own consumer and leaves the failed messages in their streams",
+      created: createdNatsConsumer(stream, durable),
       inspect: async () => ({ messages: await countBacklog(nats, stream, durable) }),
       checkPermissions: (destinations) =>
         checkNatsPermissions(nats, { stream, consumer: durable, destinations, timeoutMs }),

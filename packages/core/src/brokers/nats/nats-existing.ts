@@ -1,6 +1,7 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
+import { createdNatsConsumer } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import { withContentType } from "../existing-endpoints.ts";
 import { createTopicCache } from "../topic-cache.ts";
@@ -75,6 +76,7 @@ export function natsExisting(
       });
       return {
         effect: `reads through durable consumer '${consumer}'`,
+        created: address.group === undefined ? createdNatsConsumer(stream, consumer) : undefined,
         layout: layoutOf(address),
         check,
         depth: () =>

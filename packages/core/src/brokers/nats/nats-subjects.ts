@@ -1,4 +1,5 @@
 import type { ConsumerInfo } from "@nats-io/jetstream";
+import { matchesAddress } from "../address-pattern.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import type { JetStreamConnection } from "./nats-connection.ts";
 import { NAME } from "./nats-errors.ts";
@@ -44,10 +45,5 @@ export async function findConsumer(
 
 /** Whether a filter, which may contain the wildcards `*` and `>`, matches a subject. */
 export function matchesSubject(filter: string, subject: string): boolean {
-  const [wanted, tokens] = [filter.split("."), subject.split(".")];
-  const fits =
-    wanted.at(-1) === ">" ? tokens.length >= wanted.length : tokens.length === wanted.length;
-  return (
-    fits && wanted.every((token, at) => token === ">" || token === "*" || token === tokens[at])
-  );
+  return matchesAddress("nats", filter, subject);
 }

@@ -1,5 +1,6 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { plural } from "../../kernel/plural.ts";
+import { createdRabbitQueue } from "../created-resource.ts";
 import type { CopySetting } from "../dead-letter-queue.ts";
 import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { isAmqpName } from "./rabbitmq-connection.ts";
@@ -54,13 +55,9 @@ export async function leftoverCopy(
   return [
     {
       found: `'copy' is not set, but its queue '${queue}' still exists with ${plural(left.messageCount, "message")}, and grows with every failure while it is bound`,
-      advice: `once no worker copies, delete it: rabbitmqctl delete_queue -p ${shellWord(vhost)} ${shellWord(queue)}`,
+      advice: `once no worker copies, delete it: ${createdRabbitQueue(vhost, queue).deleteCommand}`,
     },
   ];
-}
-
-function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { checkUrl } from "../check-broker-options.ts";
+import { createdRabbitQueue } from "../created-resource.ts";
 import type { DeadLetterAdapter, DeadLetterQueue, Failure } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import type { RabbitMqOptions } from "./rabbitmq-broker.ts";
@@ -80,6 +81,7 @@ type Mode = Pick<
   | "importEffect"
   | "leavesMessages"
   | "copyQueue"
+  | "created"
   | "findLeftovers"
   | "inspect"
   | "planReplay"
@@ -104,6 +106,7 @@ function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
   return {
     importEffect: `leaves the queue as it is, and copies new failures from exchange '${copy.exchange}' through queue '${copy.queue}'`,
     leavesMessages: true,
+    created: createdRabbitQueue(sender.vhost, copy.queue),
     copyQueue: copy.queue,
     async inspect() {
       const { messageCount: originals } = await sender.inspector.getQueue(sender.queue);

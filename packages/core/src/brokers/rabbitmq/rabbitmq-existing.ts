@@ -1,5 +1,6 @@
 import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
+import { createdRabbitQueue } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import type { TopicLayout } from "../topic-layout.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
@@ -50,6 +51,7 @@ export function rabbitExisting(
           exchange === undefined
             ? "takes messages from the queue, competing with any other consumer"
             : `gets copies through its own queue '${queue}'`,
+        created: exchange === undefined ? undefined : createdRabbitQueue(vhost, queue),
         layout: layoutOf({ queue }),
         check: () => check(address),
         depth: async () => (await lookUpQueue(consuming, queue)).messageCount,

@@ -2,6 +2,7 @@ import { newId } from "../../kernel/ids.ts";
 import { checkAddress } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import type { SizedInflow } from "../byte-window.ts";
+import { createdRedisGroup } from "../created-resource.ts";
 import { BrokerAddressMissingError } from "../errors.ts";
 import { createPullSource } from "../pull-source.ts";
 import { createTopicCache } from "../topic-cache.ts";
@@ -35,6 +36,7 @@ export function redisExisting(
       });
       return {
         effect: `reads through consumer group '${group}' and deletes nothing`,
+        created: address.group === undefined ? createdRedisGroup(key, group) : undefined,
         layout: { ...layoutOf([key]), group, field: field ?? "event" },
         check: () => check(key),
         open(inflow: SizedInflow) {

@@ -9,6 +9,7 @@ import { childOf } from "../child-mark.ts";
 import { DEAD_LETTER_TAG } from "../dead-letter-tag.ts";
 import { InvalidChartError } from "../errors.ts";
 import { matchesEvent } from "../matches-event.ts";
+import { OVERDUE_TAG } from "../overdue-tag.ts";
 import { parseChart } from "../parse-chart.ts";
 import { actorKindOf, isWrapped } from "./actor-kind.ts";
 import { type Derivation, deriveState } from "./derive-states.ts";
@@ -263,6 +264,9 @@ function refuseRootFeatures(machine: AnyStateMachine, problems: ChartProblems): 
         joinPath(place, "tags"),
         `'${DEAD_LETTER_TAG}' works only in the root machine; report the failure to the parent`,
       );
+    }
+    if (tags.includes(OVERDUE_TAG)) {
+      problems.add(joinPath(place, "tags"), `'${OVERDUE_TAG}' works only in the root machine`);
     }
     if (meta?.defer !== undefined) {
       problems.add(

@@ -68,13 +68,25 @@ export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: 
  * or stay, and those that end it from other states too, as a cancellation does.
  */
 export function progressFirst(chart: Chart, states: readonly string[], wanted?: string): string[] {
+  const rankOf = rankerOf(chart, states);
+  return awaitedEvents(chart, states, wanted).sort((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** The first group of {@link progressFirst}: the events that an instance needs, without its exceptions. */
+export function neededEvents(chart: Chart, states: readonly string[], wanted?: string): string[] {
+  const rankOf = rankerOf(chart, states);
+  const events = progressFirst(chart, states, wanted);
+  return events.filter((event) => rankOf(event) === rankOf(events[0] ?? event));
+}
+
+function rankerOf(chart: Chart, states: readonly string[]): (event: string) => number {
   const graph = graphOf(chart);
   const isEnd = (path: string): boolean =>
     graph.states.some((one) => one.path === path && one.kind === "final" && one.parent === "");
   const initial = initialStatesOf(chart);
   const hasBegun = states.some((state) => !initial.includes(state));
   const isBack = (path: string): boolean => [...initial, ...states].includes(path);
-  const rankOf = (event: string): number => {
+  return (event) => {
     const all = graph.transitions.filter((one) => one.event === event);
     const endsAtOnce = all.every(({ to }) => to.some(isEnd));
     const isGeneral = all.some(({ from }) => !states.includes(from));
@@ -82,7 +94,6 @@ export function progressFirst(chart: Chart, states: readonly string[], wanted?: 
     const own = all.filter(({ from }) => states.includes(from));
     return hasBegun && own.length > 0 && own.every(({ to }) => to.every(isBack)) ? 2 : 0;
   };
-  return awaitedEvents(chart, states, wanted).sort((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** The routes that deliver the events which move an instance out of its states. */

@@ -9,9 +9,11 @@ import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
+import { isImported } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { stoppedByChild } from "./restart-advice.ts";
+import { observedCauses, withOtherFailures } from "./service-causes.ts";
 import { childrenOf, notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -36,7 +38,7 @@ export interface DiagnosedInstance extends Omit<InstanceFacts, (typeof UNSHOWN)[
 
 /** A subject's state in every machine, and the reason for it. */
 export interface SubjectDiagnosis {
-  /** Undefined if the subject has no instance, open dead letter or pending delivery. */
+  /** Undefined if the subject has no instance, open dead letter, pending delivery or observed event. */
   readonly diagnosis: Diagnosis | undefined;
   /** The subject's instances, oldest first. */
   readonly instances: readonly DiagnosedInstance[];
@@ -62,11 +64,17 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
   const sources = own.map(({ instance }) => instance);
+  const pending = own.length > 0 ? [] : queued(facts, subject);
+  const hasInstance = facts.instances.some((one) => one.subject === subject);
   const direct = [
+    ...(own.length > 0 ? [] : observedCauses(facts, letters)).filter(
+      ({ status }) =>
+        status === "blocked" || (pending.length === 0 && !(hasInstance && letters.length === 0)),
+    ),
     ...causes,
     ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
     ...own.flatMap(({ below }) => below),
-    ...(own.length > 0 ? [] : queued(facts, subject)),
+    ...pending,
   ];
   // An instance whose number may be equal by chance is reported as it would be under another one.
   const byChance = own.flatMap(({ instance, found, below }) =>
@@ -74,7 +82,11 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
   );
   const certain = direct.filter((cause) => !byChance.includes(cause));
   const elsewhere = causesElsewhere(inquiry, certain);
-  const all = [...certain, ...elsewhere, ...byChance];
+  // An instance that the subject's events have reached says more than the last of them.
+  const known = certain.filter(
+    ({ problem }) => problem.kind !== "last-seen" || elsewhere.length === 0,
+  );
+  const all = [...known, ...elsewhere, ...byChance];
   const continuesIn = findContinuation(facts, elsewhere);
   const withContinuation = (cause: FoundCause): FoundCause =>
     continuesIn && cause.status === "finished" && certain.includes(cause)
@@ -88,11 +100,19 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
     ),
   }));
+  const consequences = facts.letters.filter(
+    (one) => one.subject !== subject && isConsequence(facts, one),
+  );
+  const reported = withOtherFailures(mostUrgent(all), [...letters, ...consequences]);
   return {
     diagnosis:
       all.length === 0
         ? undefined
-        : toDiagnosis(facts, all, effectsOf(facts, [...sources, ...blockedElsewhere(facts, all)])),
+        : toDiagnosis(
+            facts,
+            reported,
+            effectsOf(facts, [...sources, ...blockedElsewhere(facts, all)]),
+          ),
     instances,
     letters,
   };
@@ -126,16 +146,13 @@ function isByChance(
 function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly FoundCause[] {
   const { story, subject } = facts;
   if (story === undefined || own.some(({ status }) => status === "blocked")) return [];
-  const { consequences } = story;
-  const isStarted = (one: Pick<LetterFacts, "machineId" | "subject">): boolean =>
-    consequences.started.some(({ subject }) => subject === one.subject) && !isByChance(facts, one);
   const isServing = (one: InstanceFacts): boolean =>
     story.shared.some(isAt(one)) &&
     story.arrivals.some(
       (to) => isAt(one)(to) && one.calls.some(({ causeId }) => causeId === to.id),
     );
   const all = facts.instances
-    .filter((one) => isStarted(one) || isServing(one) || story.coincident?.some(isAt(one)))
+    .filter((one) => isStarted(facts, one) || isServing(one) || story.coincident?.some(isAt(one)))
     .flatMap((one) => [
       ...causesOf(facts, one).filter(({ status }) => status === "blocked" || !isIdle(facts, one)),
       ...lettersBelow(facts, one),
@@ -148,22 +165,39 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
       (["blocked", "retrying"].includes(cause.status) && story.shared.some(isAt(cause.at))),
   );
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
-  const isConsequence = (letter: LetterFacts): boolean =>
-    story.letterIds.has(letter.id) &&
-    (story.subject === subject || consequences.letterIds.has(letter.id) || isStarted(letter));
   const unreported = facts.letters
-    .filter((letter) => isConsequence(letter) && !letter.isRetrying)
+    .filter((letter) => isConsequence(facts, letter) && !letter.isRetrying)
+    .filter((letter) => own.length === 0 || !isImported(letter))
     .filter((letter) => letter.subject !== subject || isByChance(facts, letter))
     .filter((letter) => !facts.children?.some(({ child }) => child.subject === letter.subject))
     .filter(({ id }) => ![...own, ...found].some(({ problem }) => problem.letterId === id))
     .slice(0, 1)
     .map((letter) => aside(facts, letter));
-  const isOver = own.every(({ status }) => status === "finished");
-  const subjectEnd = isOver ? mostUrgent(own)[0]?.at : undefined;
+  const isOver = own.every(
+    ({ status, problem }) => status === "finished" || problem.kind === "last-seen",
+  );
+  const ended = own.filter(({ status }) => status === "finished");
+  const subjectEnd = isOver ? mostUrgent(ended)[0]?.at : undefined;
   return [
     ...(failures.length > 0 ? failures : unreported),
     ...(isOver ? found.filter(isUnfinishedWork) : []),
   ].map((cause) => ({ ...cause, isElsewhere: true, ...(subjectEnd && { subjectEnd }) }));
+}
+
+/** Whether the diagnosed subject has started an instance, or the one that a dead letter belongs to. */
+function isStarted(facts: SubjectFacts, one: Pick<LetterFacts, "machineId" | "subject">): boolean {
+  const started = facts.story?.consequences.started ?? [];
+  return started.some(({ subject }) => subject === one.subject) && !isByChance(facts, one);
+}
+
+function isConsequence(facts: SubjectFacts, letter: LetterFacts): boolean {
+  const { story, subject } = facts;
+  return (
+    story?.letterIds.has(letter.id) === true &&
+    (story.subject === subject ||
+      story.consequences.letterIds.has(letter.id) ||
+      isStarted(facts, letter))
+  );
 }
 
 /** Whether an instance has handled an event, and is back where it only waits to be started again. */
@@ -286,7 +320,7 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
 
 /**
  * The dead letters that block no instance: every unknown outcome in the family of an active saga, or else the first of
- * the others. The rest appear in the subject's list of dead letters.
+ * the others that are not imported. The rest appear in the subject's list of dead letters.
  */
 function asides(
   facts: Inquiry,
@@ -309,7 +343,7 @@ function asides(
         (link?.kind === "child" && link.at.ending !== undefined && isAt(link.at)(letter)),
     );
   return letters
-    .filter((letter) => !isInRepair(letter))
+    .filter((letter) => !isInRepair(letter) && !isImported(letter))
     .sort((one, other) => Number(one.isRetrying ?? false) - Number(other.isRetrying ?? false))
     .slice(0, 1)
     .map((letter) => aside(facts, letter));

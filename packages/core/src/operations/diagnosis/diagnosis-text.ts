@@ -16,6 +16,7 @@ import {
 } from "./failure-text.ts";
 import type { Position } from "./place.ts";
 import {
+  because,
   clauseOf,
   outcomeClause,
   roundNote,
@@ -79,7 +80,7 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   const families: string[][] = [[]];
   for (const [index, link] of links.entries()) {
     if (link.kind === "awaits-event") {
-      const from = `${link.event} from ${situationAt(cause, index + 1).machineId}`;
+      const from = `${link.event} from ${link.services?.join(" or ") ?? situationAt(cause, index + 1).machineId}`;
       families[0]?.push(
         `${nameAt(cause, index)} ${waitText(link.at)} for ${from}${roundNote(link.at.round)}.`,
       );
@@ -95,7 +96,23 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
     ...families.flat(),
     exitsSentence(cause, wording),
     ...storySentences(cause),
+    cause.problem.kind === "last-seen" ? "" : silenceSentence(cause),
+    ...(cause.otherFailures ?? []).map(
+      ({ service, event }) => `${service} has an open dead letter${event && ` for ${event}`}.`,
+    ),
   ].filter(Boolean);
+}
+
+function silenceSentence({ silent = [] }: Explanation): string {
+  const sources = silent.map(({ service, event }) => `from ${service}, which receives ${event}`);
+  return sources.length === 0 ? "" : `Nothing has been seen ${sources.join(", or ")}.`;
+}
+
+function lastSeenSentences({ event, service, undocumented }: ProblemOf<"last-seen">): string[] {
+  return [
+    `Last seen: ${event}${service === undefined ? "" : ` from ${service}`}.`,
+    undocumented.length === 0 ? "" : `Also seen, but in no document: ${undocumented.join(", ")}.`,
+  ];
 }
 
 /** What the rest of the story adds to an ending, and the ending of a subject whose story goes on. */
@@ -159,6 +176,9 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const name = nameAt(cause, links.length);
   const last = links.at(-1);
   if (isLeftInChild(cause) && !isBrief) return leftInChild(cause);
+  if (problem.kind === "last-seen") return [silenceSentence(cause), ...lastSeenSentences(problem)];
+  if (problem.kind === "dead-letter" && problem.source === "external")
+    return [`${at.machineId} failed on ${problem.work || "a message"}${because(problem.error)}.`];
   if (isAside && !(isBrief && problem.kind !== "dead-letter"))
     return [`${name} has an open dead letter: ${clauseOf(problem, wording)}.`];
   switch (problem.kind) {

@@ -39,7 +39,7 @@ export interface Ending {
 
 /** Where an instance is. */
 export interface Situation {
-  /** For a dead letter without a machine, its consumer. */
+  /** For a dead letter without a machine, its consumer. For a subject that has only events, the last sender. */
   readonly machineId: string;
   readonly subject: string;
   readonly isStarted: boolean;
@@ -60,8 +60,13 @@ export interface Situation {
 
 /** One hop from a waiting instance towards the cause. */
 export type Link =
-  /** The instance waits for an event that the next one publishes. */
-  | { readonly kind: "awaits-event"; readonly at: Situation; readonly event: string }
+  /** The instance waits for an event that the next one publishes, or that one of these external `services` sends. */
+  | {
+      readonly kind: "awaits-event";
+      readonly at: Situation;
+      readonly event: string;
+      readonly services?: readonly string[];
+    }
   /** The next instance is a child saga of this one. */
   | ({
       readonly kind: "child";
@@ -194,6 +199,13 @@ export type Problem = ProblemBase &
     /** No call, timer or event can move the instance. */
     | { readonly kind: "stuck" }
     | { readonly kind: "unexplained" }
+    /** The subject has only events. `undocumented`: the types that were stored after `event`, and that no document describes. */
+    | {
+        readonly kind: "last-seen";
+        readonly event: string;
+        readonly service: string | undefined;
+        readonly undocumented: readonly string[];
+      }
     /** The instance can no longer publish the event that the last link waits for. */
     | { readonly kind: "dead-end" }
     /** A call is in flight, waits for `limits` or for a worker (`isUnsent`), or is retried after `error`. */
@@ -279,6 +291,16 @@ export interface Explanation {
   readonly deadEnd?: Explanation | undefined;
   /** For a wait: what else would move the first instance of the chain. */
   readonly exits?: Exits | undefined;
+  /** For a subject without an instance: the services that receive one of its events, and have sent none. */
+  readonly silent?: readonly ServiceEvent[] | undefined;
+  /** On the last cause: the subject's imported dead letters that are not known to hold it up. */
+  readonly otherFailures?: readonly (ServiceEvent & { readonly letterId: string })[] | undefined;
+}
+
+/** An external service, and the type of an event that it receives. The type of a dead letter may be empty. */
+export interface ServiceEvent {
+  readonly service: string;
+  readonly event: string;
 }
 
 /** The other ways out of an instance's state. */

@@ -1,4 +1,5 @@
 import { matchesEvent } from "../../charts/matches-event.ts";
+import { expectedSenders } from "../../projects/senders.ts";
 import { isLongLived } from "../story/long-lived.ts";
 import { isNamesake } from "../story/story-members.ts";
 import {
@@ -7,13 +8,15 @@ import {
   canPublish,
   declaresType,
   initialStatesOf,
+  neededEvents,
   progressFirst,
 } from "./awaited-events.ts";
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
 import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
-import { sagaWaitCause } from "./saga-waits.ts";
+import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
+import { failuresBefore } from "./service-causes.ts";
 import { notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -93,6 +96,12 @@ function examine(facts: Inquiry, visit: Visit): Examined {
     // which explains why the producer ended.
     .filter(({ status }) => isPossible || (isOver && status === "blocked"))
     .map((cause) => reached(visit, cause));
+  // A deadline only reports the wait, so the failure behind it comes first.
+  const failures =
+    instance && !isOver && isPossible && own.every(isDeadLetterState)
+      ? serviceFailures(facts, visit, at, instance)
+      : [];
+  if (failures.length > 0) return { causes: failures, producers: [] };
   if (own.length > 0 || (isOver && wanted === undefined)) return { causes: own, producers: [] };
   if (!isPossible) return { causes: [deadEnd(visit, at)], producers: [] };
   const wait = instance && sagaWaitCause(facts, instance);
@@ -115,6 +124,28 @@ function examine(facts: Inquiry, visit: Visit): Examined {
     ],
     producers: found.flatMap(({ producers }) => producers),
   };
+}
+
+function isDeadLetterState({ problem }: FoundCause): boolean {
+  return problem.kind === "dead-letter" && problem.reason === "dead_letter_state";
+}
+
+/** The dead letters of the external services whose events an instance needs. */
+function serviceFailures(
+  facts: SubjectFacts,
+  visit: Visit,
+  at: Situation,
+  instance: InstanceFacts,
+): FollowedCause[] {
+  const request = awaitedRequest(instance);
+  const events = request?.success
+    ? [request.success]
+    : neededEvents(instance.chart, instance.states, visit.wanted);
+  return events
+    .flatMap((event) => routesTo(facts, instance.machineId, event))
+    .filter((route) => !wasMissed(facts, visit, route))
+    .flatMap((route) => failuresBefore(facts, at, route, request?.service))
+    .map((cause) => reached(visit, cause));
 }
 
 /**
@@ -152,9 +183,7 @@ function examineRoute(
       wanted: event,
       links,
     }));
-  const services = facts.observers
-    .filter(({ topic, types }) => topic === route.topic && types.includes(event))
-    .map(({ name }) => name);
+  const services = expectedSenders(facts, route);
   if (untraced.length > 0 && services.length === 0) {
     const machines = [...new Set(untraced.map(({ machineId }) => machineId))];
     const problem = { ...awaitsEvent(at, event, "none"), machines };

@@ -1,3 +1,4 @@
+import type { MatchedService } from "../../asyncapi/match-documents.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { Retry, Stop } from "../../kernel/display-status.ts";
 import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
@@ -241,14 +242,19 @@ export interface SubjectFacts {
     readonly subject: string;
     readonly topic: string;
     readonly type: string;
+    readonly source?: string;
+    readonly machineId?: string | null;
   }[];
   readonly routes: readonly RouteFacts[];
   readonly machines: readonly MachineFacts[];
   readonly observers: readonly {
     readonly name: string;
     readonly topic: string;
+    readonly source?: string | null;
     readonly types: readonly string[];
   }[];
+  /** The services whose documents were imported. */
+  readonly services?: readonly MatchedService[];
   /**
    * The types that relays, feeds and routes consume from each topic; null means all types. Loaded only while a saga
    * request is open.

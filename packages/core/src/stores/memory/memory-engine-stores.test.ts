@@ -3,6 +3,7 @@ import { engineStoresContract } from "../../ports/contracts/engine-stores.contra
 import { familyMembersContract } from "../../ports/contracts/family-members.contract.ts";
 import { importedLettersContract } from "../../ports/contracts/imported-letters.contract.ts";
 import { keyCallsContract } from "../../ports/contracts/key-calls.contract.ts";
+import { missedDeadlinesContract } from "../../ports/contracts/missed-deadlines.contract.ts";
 import { revivedCallsContract } from "../../ports/contracts/revived-calls.contract.ts";
 import { sentLettersContract } from "../../ports/contracts/sent-letters.contract.ts";
 import { makeMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
@@ -11,6 +12,7 @@ describe("memoryEngineStores", () => {
   engineStoresContract({ makeStores: makeMemoryStores });
   importedLettersContract({ makeStores: makeMemoryStores });
   keyCallsContract({ makeStores: makeMemoryStores });
+  missedDeadlinesContract({ makeStores: makeMemoryStores });
   revivedCallsContract({ makeStores: makeMemoryStores });
   familyMembersContract({ makeStores: makeMemoryStores });
   sentLettersContract({ makeStores: makeMemoryStores });

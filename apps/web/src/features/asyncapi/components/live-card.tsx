@@ -7,7 +7,7 @@ import { Glyph } from "@/ui/glyph.tsx";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
-import { type Document, type Message, type Traffic, trafficOf } from "../document.ts";
+import { type Document, eventsOf, type Message, type Traffic, trafficOf } from "../document.ts";
 
 interface LiveProps {
   readonly message: Message;
@@ -49,8 +49,10 @@ function Counts({
 }: Omit<LiveProps, "hasFailed"> & { readonly traffic: Traffic }) {
   const seen = trafficOf(message, traffic);
   const isSent = message.direction === "sends";
-  const open = traffic.letters.find(({ type }) => type === message.type)?.open ?? 0;
-  const takers = document.consumers.filter(({ type }) => type === message.type);
+  const types = eventsOf(message).map(({ type }) => type);
+  const letters = traffic.letters.filter(({ type }) => types.includes(type));
+  const open = letters.reduce((sum, one) => sum + one.open, 0);
+  const takers = document.consumers.filter(({ type }) => types.includes(type));
   return (
     <>
       <div className="px-3.5 py-3">
@@ -84,32 +86,39 @@ function Counts({
             </span>
           </Line>
         )}
-        {document.kind !== "import" && (
+        {/* Without a dead-letter source, an external service's failures are not known. */}
+        {(document.kind !== "import" || open > 0) && (
           <Line
             title="Open dead letters of this type"
-            href={open > 0 ? lettersHref(document, message.type) : undefined}
+            href={
+              open > 0
+                ? lettersHref(document, letters.length === 1 ? letters[0]?.type : undefined)
+                : undefined
+            }
             glyph="st-dead"
           >
             <b className={open > 0 ? "font-strong text-red" : "font-strong"}>{formatCount(open)}</b>
           </Line>
         )}
-        <Line
-          title={isSent ? "Subjects it was sent for" : "Subjects it was received for"}
-          href={
-            document.kind === "machine" ? paths.instances({ machine: document.name }) : undefined
-          }
-          glyph="instances"
-        >
-          <b className="font-strong">{formatCount(seen?.subjects ?? 0)}</b>
-        </Line>
+        {(seen === undefined || seen.subjects !== undefined) && (
+          <Line
+            title={isSent ? "Subjects it was sent for" : "Subjects it was received for"}
+            href={
+              document.kind === "machine" ? paths.instances({ machine: document.name }) : undefined
+            }
+            glyph="instances"
+          >
+            <b className="font-strong">{formatCount(seen?.subjects ?? 0)}</b>
+          </Line>
+        )}
       </div>
     </>
   );
 }
 
 /** The link's filter must match the dead letters that the card counts. */
-function lettersHref({ kind, name }: Document, type: string): string {
-  return paths.deadLetters({ machine: kind === "machine" ? name : undefined, type });
+function lettersHref({ kind, name }: Document, type: string | undefined): string {
+  return paths.deadLetters({ machine: kind === "system" ? undefined : name, type });
 }
 
 function Line(props: {

@@ -1,3 +1,4 @@
+import { UNMATCHED_TEXT } from "@sagascope/core/internal/words";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
@@ -8,6 +9,7 @@ import {
   type Document,
   describePublication,
   type EventType,
+  eventsOf,
   type Message,
   type Traffic,
   trafficOf,
@@ -42,7 +44,11 @@ export function MessageCard(props: {
           {!ofType && (
             <span className="ml-auto flex flex-none items-center gap-1">
               {message.topic !== null && (
-                <ButtonLink size="sm" kind="ghost" href={paths.eventType(message.type)}>
+                <ButtonLink
+                  size="sm"
+                  kind="ghost"
+                  href={paths.eventType(eventsOf(message)[0]?.type ?? message.type)}
+                >
                   Producers and consumers
                 </ButtonLink>
               )}
@@ -73,23 +79,35 @@ function CopyLink({ name }: { readonly name: string }) {
 }
 
 function MessageDescription(props: { readonly message: Message; readonly isMachine: boolean }) {
-  const { summary, topic, parties, contentType, data, plainJson } = props.message;
+  const { summary, topic, events, parties, contentType, data, plainJson } = props.message;
   return (
     <p className="mt-0.5 text-12 leading-[19px] text-ink-2">
       {props.isMachine ? <ChartUsage message={props.message} /> : summary && <>{summary} </>}
       {parties.length > 0 && <>By {parties.join(", ")}. </>}
       {topic !== null && (
         <>
-          Topic <span className="mono">{topic}</span>,{" "}
+          {events ? "Address" : "Topic"} <span className="mono">{topic}</span>,{" "}
         </>
       )}
       {data.isEnvelope ? "CloudEvents 1.0, JSON" : contentType || "no content type"}.
+      {events && <Match events={events} />}
       {plainJson && (
         <span className="block">
           <b className="font-strong text-ink">Plain JSON on the broker.</b> {plainJson}
         </span>
       )}
     </p>
+  );
+}
+
+function Match({ events }: { readonly events: NonNullable<Message["events"]> }) {
+  return (
+    <span className="block">
+      <b className="font-strong text-ink">{events.length === 0 ? "Not matched." : "Matched"}</b>{" "}
+      {events.length === 0
+        ? UNMATCHED_TEXT
+        : `to ${events.map(({ topic, type }) => `${type} on the topic ${topic}`).join(", ")}.`}
+    </span>
   );
 }
 

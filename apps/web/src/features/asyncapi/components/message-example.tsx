@@ -23,7 +23,7 @@ const SECTION = "mt-1 border-t border-line px-3.5 py-2.5";
 export function MessageExample(props: {
   readonly message: Message;
   readonly document: Document;
-  readonly seen: TypeTraffic | undefined;
+  readonly seen: Omit<TypeTraffic, "subjects"> | undefined;
   /** Whether the newest envelope is known to break a declared schema. */
   readonly isBroken: boolean | undefined;
 }) {

@@ -51,13 +51,22 @@ const FAILED: NodeMark = {
   isCallout: true,
 };
 
+const SILENT: NodeMark = { ...STOPS.unknown, text: "nothing seen", isCallout: true };
+
 export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
-  const machineId = path.diagnosis?.causes[0]?.machineId;
+  const [cause] = path.diagnosis?.causes ?? [];
   return {
     nodes: nodeMarks(path, traced),
     arrows: arrowMarks(traced),
-    stopId: machineId && `machine:${machineId}`,
+    stopId: cause && nodeOf(cause),
   };
+}
+
+function nodeOf({ machineId, problem, at, silent }: DiagnosedCause): string | undefined {
+  if (machineId !== undefined) return `machine:${machineId}`;
+  if (problem.kind === "dead-letter" && problem.source === "external")
+    return `service:${at.machineId}`;
+  return silent?.[0] && `service:${silent[0].service}`;
 }
 
 /** From the least to the most important mark, each of which replaces the one before. */
@@ -94,7 +103,12 @@ function nodeMarks(
       });
   }
   for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
-  for (const { machineId } of letters) if (machineId) marks.set(`machine:${machineId}`, FAILED);
+  for (const { machineId, source, consumer } of letters) {
+    if (machineId) marks.set(`machine:${machineId}`, FAILED);
+    else if (source === "external") marks.set(`service:${consumer}`, FAILED);
+  }
+  for (const { service } of diagnosis?.causes.flatMap(({ silent = [] }) => silent) ?? [])
+    marks.set(`service:${service}`, SILENT);
   for (const cause of diagnosis?.causes.toReversed() ?? []) {
     const { status, machineId } = cause;
     if (status === "finished" || machineId === undefined) continue;

@@ -172,7 +172,9 @@ function expectedBy(graph: MapGraph, cause: DiagnosedCause): readonly ExpectedEv
     link.kind === "awaits-event"
       ? {
           type: link.event,
-          from: `machine:${(links[index + 1]?.at ?? at).machineId}`,
+          from: link.services
+            ? `service:${link.services[0]}`
+            : `machine:${(links[index + 1]?.at ?? at).machineId}`,
           to: `machine:${link.at.machineId}`,
           isNext: isMoving && index === links.length - 1,
         }

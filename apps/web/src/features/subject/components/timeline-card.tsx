@@ -29,7 +29,8 @@ export function TimelineCard(key: SubjectKey) {
   const query = useLiveQuery(
     trpc.subjects.timeline.queryOptions(subjectKeyOf(key)),
     SUBJECT_CHANGES,
-    SUBJECT_PACE,
+    // No notification announces an observed event.
+    { ...SUBJECT_PACE, pollWhile: ({ entries }) => entries.every(({ kind }) => kind !== "step") },
   );
   const sub = query.data?.more
     ? `the last ${query.data.entries.length} entries`

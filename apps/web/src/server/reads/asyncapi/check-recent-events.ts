@@ -5,6 +5,7 @@ import {
   type OutlineMessage,
   type sampleEnvelopes,
 } from "@sagascope/core/internal";
+import { groupBy } from "../../../lib/group-by.ts";
 import { mismatchWords, withinCpuLimit } from "./schema-example.ts";
 
 type Samples = Awaited<ReturnType<typeof sampleEnvelopes>>;
@@ -45,30 +46,36 @@ export function checkRecentEvents(
       samples.some(({ topic }) => topics.includes(topic)) &&
       messageData(document, message).origin === "declared",
   );
+  // An imported channel may have several messages for one type, of which an event must fit only one.
+  const alternatives = [
+    ...groupBy(declared, ({ name, message }) =>
+      JSON.stringify([name, message.direction, message.channel]),
+    ).values(),
+  ];
   const checks: SchemaCheck[] = [];
   withinCpuLimit(() => {
     checks.length = 0; // a timeout on a busy machine repeats the run
-    for (const one of declared.slice(0, SCHEMAS_MAX)) checks.push(...checkOne(one, samples));
+    for (const one of alternatives.slice(0, SCHEMAS_MAX)) checks.push(...checkOne(one, samples));
   });
-  return { checks, isComplete: checks.length === declared.length };
+  return { checks, isComplete: checks.length === alternatives.length };
 }
 
-function checkOne(
-  { name, document, message, topics }: DeclaredMessage,
-  samples: Samples,
-): SchemaCheck[] {
-  const { components = {}, channels = {} } = document;
-  const check = compileOrSkip({
-    $ref: "#/payload",
-    payload: message.payload ?? {},
-    components,
-    channels,
+function checkOne(alternatives: readonly DeclaredMessage[], samples: Samples): SchemaCheck[] {
+  const checks = alternatives.flatMap(({ document, message }) => {
+    const { components = {}, channels = {} } = document;
+    const payload = message.payload ?? {};
+    const check = compileOrSkip({ $ref: "#/payload", payload, components, channels });
+    return check ? { check, isEnvelope: messageData(document, message).isEnvelope } : [];
   });
-  if (check === undefined) return [];
-  const { isEnvelope } = messageData(document, message);
+  const [first] = alternatives;
+  if (first === undefined || checks.length < alternatives.length) return [];
+  const { name, topics } = first;
   const events = samples.filter(({ topic }) => topics.includes(topic));
   const broken = events.flatMap(({ envelope }) => {
-    const problem = mismatchWords(check(isEnvelope ? envelope : (envelope.data ?? {})));
+    const problems = checks.map(({ check, isEnvelope }) =>
+      mismatchWords(check(isEnvelope ? envelope : (envelope.data ?? {}))),
+    );
+    const problem = problems.includes(undefined) ? undefined : problems[0];
     const { subject, id } = envelope;
     return problem === undefined
       ? []

@@ -4,6 +4,7 @@ import {
   documentText,
   findDocument,
   listDocumentVersions,
+  listImportedServices,
   type Outline,
   outlineOf,
   sampleEnvelopes,
@@ -79,7 +80,13 @@ export async function getDocument(source: DocumentSource, key: DocumentKey): Pro
   ]);
   const { asyncapi, title, description, servers, channels, schemas, messages } =
     outlineOf(document);
-  const sent = stored.passages.filter(({ direction }) => direction === "sends");
+  // Only the current version of an import is matched to the traffic.
+  const services =
+    kind === "import" && stored.id === versions[0]?.id
+      ? await listImportedServices(fromPg(pool))
+      : [];
+  const service = services.find((one) => one.name === name);
+  const sent = (service ?? stored).passages.filter(({ direction }) => direction === "sends");
   const consumers = await prisma.subscription.findMany({
     where: {
       topic: { in: sent.map(({ topic }) => topic) },
@@ -104,7 +111,7 @@ export async function getDocument(source: DocumentSource, key: DocumentKey): Pro
     shown: toView(stored),
     versions: versions.slice(0, VERSIONS_MAX).map(toView),
     moreVersions: versions.length > VERSIONS_MAX,
-    messages: await viewMessages(prisma, stored, document, messages),
+    messages: await viewMessages(prisma, stored, document, messages, service),
     consumers,
     json,
     yaml:

@@ -1,7 +1,9 @@
 import {
   addressesOf,
-  brokerTopicsOf,
+  findDocument,
   listCurrentDocuments,
+  listImportedServices,
+  type MatchedService,
   type MessageAddress,
   type MessageData,
   messageData,
@@ -10,7 +12,6 @@ import {
   type ProjectDocument,
   type StoredDocument,
   sampleEnvelopes,
-  withBrokerTopics,
   withConsoleUrl,
   withOtherProjects,
 } from "@sagascope/core/internal";
@@ -58,13 +59,22 @@ export async function getEventType(
   isLimited: boolean,
 ): Promise<EventTypeView> {
   const sql = fromPg(pool);
-  const [documents, systems, observers, openLetters] = await Promise.all([
-    listCurrentDocuments(sql, { type, limit: DOCUMENTS_MAX }),
+  const [documents, services, systems, observers, openLetters] = await Promise.all([
+    listCurrentDocuments(sql, { kind: "machine", type, limit: DOCUMENTS_MAX }),
+    listImportedServices(sql),
     listProjectDocuments(prisma),
     listObservers(prisma, type),
     prisma.deadLetter.count({ where: { eventType: type, resolvedAt: null } }),
   ]);
-  const mentions = documents.flatMap((stored) => mentionsIn(stored, type, systems));
+  const imported = await Promise.all(
+    services
+      .filter(({ passages }) => passages.some((one) => one.type === type))
+      .map(async (service) => {
+        const stored = await findDocument(sql, "import", service.name);
+        return stored ? mentionsIn(stored, type, service) : [];
+      }),
+  );
+  const mentions = [...imported.flat(), ...documents.flatMap((stored) => mentionsIn(stored, type))];
   const topics = [
     ...new Set([...mentions.flatMap((one) => one.topics), ...observers.map((one) => one.topic)]),
   ];
@@ -118,19 +128,16 @@ export async function getEventType(
   };
 }
 
-/** An imported document may name a broker's queue, which stands for the topic behind it. */
-function mentionsIn(
-  stored: StoredDocument,
-  type: string,
-  systems: readonly ProjectDocument[],
-): Mention[] {
-  const { kind, name, document } = stored;
-  if (kind === "system") return [];
-  const known = kind === "import" ? systems.flatMap((one) => brokerTopicsOf(one.document)) : [];
+/** @param service - for an imported document: the events that its messages describe, under whichever name and address */
+function mentionsIn(stored: StoredDocument, type: string, service?: MatchedService): Mention[] {
+  const { name, document } = stored;
   return outlineOf(document).messages.flatMap((message) => {
     const { topic, direction } = message;
-    if (message.type !== type || topic === null) return [];
-    const topics = withBrokerTopics([{ topic, type, direction }], known).map((one) => one.topic);
+    if (topic === null) return [];
+    const matched = service?.messages.find(({ key }) => key === message.key)?.events ?? [];
+    const events = matched.length > 0 ? matched : [{ topic, type: message.type }];
+    const topics = events.flatMap((one) => (one.type === type ? one.topic : []));
+    if (topics.length === 0) return [];
     return { stored, name, document, message, topics, isSent: direction === "sends" };
   });
 }

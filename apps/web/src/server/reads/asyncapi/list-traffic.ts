@@ -1,5 +1,5 @@
 import type { DocumentKind, Passage } from "@sagascope/core/internal";
-import { directTopicOf, findDocument } from "@sagascope/core/internal";
+import { directTopicOf, findDocument, listImportedServices } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -51,19 +51,20 @@ export async function listTraffic(
   kind: DocumentKind,
   name: string,
 ): Promise<DocumentTraffic> {
-  const document = await findDocument(fromPg(pool), kind, name);
-  const owner = kind === "machine" ? { consumer: name } : { project: name };
+  const document =
+    kind === "import"
+      ? (await listImportedServices(fromPg(pool))).find((one) => one.name === name)
+      : await findDocument(fromPg(pool), kind, name);
+  const owner = kind === "system" ? { project: name } : { consumer: name };
   const [span, letters] = await Promise.all([
     findSpan(prisma),
-    kind === "import"
-      ? []
-      : prisma.deadLetter.groupBy({
-          by: ["eventType"],
-          where: { ...owner, resolvedAt: null },
-          _count: { _all: true },
-          orderBy: { eventType: "asc" },
-          take: ROWS_MAX,
-        }),
+    prisma.deadLetter.groupBy({
+      by: ["eventType"],
+      where: { ...owner, resolvedAt: null },
+      _count: { _all: true },
+      orderBy: { eventType: "asc" },
+      take: ROWS_MAX,
+    }),
   ]);
   const machineId = kind === "machine" ? name : null;
   const direct = await listDirectMessages(prisma, kind, name);

@@ -1,6 +1,6 @@
 import { defaultEventName, type JsonObject, type JsonValue } from "@sagascope/core";
 import { type PublicationSpec, parseChart, publicationsOf } from "@sagascope/core/charts";
-import type { StoredDocument } from "@sagascope/core/internal";
+import type { MatchedMessage, MatchedService, StoredDocument } from "@sagascope/core/internal";
 import {
   addressesOf,
   fieldOf,
@@ -28,6 +28,8 @@ export interface MessageView
     | "dataSchema"
     | "plainJson"
   > {
+  /** For the current version of an imported document: the events that it describes, if it reaches a project's topic. */
+  readonly events?: MatchedMessage["events"] | undefined;
   readonly data: MessageData;
   /** The project or service that declares `data`, if it is not the document's own. */
   readonly declaredBy: string | undefined;
@@ -63,6 +65,7 @@ export async function viewMessages(
   stored: StoredDocument,
   document: JsonObject,
   messages: readonly OutlineMessage[],
+  service?: MatchedService,
 ): Promise<MessageView[]> {
   const events = await listEvents(prisma, stored);
   const publications = await listPublications(prisma, stored);
@@ -71,6 +74,7 @@ export async function viewMessages(
     key: message.key,
     direction: message.direction,
     type: message.type,
+    events: service && (service.messages.find(({ key }) => key === message.key)?.events ?? []),
     title: message.title,
     summary: message.summary,
     channel: message.channel,

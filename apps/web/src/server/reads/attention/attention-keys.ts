@@ -1,4 +1,4 @@
-import { LATE_INSTANCES, stuckInstancesSql } from "@sagascope/core/internal";
+import { lateInstancesSql, stuckInstancesSql } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { withTraits } from "../instances/status-sql.ts";
 
@@ -25,7 +25,7 @@ export async function attentionKeys(
   }
   return Prisma.sql`
     SELECT machine_id, subject, count(*) OVER () AS looked_at
-    FROM (${Prisma.raw(LATE_INSTANCES)} ORDER BY due_at LIMIT ${KEYS_MAX + 1}) AS overdue`;
+    FROM (${await withTraits(prisma, lateInstancesSql)} ORDER BY due_at LIMIT ${KEYS_MAX + 1}) AS overdue`;
 }
 
 /**

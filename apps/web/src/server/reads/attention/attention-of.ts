@@ -6,6 +6,8 @@ export interface AttentionFacts {
   readonly status: string;
   readonly phase: string;
   readonly startedAt: Date;
+  /** Set if it is in a state that its chart tags as overdue. */
+  readonly overdueSince?: Date | undefined;
   /** When an operator last restarted, resumed or rewound the instance. */
   readonly resumedAt: Date | null;
   /** The sum of the machine's timeouts; null if unbounded. */
@@ -43,9 +45,8 @@ export function attentionOf(facts: AttentionFacts, now: Date): Attention | undef
     ...endOf(facts),
   ];
   const earliest = Math.min(...due.map((at) => at.getTime()));
-  return earliest < now.getTime() - LATE_MS
-    ? { kind: "overdue", since: new Date(earliest) }
-    : undefined;
+  const since = earliest < now.getTime() - LATE_MS ? new Date(earliest) : facts.overdueSince;
+  return since && { kind: "overdue", since };
 }
 
 function isRunning({ leasedUntil }: { readonly leasedUntil: Date | null }, now: Date): boolean {

@@ -62,6 +62,8 @@ export interface ChoreographyFacts {
     readonly consumer: string;
     readonly type: string;
     readonly open: number;
+    /** Whether `consumer` is a dead-letter source, and so names the service that rejected them. */
+    readonly isImported?: boolean;
   }[];
 }
 
@@ -146,7 +148,7 @@ export function buildChoreographyMap(stored: ChoreographyFacts): ChoreographyMap
     ),
   });
   const facts = { ...stored, seen: withRepliers(stored.seen, declared) };
-  const ofCharts = declaredLinks(facts, declared);
+  const ofCharts = declaredLinks(facts, declared).filter((link) => !isOtherSender(facts, link));
   const toServices = linksToServices(facts);
   const consumerId = consumerIds(facts, [...ofCharts, ...toServices]);
   const links = distinct([
@@ -214,6 +216,20 @@ function declaredLinks(facts: ChoreographyFacts, declared: Choreography): readon
   }));
 }
 
+/** An observer without types is not drawn as the producer of what another service declares, unless it was seen to send that. */
+function isOtherSender(facts: ChoreographyFacts, link: BareLink): boolean {
+  const own = facts.observers.filter(({ name }) => nodeId("service", name) === link.from);
+  const declares = ({ topic, types }: ChoreographyFacts["observers"][number]): boolean =>
+    topic === link.topic && types.includes(link.type);
+  return (
+    own.length > 0 &&
+    !link.isReply &&
+    !own.some(declares) &&
+    facts.observers.some(declares) &&
+    seenFrom(facts, link.from, link).count === 0
+  );
+}
+
 /** Attribute a reply to the service that its request names, regardless of its `source`. */
 function withRepliers(
   seen: readonly SeenEnvelopes[],
@@ -259,7 +275,7 @@ function linksToRelaysAndFeeds(
   );
 }
 
-/** Links each imported service to every declared or observed producer of the types that it receives. */
+/** Links each external service to every declared or observed producer of the types that it receives or has rejected. */
 function linksToServices(facts: ChoreographyFacts): readonly BareLink[] {
   const published = [
     ...publishedByMachines(facts),
@@ -268,7 +284,12 @@ function linksToServices(facts: ChoreographyFacts): readonly BareLink[] {
     ),
     ...facts.seen.filter(({ from }) => !from.startsWith(machine(""))),
   ];
-  return (facts.consumers ?? []).flatMap(({ name, ...consumed }) =>
+  const rejected = facts.letters.flatMap(({ consumer: name, type, isImported }) =>
+    published.flatMap((one) =>
+      isImported && one.type === type ? { name, topic: one.topic, type } : [],
+    ),
+  );
+  return [...(facts.consumers ?? []), ...rejected].flatMap(({ name, ...consumed }) =>
     published
       .filter((publication) => isSame(publication, consumed))
       .map(({ from }) => ({ from, to: nodeId("service", name), ...consumed, event: null })),
@@ -316,7 +337,8 @@ function complete(facts: ChoreographyFacts, declared: Choreography, link: BareLi
     ...seenFrom(facts, link.from, link),
     openLetters: total(
       facts.letters.filter(
-        ({ consumer, type }) => machine(consumer) === link.to && type === link.type,
+        ({ consumer, type, isImported }) =>
+          nodeId(isImported ? "service" : "machine", consumer) === link.to && type === link.type,
       ),
     ),
     isEndless: declared.cycles.some(({ isEndless, links }) => isEndless && links.some(isLink)),

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { documentOf } from "../../../../../../packages/core/src/testing/fixtures/asyncapi/plain-services.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedChart, seedEvent, seedInstance, seedLetter } from "../../testing/seed-rows.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";
@@ -41,11 +42,10 @@ beforeAll(async () => {
       name: "Depot",
       version: "1",
       contentHash: "h",
-      document: {},
-      passages: [
-        { direction: "sends", topic: "stock-queue", type: "stock.low" },
-        { direction: "receives", topic: "out", type: "order.placed" },
-      ],
+      document: documentOf([
+        { action: "send", address: "stock-queue", messages: [{ name: "stock.low" }] },
+        { action: "receive", address: "out", messages: [{ name: "order.placed" }] },
+      ]),
     },
   });
   const bindings = { amqp: { "x-endpoints": [{ action: "receive", addresses: ["stock-queue"] }] } };
@@ -65,8 +65,9 @@ beforeAll(async () => {
       name: "Elsewhere",
       version: "1",
       contentHash: "h",
-      document: {},
-      passages: [{ direction: "sends", topic: "other", type: "taken.by.nobody" }],
+      document: documentOf([
+        { action: "send", address: "other", messages: [{ name: "taken.by.nobody" }] },
+      ]),
     },
   });
   const received = { topic: "commands", type: "place", source: "/till" };

@@ -1,7 +1,9 @@
 import { type Chart, parseChart } from "@sagascope/core/charts";
 import {
   type DocumentedService,
+  findSender,
   findSharedTopics,
+  listImportedServices,
   listTopicUses,
   type MachineStart,
   type SharedTopicFinding,
@@ -9,12 +11,11 @@ import {
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { listImportedPassages } from "../observers/list-documented-services.ts";
-import { nameObserved } from "../observers/name-observed.ts";
 import {
   buildChoreographyMap,
   type ChoreographyFacts,
   type ChoreographyMap,
+  nodeId,
 } from "./choreography-map.ts";
 import { attributeEnvelopes, listRecentEnvelopes, type Recent } from "./list-seen-envelopes.ts";
 
@@ -47,8 +48,8 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
         orderBy: [{ topic: "asc" }, { type: "asc" }],
         take: ROWS_MAX,
       }),
-      prisma.observer.findMany({ orderBy: { name: "asc" }, take: ROWS_MAX }),
-      listImportedPassages(prisma),
+      prisma.observer.findMany({ orderBy: [{ project: "asc" }, { name: "asc" }], take: ROWS_MAX }),
+      listImportedServices(fromPrisma(prisma)),
       prisma.feed.findMany({
         select: { name: true, topic: true, typeFilter: true },
         take: ROWS_MAX,
@@ -71,9 +72,9 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
     select: { machineId: true, chart: true },
     take: MACHINES_MAX,
   });
-  const nameSender = await nameObserved(
-    prisma,
-    observers.map(({ topic }) => topic),
+  const seen = attributeEnvelopes(
+    recent.groups,
+    (group) => findSender({ observers, services: imports }, group) ?? null,
   );
   const routes = subscriptions
     .filter(({ kind, type }) => kind === "queue" && type !== "*")
@@ -115,7 +116,11 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
     routes,
     observers: [
       ...observers,
-      ...servicesOf(imports).filter((service) => isConsumed(service, [...routes, ...consumers])),
+      ...servicesOf(imports).filter(
+        (service) =>
+          isConsumed(service, [...routes, ...consumers]) ||
+          seen.some(({ from }) => from === nodeId("service", service.name)),
+      ),
     ],
     consumers,
     relaysAndFeeds: [
@@ -131,7 +136,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
         })),
       ),
     ],
-    seen: attributeEnvelopes(recent.groups, nameSender),
+    seen,
     letters,
   });
   const { since, isCut } = recent;
@@ -183,15 +188,16 @@ function outboundTopics({ groups }: Recent): ReadonlyMap<string, string> {
 
 async function countOpenLetters(prisma: PrismaClient): Promise<ChoreographyFacts["letters"]> {
   const rows = await prisma.deadLetter.groupBy({
-    by: ["consumer", "eventType"],
+    by: ["consumer", "eventType", "source"],
     where: { resolvedAt: null },
     _count: { _all: true },
     orderBy: [{ consumer: "asc" }, { eventType: "asc" }],
     take: ROWS_MAX,
   });
-  return rows.map(({ consumer, eventType, _count }) => ({
+  return rows.map(({ consumer, eventType, source, _count }) => ({
     consumer,
     type: eventType,
     open: _count._all,
+    isImported: source === "external",
   }));
 }

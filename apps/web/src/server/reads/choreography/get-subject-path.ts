@@ -1,4 +1,4 @@
-import { diagnoseSubject, readStory, type Story } from "@sagascope/core/internal";
+import { diagnoseSubject, readStory, type Story, withRejections } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -10,7 +10,7 @@ type Report = Awaited<ReturnType<typeof diagnoseSubject>>;
 /** A subject's story, with what the map needs to draw it. `subject` began the story; `diagnosis` is that of the subject that was asked for. */
 export interface SubjectPath
   extends Pick<Story, "subject" | "correlationId" | "isCut">,
-    Pick<Report, "diagnosis" | "choices">,
+    Pick<Report, "diagnosis" | "choices" | "unrecorded">,
     Pick<NonNullable<Report["story"]>, "instances" | "letters" | "hasExpired"> {
   /** `service` is the observed or imported service that sent the envelope. */
   readonly envelopes: readonly (Story["envelopes"][number] & { readonly service: string | null })[];
@@ -40,8 +40,11 @@ export async function getSubjectPath(
     hasExpired: report.story?.hasExpired ?? false,
     diagnosis: report.diagnosis,
     ...(report.choices && { choices: report.choices }),
+    ...(report.unrecorded && { unrecorded: report.unrecorded }),
     instances: report.story?.instances ?? [],
     letters: report.story?.letters ?? [],
-    envelopes: story.envelopes.map(withParent).map((one) => ({ ...one, service: nameSender(one) })),
+    envelopes: withRejections(story.envelopes, report.story?.letters ?? [])
+      .map(withParent)
+      .map((one) => ({ ...one, service: nameSender(one) })),
   };
 }

@@ -8,6 +8,7 @@ import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/int
 import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
+import { readOverdueSince } from "../attention/overdue-states.ts";
 import { readLabels } from "../charts/chart-labels.ts";
 import { pendingOf } from "./list-calls.ts";
 import { type Key, keysQuery } from "./matching-instances.ts";
@@ -109,6 +110,7 @@ export async function describeInstances(
     withDisplayStatus(fromPrisma(prisma), rows),
     readLabels(prisma, rows),
   ]);
+  const overdueSince = await readOverdueSince(prisma, rated);
   const now = new Date();
   return rated.map((row) => {
     const isOwn = (other: { machineId: string | null; subject: string }) =>
@@ -127,7 +129,7 @@ export async function describeInstances(
       stateLabels: row.states.map(labels(row).state),
       version: machineVersion.version,
       finishedAt: finishedAt ?? undefined,
-      attention: attentionOf(facts, now),
+      attention: attentionOf({ ...facts, overdueSince: overdueSince(row) }, now),
       phaseDetail: phaseDetailOf(row),
       openLetters: ownLetters.reduce((sum, { _count }) => sum + _count._all, 0),
       ...(ofChildren && { childLetters: ofChildren.letters }),

@@ -11,6 +11,7 @@ import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/int
 import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
+import { readOverdueSince } from "../attention/overdue-states.ts";
 import {
   type ConversationScope,
   isInScope,
@@ -158,7 +159,8 @@ export async function getInstance(
   const readAt = new Date();
   const { machineVersion, snapshot, finishedAt, resumedAt: _resumed, ...shownColumns } = row;
   const { timeBudgetMs } = machineVersion;
-  const facts = { ...row, timeBudgetMs, effects: calls.rows, timers };
+  const overdueSince = (await readOverdueSince(prisma, [row]))(row);
+  const facts = { ...row, timeBudgetMs, overdueSince, effects: calls.rows, timers };
   return {
     readAt,
     ...shownColumns,

@@ -3,7 +3,7 @@ import {
   findRetryGroup,
   HAS_PENDING_CALL,
   HAS_PENDING_IN_FAMILY,
-  LATE_INSTANCES,
+  lateInstancesSql,
   MISSING_CHARTS,
   PENDING_FAMILY_KEYS,
   PENDING_KEYS,
@@ -209,7 +209,7 @@ async function candidateKeys(
 ): Promise<Prisma.Sql | undefined> {
   if (is === "in_doubt") return keysQuery(inDoubt);
   if (is === "effect_remains") return keysQuery(effectRemains);
-  if (is === "overdue") return Prisma.raw(LATE_INSTANCES);
+  if (is === "overdue") return withTraits(prisma, lateInstancesSql);
   if (is === "outcome_unknown" || is === "needs_decision") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
   if (is === "paused") return withTraits(prisma, stopKeysSql);
   if (is !== "stuck") return undefined;

@@ -1,6 +1,6 @@
-import { type ObservedEnvelope, observerOf } from "@sagascope/core/internal";
+import { findSender, listImportedServices, type ObservedEnvelope } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { listDocumentedServices } from "./list-documented-services.ts";
 
 /** The envelope fields that identify its sender. */
 export type SentEnvelope = ObservedEnvelope & { readonly type: string };
@@ -13,20 +13,13 @@ export async function nameObserved(
   prisma: PrismaClient,
   topics: readonly string[],
 ): Promise<NameSender> {
-  const [rows, services] = await Promise.all([
+  const [observers, services] = await Promise.all([
     prisma.observer.findMany({
       where: { topic: { in: [...new Set(topics)] } },
-      select: { name: true, topic: true, source: true },
+      select: { name: true, topic: true, source: true, types: true },
       orderBy: [{ project: "asc" }, { name: "asc" }],
     }),
-    listDocumentedServices(prisma),
+    listImportedServices(fromPrisma(prisma)),
   ]);
-  const observers = rows.map(({ source, ...row }) => ({ ...row, source: source ?? undefined }));
-  return (envelope) => {
-    if (typeof envelope.machineId === "string") return null;
-    const documented = services.find(
-      ({ topic, types }) => topic === envelope.topic && types.includes(envelope.type),
-    );
-    return observerOf(observers, envelope)?.name ?? documented?.name ?? null;
-  };
+  return (envelope) => findSender({ observers, services }, envelope) ?? null;
 }

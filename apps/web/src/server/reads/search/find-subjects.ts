@@ -26,6 +26,8 @@ export interface FoundSubject {
   readonly instances: readonly InstanceRow[];
   /** The number of open dead letters, including those that belong to no machine. */
   readonly openLetters: number;
+  /** For a subject without an instance: when its newest event was stored, if it has one. */
+  readonly lastEventAt?: Date | undefined;
 }
 
 interface Candidate {
@@ -40,8 +42,9 @@ export async function findSubjects(
   text: string,
   patterns: SubjectPatterns,
   fields: readonly FieldMatch[],
-  limit: number,
+  options: { readonly limit: number; readonly isLimited: boolean },
 ): Promise<FoundSubject[]> {
+  const { limit } = options;
   const key = searchKeyOf(unquoted(text).toLowerCase());
   const candidates: Candidate[] = [
     ...patterns.exact.map((subject) => ({
@@ -64,7 +67,7 @@ export async function findSubjects(
   const hasBetter = /\p{L}/u.test(text)
     ? indexed.some(({ match }) => match < MATCH.beginning)
     : indexed.length > 0;
-  const parts = hasBetter ? [] : await findByPart(prisma, unquoted(text), limit);
+  const parts = hasBetter ? [] : await findByPart(prisma, unquoted(text), options);
   const all = [
     ...indexed,
     ...parts.map(({ subject }): Candidate => ({ subject, match: MATCH.part })),
@@ -78,7 +81,7 @@ export async function findSubjects(
   });
   const described = (await describeInstances(prisma, rows)).sort(byAttention);
   return kept
-    .map(({ subject, openLetters }) => {
+    .map(({ subject, openLetters, lastEventAt }) => {
       const { match = MATCH.beginning, field } = best.get(subject) ?? {};
       const instances = described.filter((row) => row.subject === subject);
       const urgency = openLetters > 0 ? 0 : Math.min(URGENCY_MAX, ...instances.map(urgencyOf));
@@ -90,6 +93,7 @@ export async function findSubjects(
         field,
         instances,
         openLetters,
+        lastEventAt: lastEventAt ?? undefined,
       };
     })
     .sort(
@@ -119,11 +123,11 @@ function byAttention(a: InstanceRow, b: InstanceRow): number {
   return urgencyOf(a) - urgencyOf(b) || b.startedAt.getTime() - a.startedAt.getTime();
 }
 
-/** The candidate subjects that have an instance or a dead letter, best match first. */
+/** The candidate subjects that have an instance, a dead letter or an event, best match first. */
 function narrow(prisma: PrismaClient, all: readonly Candidate[]) {
   const candidates = [...bestMatches(all).values()];
-  return prisma.$queryRaw<{ subject: string; openLetters: number }[]>`
-    SELECT c.subject, l.open AS "openLetters"
+  return prisma.$queryRaw<{ subject: string; openLetters: number; lastEventAt: Date | null }[]>`
+    SELECT c.subject, l.open AS "openLetters", e.recorded_at AS "lastEventAt"
     FROM unnest(${candidates.map(({ subject }) => subject)}::text[], ${candidates.map(({ match }) => match)}::int[])
       AS c (subject, match)
     CROSS JOIN LATERAL (
@@ -132,8 +136,12 @@ function narrow(prisma: PrismaClient, all: readonly Candidate[]) {
     CROSS JOIN LATERAL (
       SELECT count(*) AS letters, (count(*) FILTER (WHERE resolved_at IS NULL))::int AS open
       FROM sagascope.dead_letter WHERE subject = c.subject) l
-    WHERE c.subject <> '' AND (i.started_at IS NOT NULL OR l.letters > 0)
-    ORDER BY c.match, l.open > 0 DESC, i.is_active IS TRUE DESC, i.started_at DESC NULLS LAST, c.subject
+    LEFT JOIN LATERAL (
+      SELECT recorded_at FROM sagascope.event WHERE subject = c.subject AND i.started_at IS NULL
+      ORDER BY seq DESC LIMIT 1) e ON true
+    WHERE c.subject <> '' AND (i.started_at IS NOT NULL OR l.letters > 0 OR e.recorded_at IS NOT NULL)
+    ORDER BY c.match, l.open > 0 DESC, i.is_active IS TRUE DESC, i.started_at DESC NULLS LAST,
+      e.recorded_at DESC NULLS LAST, c.subject
     LIMIT ${DESCRIBED_MAX}`;
 }
 

@@ -1,9 +1,9 @@
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
-import { openTalliesSql } from "@sagascope/core/internal";
+import { listImportedServices, openTalliesSql, servicesOf } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { createChartCache } from "../charts/chart-cache.ts";
-import { listDocumentedServices } from "../observers/list-documented-services.ts";
 import type { SearchHit } from "./search-hit.ts";
 import { escapeLike } from "./subject-patterns.ts";
 
@@ -84,7 +84,7 @@ function typesOf(chart: Chart): readonly string[] {
 }
 
 async function findDocumented(prisma: PrismaClient, text: string): Promise<SearchHit[]> {
-  const services = await listDocumentedServices(prisma);
+  const services = servicesOf(await listImportedServices(fromPrisma(prisma)));
   return services.flatMap(({ name, topic, types }) =>
     types.filter(contains(text)).map((type) =>
       toHit(text, type, {

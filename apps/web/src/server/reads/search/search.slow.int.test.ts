@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { documentOf } from "../../../../../../packages/core/src/testing/fixtures/asyncapi/plain-services.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedChart, seedEvent, seedInstance, seedLetter } from "../../testing/seed-rows.ts";
 import { search } from "./search.ts";
@@ -13,8 +14,9 @@ const PARCELS = {
   name: "parcels",
   version: "1",
   contentHash: "x",
-  document: {},
-  passages: [{ direction: "sends", topic: "notes", type: "parcel.noted" }],
+  document: documentOf([
+    { action: "send", address: "notes", messages: [{ name: "parcel.noted" }] },
+  ]),
 };
 
 beforeAll(async () => {

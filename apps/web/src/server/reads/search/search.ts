@@ -13,7 +13,11 @@ import { parseQuery, type SearchKind } from "./parse-query.ts";
 import type { SearchHit } from "./search-hit.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
 import { instanceHits, subjectHit } from "./subject-hits.ts";
-import { findSubjectPatterns, type SubjectPatterns } from "./subject-patterns.ts";
+import {
+  findSubjectPatterns,
+  listEventSubjects,
+  type SubjectPatterns,
+} from "./subject-patterns.ts";
 
 /** Hits of one kind, best first. */
 export interface SearchGroup {
@@ -33,20 +37,28 @@ export interface SearchAnswer {
 /** The maximum hits per kind. */
 const HITS_MAX = 8;
 
-/** Search all kinds for a text. Large tables are searched through an index, except by {@link findByKey}. */
-export async function search(prisma: PrismaClient, typed: string): Promise<SearchAnswer> {
+/**
+ * Search all kinds for a text. Large tables are searched through an index, except by {@link findByKey}.
+ *
+ * @param isLimited - whether the role is limited to machines. It sees only their events, so a scan of the newest has no bound.
+ */
+export async function search(
+  prisma: PrismaClient,
+  typed: string,
+  isLimited = false,
+): Promise<SearchAnswer> {
   const { text: literal, only } = parseQuery(typed);
   if (literal === "") return { groups: [] };
   const text = unquoted(literal) || literal;
   const limit = HITS_MAX + 1;
   const [patterns, fields] = await Promise.all([
-    findPatterns(prisma, literal),
+    findPatterns(prisma, literal, isLimited),
     listSearchableFields(prisma),
   ]);
   const subjects =
     only === undefined
       ? findByField(prisma, text, fields).then((found) =>
-          findSubjects(prisma, literal, patterns, found, limit),
+          findSubjects(prisma, literal, patterns, found, { limit, isLimited }),
         )
       : Promise.resolve([]);
   // Search with the unquoted text first, then with the literal text, because an id may itself contain quotes or `#`.
@@ -95,9 +107,17 @@ function hasExact({ hits }: SearchGroup): boolean {
  * The subject patterns for a search text. A text such as `payment 42` also matches subjects that end in `42` and have
  * an instance of the machine `payment`.
  */
-async function findPatterns(prisma: PrismaClient, text: string): Promise<SubjectPatterns> {
+async function findPatterns(
+  prisma: PrismaClient,
+  text: string,
+  isLimited: boolean,
+): Promise<SubjectPatterns> {
   const [, name = "", rest] = /^([^\s/]+)[\s/]+(.+)$/s.exec(unquoted(text)) ?? [];
-  const patterns = await findSubjectPatterns(prisma, text);
+  const patterns = await findSubjectPatterns(
+    prisma,
+    text,
+    isLimited ? [] : await listEventSubjects(prisma),
+  );
   if (rest === undefined) return patterns;
   const machines = (await prisma.machine.findMany({ select: { machineId: true } }))
     .map(({ machineId }) => machineId)

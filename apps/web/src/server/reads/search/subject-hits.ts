@@ -11,10 +11,14 @@ import type { SearchHit } from "./search-hit.ts";
 
 /** A subject as a search result, with every machine's state. */
 export function subjectHit(found: FoundSubject): SearchHit {
-  const { subject, exact, field, instances } = found;
+  const { subject, exact, field, instances, lastEventAt } = found;
   const mayBeUnrelated = isSerial(subject) && instances.length > 1;
   const { parts, ...status } = mayBeUnrelated ? describeEach(found) : describeTogether(found);
-  const all = [field && `${field.field}: ${field.value}`, ...parts];
+  const all = [
+    field && `${field.field}: ${field.value}`,
+    ...parts,
+    lastEventAt && "events, no instance",
+  ];
   return {
     kind: "subject",
     id: subject,
@@ -22,7 +26,7 @@ export function subjectHit(found: FoundSubject): SearchHit {
     subtitle: all.filter(Boolean).join(" · ") || "resolved dead letters only",
     href: paths.subject(subject),
     exact,
-    at: instances[0]?.startedAt,
+    at: instances[0]?.startedAt ?? lastEventAt,
     ...status,
   };
 }

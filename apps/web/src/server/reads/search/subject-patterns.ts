@@ -8,7 +8,7 @@ import {
   keyRanges,
 } from "./subject-endings.ts";
 
-const RECENT = 500; // the newest instances scanned for subject prefixes; few programs generate subjects, so these show every prefix
+const RECENT = 500; // the newest instances and events scanned for subject prefixes; few programs generate subjects, so these show every prefix
 const PREFIXES_MAX = 20;
 const NUMBER = /\d/;
 
@@ -27,9 +27,10 @@ export interface SubjectPatterns {
 export async function findSubjectPatterns(
   prisma: PrismaClient,
   text: string,
+  otherSubjects: readonly string[] = [],
 ): Promise<SubjectPatterns> {
   const [patterns, ofLetters, found] = await Promise.all([
-    readSubjectPatterns(prisma, text),
+    readSubjectPatterns(prisma, text, otherSubjects),
     findLetterSubjects(prisma, unquoted(text)),
     findSubjectsByEnding(prisma, endingsOf(text)),
   ]);
@@ -43,16 +44,27 @@ export async function findSubjectPatterns(
 export async function readSubjectPatterns(
   prisma: PrismaClient,
   text: string,
+  otherSubjects: readonly string[] = [],
 ): Promise<SubjectPatterns> {
   const recent = await prisma.instance.findMany({
     select: { subject: true },
     orderBy: { startedAt: "desc" },
     take: RECENT,
   });
-  return patternsOf(
+  const own = patternsOf(
     text,
     recent.map(({ subject }) => subject),
   );
+  // Each list has its own limit, so that random ids in one do not displace the other's prefixes.
+  return { ...own, exact: [...new Set([...own.exact, ...patternsOf(text, otherSubjects).exact])] };
+}
+
+/** The subjects of the newest events, which need not have an instance. */
+export async function listEventSubjects(prisma: PrismaClient): Promise<string[]> {
+  const rows = await prisma.$queryRaw<{ subject: string }[]>`
+    SELECT subject FROM (SELECT subject FROM sagascope.event ORDER BY seq DESC LIMIT ${RECENT}) newest
+    GROUP BY subject ORDER BY count(*) DESC, subject`;
+  return rows.map(({ subject }) => subject);
 }
 
 /** The subject patterns for a search text, using the prefixes found in `subjects`. */

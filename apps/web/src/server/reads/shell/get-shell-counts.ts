@@ -14,6 +14,9 @@ const PROJECTS = `
 /** The projects of feeds. A separate fragment, because a machine-limited role may not read the feed table. */
 const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
 
+const FIND_SERVICE = `
+  SELECT FROM sagascope.observer UNION ALL SELECT FROM sagascope.asyncapi_document WHERE kind = 'import' LIMIT 1`;
+
 /** Uses `saga_failure_time_idx`. A failure counts once it is grouped, which tells a saga's from others, and a root's from its children's. */
 const COUNT_FAILURES = `
   SELECT count(fingerprint)::int AS count, count(*) > count(fingerprint) AS "isGrouping"
@@ -36,6 +39,8 @@ export interface ShellCounts {
   readonly failures: RecentFailures;
   readonly workersAlive: number;
   readonly hasOnlySources: boolean;
+  /** Whether the map has observed or imported services to draw, and the role may open it. */
+  readonly hasServices: boolean;
 }
 
 export async function getShellCounts(
@@ -58,7 +63,12 @@ export async function getShellCounts(
     failures,
     workersAlive,
     hasOnlySources: await hasOnlySources(pool, isLimitedRole),
+    hasServices: !isLimitedRole && (await hasServices(pool)),
   };
+}
+
+async function hasServices(pool: pg.Pool): Promise<boolean> {
+  return (await fromPg(pool).query("check for services", FIND_SERVICE)).length > 0;
 }
 
 async function countRecentFailures(pool: pg.Pool): Promise<RecentFailures> {

@@ -20,6 +20,7 @@ import { readEventRefs } from "../envelopes/event-refs.ts";
 import { contextsOf, numberAttempts } from "../instances/list-calls.ts";
 import { type Key, keysQuery } from "../instances/matching-instances.ts";
 import { listOwnSteps } from "../instances/own-steps.ts";
+import { nameObserved } from "../observers/name-observed.ts";
 import { readRedaction, shownErrors } from "../redacted.ts";
 import { getSagaModels } from "../sagas/read-saga.ts";
 import { listAttempts } from "./list-attempts.ts";
@@ -34,7 +35,7 @@ export interface TimelineEntry {
   readonly id: string;
   readonly kind: "step" | "event" | "failure" | "letter" | "resolution" | "action";
   readonly at: Date;
-  /** The machine, consumer, event source or operator. */
+  /** The machine, consumer, sending service or operator. An event of no known service has its source. */
   readonly actor: string;
   /** Set if it happened under another subject of the story, other than a child saga's. */
   readonly subject?: string | undefined;
@@ -215,13 +216,17 @@ async function listEvents(prisma: PrismaClient, story: Story): Promise<TimelineE
     .filter(({ subject }) => story.subjects.get(subject) !== "child")
     .slice(-take)
     .reverse();
-  const refOf = await readEventRefs(prisma, rows);
+  const topics = rows.map(({ topic }) => topic);
+  const [refOf, nameSender] = await Promise.all([
+    readEventRefs(prisma, rows),
+    nameObserved(prisma, topics),
+  ]);
   return rows.map((row) => ({
     id: `event ${row.seq}`,
     kind: "event",
     at: new Date(row.atMs),
     subject: row.subject,
-    actor: row.machineId ?? row.source,
+    actor: row.machineId ?? nameSender(row) ?? row.source,
     title: row.type,
     detail: `${row.machineId === null ? "received on" : "published to"} ${row.topic}`,
     href: paths.conversation(row.correlationId, { event: refOf(row) }),

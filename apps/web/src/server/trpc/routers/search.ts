@@ -12,7 +12,7 @@ export const searchRouter = router({
   /** Search all kinds of data, subjects first. */
   all: readProcedure()
     .input(z.object({ text }))
-    .query(({ ctx, input }) => search(ctx.prisma, input.text)),
+    .query(({ ctx, input }) => search(ctx.prisma, input.text, ctx.actor.machines !== undefined)),
 
   /** The names of the other consoles that can be searched. */
   siblings: protectedProcedure("view").query(() => siblingsOf(env()).map(({ name }) => name)),
@@ -35,6 +35,6 @@ export const searchRouter = router({
     .input(siblingUserSchema.extend({ text }))
     .query(async ({ ctx, input }) => {
       const view = await viewOfUser(ctx.actor, input);
-      return view && search(view.prisma, input.text);
+      return view && search(view.prisma, input.text, view.machines !== undefined);
     }),
 });

@@ -35,6 +35,7 @@ import {
   markLetterSent,
   resolveLetter,
   resolveLettersOfEffect,
+  resolveLettersOfStates,
   storeEdit,
   writeLetter,
 } from "./write-letters.ts";
@@ -113,6 +114,8 @@ function writeStep(
   settleItems(db, commit);
   writeTimers(db, worker, commit);
   for (const letter of commit.deadLetters) writeLetter(db, letter);
+  for (const left of ofKind(commit.settlements, "letters-of-states-resolved"))
+    resolveLettersOfStates(db, commit, left);
   appendAudit(db, commit.audit);
   return { effects, projects };
 }

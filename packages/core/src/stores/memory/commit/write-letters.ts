@@ -5,7 +5,7 @@ import { reportsLateAnswer } from "../../../dead-letters/saga-errors.ts";
 import { deliveryIdsOf } from "../../../dead-letters/twin.ts";
 import { sealedKeyId } from "../../../kernel/seal/seal.ts";
 import { answerOfResolution, MANUAL_RESOLUTIONS } from "../../../ports/ledger-entry.ts";
-import type { Settlement } from "../../../ports/step-commit.ts";
+import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { noWork } from "../../../ports/work-counts.ts";
 import { addCounts } from "../counts/add-counts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -187,6 +187,26 @@ export function resolveLettersOfEffect(
 ): void {
   const workKey = `effect:${effectId}`;
   resolveOpen(db, resolution, (row) => row.workKey === workKey && row.project === project);
+}
+
+export function resolveLettersOfStates(
+  db: MemoryDatabase,
+  { machineId, subject }: Pick<StepCommit, "machineId" | "subject">,
+  settlement: Extract<Settlement, { readonly kind: "letters-of-states-resolved" }>,
+): void {
+  const { left, kept, revision, resolution } = settlement;
+  resolveOpen(
+    db,
+    resolution,
+    (row) =>
+      row.machineId === machineId &&
+      row.subject === subject &&
+      row.reason === "dead_letter_state" &&
+      row.eventType.startsWith("after.") &&
+      (row.revision ?? revision) < revision &&
+      row.states.some((state) => left.includes(state)) &&
+      !row.states.some((state) => kept.includes(state)),
+  );
 }
 
 function resolveOpen(

@@ -1,6 +1,8 @@
 // The conditions of `STATUS_RULES` and `shownStatusOf` in memory. Each has the name of its SQL in `stores/postgres/instances`.
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import { deadEndsOf } from "../../../charts/dead-ends.ts";
+import { chartGraph } from "../../../charts/graph.ts";
+import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { StateReading } from "../../../client/client-store.ts";
 import {
@@ -32,7 +34,7 @@ interface Member extends InstanceRow {
 }
 
 /**
- * See `ClientStore.readState`. This store has no time budgets, so only late work makes an instance overdue.
+ * See `ClientStore.readState`. This store has no time budgets, so only late work or a tag makes an instance overdue.
  *
  * @param heldBecause - why the worker cannot run a chart
  */
@@ -51,7 +53,7 @@ export function readState(
       held: heldBecause(own.chartId) !== undefined,
       failed: phase === "failed",
       stuck: hasNoPendingWork(own) && (needsOperator(own) || isInDeadEnd(db, own)),
-      overdue: hasLateWork(db, own),
+      overdue: hasLateWork(db, own) || isInOverdueState(db, own),
       compensating: phase === "compensating",
     });
     const shownAs = ["held", "failed"].includes(displayStatus) ? undefined : stopOf(db, own);
@@ -159,6 +161,12 @@ function isInDeadEnd(db: MemoryDatabase, { machineId, subject, chartId, states }
     states.every((state) => deadEnds?.includes(state)) &&
     !db.deliveries.rows().some((row) => row.sink === machineId && row.subject === subject)
   );
+}
+
+function isInOverdueState(db: MemoryDatabase, { chartId, states }: Member): boolean {
+  const stored = db.charts.rows().find(({ id }) => id === chartId);
+  const overdue = stored ? overdueStatesOf(chartGraph(parseChart(stored.chart))) : [];
+  return states.some((state) => overdue.includes(state));
 }
 
 function hasLateWork(db: MemoryDatabase, { calls, timers }: Member): boolean {

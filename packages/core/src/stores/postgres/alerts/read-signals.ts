@@ -3,7 +3,12 @@ import { RATIO_ENDED_MIN } from "../../../alerts/alert-rule.ts";
 import { dueWorkReading } from "../../../alerts/due-work.ts";
 import { type HarmCounts, harmsOf, impactOf } from "../../../alerts/harm-words.ts";
 import { SETTLE_MS } from "../../../alerts/raised-within.ts";
-import { HAS_NO_PENDING_WORK, lateWorkSql } from "../instances/display-status-sql.ts";
+import { readChartTraits } from "../instances/chart-traits.ts";
+import {
+  HAS_NO_PENDING_WORK,
+  inOverdueStatesSql,
+  lateWorkSql,
+} from "../instances/display-status-sql.ts";
 import { listFailureRises } from "../saga-failures/list-failure-rises.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
@@ -33,13 +38,14 @@ const STUCK_COMPENSATIONS = `
   GROUP BY 2`;
 
 /**
- * Counts instances with overdue work. The query filters by project because pending work is indexed by project and due
+ * Counts instances with overdue work or in an overdue state. The query filters by project because pending work is indexed by project and due
  * time; otherwise all timers would be scanned even when none is late. It uses `statement_timestamp()`, which the
  * planner can evaluate; with a volatile clock function, the planner assumes that a third of all rows match.
  */
 const OVERDUE = `
   SELECT 'overdue' AS signal, machine_id AS subject, count(DISTINCT subject)::float8 AS value
-  FROM (${lateWorkSql("statement_timestamp()", "project IN (SELECT project FROM sagascope.machine)")}) AS late
+  FROM (${lateWorkSql("statement_timestamp()", "project IN (SELECT project FROM sagascope.machine)")}
+    UNION ALL ${inOverdueStatesSql("$1::jsonb")}) AS late
   GROUP BY 2`;
 
 /**
@@ -84,11 +90,12 @@ export function createSignalReader(pool: SqlPool): () => Promise<readonly AlertR
 }
 
 async function readSignals(sql: Sql): Promise<readonly AlertReading[]> {
-  const read = (text: string) => sql.query<AlertReading>("read signals", text);
+  const read = (text: string, values?: readonly string[]) =>
+    sql.query<AlertReading>("read signals", text, values);
   return [
     ...(await readNewLetters(sql)),
     ...(await read(STUCK_COMPENSATIONS)),
-    ...(await read(OVERDUE)),
+    ...(await read(OVERDUE, [await readChartTraits(sql)])),
     ...(await listDueWork(sql)).map(dueWorkReading),
     ...(await read(NO_WORKER)),
     ...(await read(COMPENSATION_RATIO)),

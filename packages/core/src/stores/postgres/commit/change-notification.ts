@@ -33,7 +33,7 @@ export function createChangeNotification(): ChangeNotification {
         if ("commandId" in settlement) note(names.c, settlement.commandId);
         const { kind } = settlement;
         if (kind === "effect-parked" && settlement.isNews) note(names.i, `${machineId}/${subject}`);
-        if ("letterId" in settlement || kind === "letters-of-effect-resolved") flags.d = 1;
+        if ("letterId" in settlement || "resolution" in settlement) flags.d = 1;
       }
       if (deadLetters.length > 0) flags.d = 1;
       if (audit.length > 0) flags.a = 1;

@@ -30,6 +30,7 @@ import {
   markLettersSent,
   resolveLetters,
   resolveLettersOfEffects,
+  resolveLettersOfStates,
   storeEdits,
   writeDeadLetters,
 } from "./write-dead-letters.ts";
@@ -87,6 +88,7 @@ export function planStatements(
     ...writeEffectsAndTimers(committer, commits),
     ...settleItems(commits),
     ...writeDeadLetters(gather(commits, (commit) => commit.deadLetters)),
+    ...resolveLettersOfStates(commits),
     ...writeCounts(committer.project, commits),
   ];
 }

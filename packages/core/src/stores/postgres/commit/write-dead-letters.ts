@@ -130,6 +130,11 @@ const RESOLVE_BY_WORK_KEY = `
   FROM unnest($1::text[], $2::text[]) AS s (work_key, resolution)
   WHERE l.work_key = s.work_key AND l.project = $3 AND l.resolved_at IS NULL`;
 
+const RESOLVE_BY_STATES = `
+  UPDATE sagascope.dead_letter SET resolved_at = clock_timestamp(), resolution = $6
+  WHERE machine_id = $1 AND subject = $2 AND resolved_at IS NULL AND reason = 'dead_letter_state' AND revision < $5
+    AND starts_with(event_type, 'after.') AND states && $3::text[] AND NOT states && $4::text[]`;
+
 /** Leaves `sent_at` empty, because that marks the replay of an imported message. */
 const MARK_SENT = "UPDATE sagascope.dead_letter SET sent_occurrence = $2 WHERE id = $1";
 
@@ -277,4 +282,17 @@ export function resolveLettersOfEffects(
       values,
     },
   ];
+}
+
+/** Resolve the dead letters of states that instances have left. It must follow `writeDeadLetters`, because a commit may also enter them. */
+export function resolveLettersOfStates(commits: readonly StepCommit[]): readonly Statement[] {
+  return commits.flatMap(({ machineId, subject, settlements }) =>
+    settlements
+      .filter((settlement) => settlement.kind === "letters-of-states-resolved")
+      .map(({ left, kept, revision, resolution }) => ({
+        operation: "resolve dead letters of states",
+        text: RESOLVE_BY_STATES,
+        values: [machineId, subject, left, kept, revision, resolution],
+      })),
+  );
 }

@@ -46,7 +46,11 @@ export async function countLetterGroups(
   const groups: CauseGroup<LetterCause>[] = [];
   for (const [key, causes] of groupBy(tallied, (one) => JSON.stringify(placeOf(one)))) {
     const [place] = causes;
-    const folded = foldCauses(causes, placeOf);
+    // The causes of a deadline are its states, which an incident must name.
+    const isDeadline = place?.reason === "dead_letter_state" && place.type?.startsWith("after.");
+    const folded = isDeadline
+      ? causes.flatMap((cause) => foldCauses([cause], placeOf))
+      : foldCauses(causes, placeOf);
     if (place?.reason !== "unknown_outcome") {
       groups.push(...folded);
       continue;

@@ -9,9 +9,9 @@ import {
 import type { ShareRead } from "../../../operations/incidents/incident.ts";
 import { listDueWork } from "../alerts/list-due-work.ts";
 import { readChartTraits } from "../instances/chart-traits.ts";
-import { displayStatusSql } from "../instances/display-status-sql.ts";
+import { displayStatusSql, overdueStateSql } from "../instances/display-status-sql.ts";
 import { stopSql } from "../instances/stop-sql.ts";
-import { OVERDUE_CANDIDATES, stuckGroupsSql } from "../instances/stuck-sql.ts";
+import { overdueCandidatesSql, stuckGroupsSql } from "../instances/stuck-sql.ts";
 import type { Sql } from "../sql.ts";
 import { listHeldInstances } from "../workers/list-held-instances.ts";
 import { listInputs } from "../workers/list-inputs.ts";
@@ -39,14 +39,17 @@ const LIST_FAILING_OUTPUTS = `
   SELECT DISTINCT f.project, 'feed' AS kind, f.name FROM sagascope.feed f JOIN sagascope.feed_cursor c ON c.feed_id = f.id
   WHERE c.failing_since IS NOT NULL`;
 
+const SUBJECTS_NAMED_MAX = 3;
+
 const COUNT_OVERDUE = `
-  SELECT i.machine_id AS "machineId", count(*)::int AS count,
+  SELECT i.machine_id AS "machineId", ${overdueStateSql("$1::jsonb")} AS state, count(*)::int AS count,
+         (array_agg(i.subject ORDER BY due_at, i.subject))[:${SUBJECTS_NAMED_MAX}] AS subjects,
          (extract(epoch FROM clock_timestamp() - min(due_at)) * 1000)::float8 AS "byMs"
-  FROM (${OVERDUE_CANDIDATES}) AS k CROSS JOIN LATERAL (
+  FROM (${overdueCandidatesSql("$1::jsonb")}) AS k CROSS JOIN LATERAL (
     SELECT machine_id, subject, project, chart_id, revision, status, phase, states, started_at, resumed_at, updated_at
     FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) AS i
   WHERE CASE WHEN ${stopSql("$1::jsonb")} IS NULL THEN ${displayStatusSql("$1::jsonb")} END = 'overdue'
-  GROUP BY 1 ORDER BY 3 DESC`;
+  GROUP BY 1, 2 ORDER BY "byMs" DESC`;
 
 interface EngineReadOptions {
   readonly share?: ShareRead;
@@ -92,7 +95,10 @@ export async function countStuck(sql: Sql): Promise<StuckGroup[]> {
   ]);
 }
 
-/** The overdue instances of each machine, most overdue first. Those that a stopped saga explains count as stuck instead. */
+/** The overdue instances of each machine and overdue state, most overdue first. Those that a stopped saga explains count as stuck instead. */
 export async function countOverdue(sql: Sql): Promise<OverdueCount[]> {
-  return sql.query("count overdue instances", COUNT_OVERDUE, [await readChartTraits(sql)]);
+  const rows = await sql.query<OverdueCount>("count overdue instances", COUNT_OVERDUE, [
+    await readChartTraits(sql),
+  ]);
+  return rows.map(({ state, subjects, ...row }) => (state ? { ...row, state, subjects } : row));
 }

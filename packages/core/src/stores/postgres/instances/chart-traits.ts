@@ -1,5 +1,7 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { deadEndsOf } from "../../../charts/dead-ends.ts";
+import { chartGraph } from "../../../charts/graph.ts";
+import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { type ModelStep, sagaModelOf } from "../../../sagas/saga-model.ts";
@@ -26,6 +28,8 @@ interface Traits {
   /** Its steps that wait for an event. */
   readonly waits: readonly Wait[];
   readonly deadEnds: readonly string[] | undefined;
+  /** The states in which an instance is overdue. Undefined if there are none. */
+  readonly overdueStates: readonly string[] | undefined;
 }
 
 const CACHED_MAX = 5_000;
@@ -74,6 +78,7 @@ function traitsText(
     sagas: live.filter(({ isSaga }) => isSaga).map(({ id }) => id),
     parents: versions.filter(({ isParent }) => isParent).map(({ id }) => id),
     deadEnds: Object.fromEntries(live.map(({ id, deadEnds }) => [id, deadEnds])),
+    overdueStates: Object.fromEntries(live.map(({ id, overdueStates }) => [id, overdueStates])),
   });
 }
 
@@ -91,7 +96,9 @@ export async function readWaits(
 
 function traitsOf(chart: Chart): Traits {
   const saga = sagaModelOf(chart);
+  const overdueStates = overdueStatesOf(chartGraph(chart));
   return {
+    overdueStates: overdueStates.length > 0 ? overdueStates : undefined,
     isSaga: saga !== undefined,
     waits: saga?.steps.filter((step) => step.kind === "wait") ?? [],
     isParent: childSagasOf(chart).length > 0,

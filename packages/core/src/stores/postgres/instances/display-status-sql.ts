@@ -77,14 +77,31 @@ export const HAS_LATE_WORK = `
 
 const BUDGET_END = "coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'";
 
-/** Whether an instance has late work, or has exceeded its time budget, which does not cover compensation. */
-const IS_OVERDUE = `${HAS_LATE_WORK}
+const isInOverdueState = (traits: string): string =>
+  `jsonb_exists_any(${traits} -> 'overdueStates' -> i.chart_id::text, i.states)`;
+
+/** The first state of an instance `i` that its chart tags as overdue, or null. */
+export const overdueStateSql = (traits: string): string => `(
+  SELECT state FROM unnest(i.states) AS state WHERE jsonb_exists(${traits} -> 'overdueStates' -> i.chart_id::text, state) LIMIT 1)`;
+
+/**
+ * A query for `machine_id`, `subject` and `due_at` of each instance in a state that its chart tags as overdue. `due_at` is its
+ * last transition. It reads only the active instances of charts that have such states.
+ */
+export const inOverdueStatesSql = (traits: string): string => `
+  SELECT i.machine_id, i.subject, i.updated_at AS due_at
+  FROM jsonb_each(${traits} -> 'overdueStates') AS tagged CROSS JOIN LATERAL (
+    SELECT machine_id, subject, updated_at FROM sagascope.instance
+    WHERE chart_id = tagged.key::int AND status = 'active' AND jsonb_exists_any(tagged.value, states) OFFSET 0) i`;
+
+/** Whether an instance is in an overdue state, has late work, or has exceeded its time budget, which does not cover compensation. */
+const isOverdue = (traits: string): string => `${isInOverdueState(traits)} OR ${HAS_LATE_WORK}
   OR (i.phase = 'running' AND (
     SELECT ${dueAfterHoldSql("i.machine_id", BUDGET_END)} FROM sagascope.machine_version v WHERE v.id = i.chart_id) < ${LATE})`;
 
 /**
  * A query for `machine_id`, `subject` and `due_at` of each late timer, late service call and exceeded time budget. It
- * covers every instance with the status `overdue`.
+ * covers every instance with the status `overdue`, except those of {@link inOverdueStatesSql}.
  *
  * @param now - a SQL expression for the current time
  * @param scope - a SQL condition on the timers and calls
@@ -119,7 +136,8 @@ export const TROUBLED_KEYS = `
 /** A condition that needs no other row: an instance `i` that meets it is `active`, unless it is among `TROUBLED_KEYS`. */
 export const isPlainlyRunning = (traits: string): string => `
   i.status = 'active' AND i.phase = 'running' AND i.chart_id NOT IN (${MISSING_CHARTS})
-  AND (i.states[1] ~ '${PAUSED_REQUEST_STATE}' OR (${traits} -> 'deadEnds' -> i.chart_id::text) @> to_jsonb(i.states)) IS NOT TRUE`;
+  AND (i.states[1] ~ '${PAUSED_REQUEST_STATE}' OR (${traits} -> 'deadEnds' -> i.chart_id::text) @> to_jsonb(i.states)
+    OR ${isInOverdueState(traits)}) IS NOT TRUE`;
 
 const hasUnknownOutcome = (row: string): string => `
   EXISTS (
@@ -172,7 +190,7 @@ export function displayStatusSql(traits: string, work: WorkConditions = WORK_BY_
     held: IS_HELD,
     failed: "i.phase = 'failed'",
     stuck: isStuck(traits, work),
-    overdue: IS_OVERDUE,
+    overdue: isOverdue(traits),
     compensating: "i.phase = 'compensating'",
   });
   const afterEnd = firstOf(STATUS_RULES.afterEnd, {

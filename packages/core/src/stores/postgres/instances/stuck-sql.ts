@@ -5,6 +5,7 @@ import {
   HAS_NO_TIMER,
   IN_A_PROJECT,
   IS_PENDING_WORK,
+  inOverdueStatesSql,
   lateWorkSql,
 } from "./display-status-sql.ts";
 
@@ -41,14 +42,16 @@ export const stuckGroupsSql = (traits: string): string => `
   GROUP BY 1, 2, 3, 4 HAVING count(i.subject) > 0
   ORDER BY "oldestAt"`;
 
-/** A query for `machine_id`, `subject` and the earliest `due_at` of every instance with late work. */
-export const LATE_INSTANCES = `
-  SELECT machine_id, subject, min(due_at) AS due_at FROM (${lateWorkSql("statement_timestamp()", IN_A_PROJECT)}) late
+/** A query for `machine_id`, `subject` and the earliest `due_at` of every instance with late work or in an overdue state. */
+export const lateInstancesSql = (traits: string): string => `
+  SELECT machine_id, subject, min(due_at) AS due_at FROM (
+    ${lateWorkSql("statement_timestamp()", IN_A_PROJECT)}
+    UNION ALL ${inOverdueStatesSql(traits)}) late
   GROUP BY machine_id, subject`;
 
-/** {@link LATE_INSTANCES}, except those that a dead call has stopped: a paused saga soon exceeds its time budget, but is `stuck`. */
-export const OVERDUE_CANDIDATES = `
-  WITH late AS MATERIALIZED (${LATE_INSTANCES})
+/** {@link lateInstancesSql}, except those that a dead call has stopped: a paused saga soon exceeds its time budget, but is `stuck`. */
+export const overdueCandidatesSql = (traits: string): string => `
+  WITH late AS MATERIALIZED (${lateInstancesSql(traits)})
   SELECT machine_id, subject, due_at FROM (
     SELECT * FROM late
     FULL JOIN (SELECT * FROM (${OPEN_CALLS}) calls WHERE EXISTS (SELECT FROM late)) calls USING (machine_id, subject) OFFSET 0) i

@@ -10,12 +10,12 @@ export function totalOf(keptFor: KeptFor): number {
 
 /**
  * What needs event `e`, or NULL. Feeds are not checked here, because they block retention by time range. A cancellation
- * is needed while it prevents the restart of a failed saga.
+ * is needed while it prevents the restart of a failed saga. A dead letter without a subject needs only its own event.
  */
 const eventKeptFor = (remains: string): string => `CASE
     WHEN EXISTS (SELECT 1 FROM sagascope.instance i WHERE i.subject = e.subject AND i.status = 'active') THEN 'running instances'
     WHEN EXISTS (SELECT 1 FROM sagascope.delivery d WHERE d.event_seq = e.seq) THEN 'pending deliveries'
-    WHEN EXISTS (SELECT 1 FROM sagascope.dead_letter l WHERE l.resolved_at IS NULL AND l.subject = e.subject)
+    WHEN EXISTS (SELECT 1 FROM sagascope.dead_letter l WHERE l.resolved_at IS NULL AND l.subject = e.subject AND l.subject <> '')
       OR EXISTS (SELECT 1 FROM sagascope.dead_letter l WHERE l.resolved_at IS NULL AND l.envelope_id = e.id) THEN 'open dead letters'
     WHEN ${IS_CANCELLATION} AND EXISTS (
       SELECT 1 FROM sagascope.instance i WHERE i.subject = e.subject AND i.phase IN ('compensated', 'failed') AND ${remains})

@@ -16,6 +16,7 @@ import type { Story } from "../../../operations/story/story.ts";
 import { isNamesake } from "../../../operations/story/story-members.ts";
 import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
+import { listLetterSources } from "../projects/letter-sources.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
@@ -51,6 +52,8 @@ export interface SubjectReport extends SubjectDiagnosis {
    * `diagnosis` and `story` are then its own, but `diagnosis` offers no actions.
    */
   readonly choices?: readonly SubjectChoice[];
+  /** Set if the reader sees neither a diagnosis nor an event: whether its role is limited, and a project has dead-letter sources. */
+  readonly unrecorded?: { readonly isPartial: boolean; readonly hasSources: boolean };
 }
 
 /** One of the things that have the same number. */
@@ -157,7 +160,11 @@ async function diagnoseInStory(
     instances,
     displayStatus: mostUrgentStatus(withoutListeners(instances))?.displayStatus,
   };
-  if (found.diagnosis === undefined && story.envelopes.length === 0) return own;
+  if (found.diagnosis === undefined && story.envelopes.length === 0)
+    return {
+      ...own,
+      unrecorded: { isPartial, hasSources: (await listLetterSources(sql)).length > 0 },
+    };
   const report = await reportStory(sql, story, facts, instances);
   const members = facts.instances.filter((one) =>
     report.instances.some((each) => each.relation !== "shared" && isAt(one)(each)),

@@ -33,6 +33,7 @@ import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
+import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
@@ -191,6 +192,7 @@ export async function readSubjectFacts(
     letters,
     events: row.events,
     observers: row.observers,
+    services: await listImportedServices(sql),
     routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
     machines: row.machines.flatMap(({ chartId, topic, keys, ...machine }) => {
       const chart = versions.get(chartId)?.chart;

@@ -118,7 +118,7 @@ const IS_EARLIER_EVENT = `(
 
 const EVENTS = `
   SELECT e.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT seq::text, id, subject, topic, type FROM (
+    SELECT seq::text, id, subject, topic, type, source, machine_id AS "machineId" FROM (
       SELECT * FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e
     WHERE ${IS_EARLIER_EVENT} IS NOT TRUE) e`;
 
@@ -161,4 +161,4 @@ export const READ_SUBJECT = `
   ), subjects AS MATERIALIZED (${underestimated(SUBJECTS)})
   SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
          ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,
-         ${list("SELECT name, topic, types FROM sagascope.observer")} AS observers, ${list(VERSIONS)} AS versions`;
+         ${list("SELECT name, topic, source, types FROM sagascope.observer ORDER BY project, name")} AS observers, ${list(VERSIONS)} AS versions`;

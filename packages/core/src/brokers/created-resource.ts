@@ -1,0 +1,45 @@
+/** A queue, consumer group or durable consumer that reading creates at a broker, and that outlives the worker. */
+export interface CreatedResource {
+  /** Such as `durable queue 'orders.copy'`. */
+  readonly description: string;
+  /** Whether it holds its own copies of messages, and so grows while no worker runs. */
+  readonly keepsFilling: boolean;
+  /** The broker's command that deletes it. */
+  readonly deleteCommand: string;
+}
+
+export function createdRabbitQueue(vhost: string, queue: string): CreatedResource {
+  return {
+    description: `durable queue '${queue}'`,
+    keepsFilling: true,
+    deleteCommand: `rabbitmqctl delete_queue -p ${shellWord(vhost)} ${shellWord(queue)}`,
+  };
+}
+
+export function createdKafkaGroup(group: string): CreatedResource {
+  return {
+    description: `consumer group '${group}'`,
+    keepsFilling: false,
+    deleteCommand: `kafka-consumer-groups.sh --bootstrap-server HOST:PORT --delete --group ${shellWord(group)}`,
+  };
+}
+
+export function createdNatsConsumer(stream: string, consumer: string): CreatedResource {
+  return {
+    description: `durable consumer '${consumer}'`,
+    keepsFilling: false,
+    deleteCommand: `nats consumer rm ${shellWord(stream)} ${shellWord(consumer)}`,
+  };
+}
+
+export function createdRedisGroup(stream: string, group: string): CreatedResource {
+  return {
+    description: `consumer group '${group}'`,
+    keepsFilling: false,
+    deleteCommand: `redis-cli XGROUP DESTROY ${shellWord(stream)} ${shellWord(group)}`,
+  };
+}
+
+function shellWord(text: string): string {
+  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

@@ -1,0 +1,160 @@
+// The causes that lie in external services. docs/reference/diagnosis.md states these rules for users.
+
+import { expectedSenders } from "../../projects/senders.ts";
+import type { FoundCause } from "./diagnosis.ts";
+import type { ServiceEvent, Situation } from "./explanation.ts";
+import { letterCause } from "./letter-causes.ts";
+import {
+  type Flow,
+  flowOf,
+  isAwaited,
+  isBypassed,
+  isImported,
+  isSilent,
+  lastSeenOf,
+  receivedBy,
+  type TopicType,
+  unansweredOf,
+} from "./observed-flow.ts";
+import { notStarted } from "./situation.ts";
+import type { LetterFacts, SubjectFacts } from "./subject-facts.ts";
+
+/** The oldest of a service's imported dead letters of one type stands for its repeats. */
+function importedOf(letters: readonly LetterFacts[]): readonly LetterFacts[] {
+  const imported = letters.filter(isImported);
+  return imported
+    .filter((one) => imported.find((other) => isRepeat(one, other)) === one)
+    .sort((one, other) => one.consumer.localeCompare(other.consumer, "en"));
+}
+
+function isRepeat(one: LetterFacts, other: LetterFacts): boolean {
+  return one.consumer === other.consumer && one.eventType === other.eventType;
+}
+
+function failureOf(letter: LetterFacts): FoundCause {
+  const at = notStarted({ machineId: letter.consumer, subject: letter.subject });
+  return { ...letterCause(letter, undefined), links: [], at };
+}
+
+/**
+ * The dead letters that keep an event from the instance at `at`: those of its sender, or of the services before that
+ * sender if it has received nothing yet.
+ *
+ * @param service - the sender, if the instance's chart names it
+ */
+export function failuresBefore(
+  facts: SubjectFacts,
+  at: Situation,
+  awaited: TopicType,
+  service?: string,
+): FoundCause[] {
+  const letters = importedOf(facts.letters.filter(({ subject }) => subject === at.subject));
+  if (letters.length === 0) return [];
+  const flow = flowOf(facts, at.subject);
+  const senders = service === undefined ? expectedSenders(facts, awaited) : [service];
+  const names = new Set(senders);
+  for (const name of names) {
+    const own = flow.services.find((one) => one.name === name);
+    const hasFailed = letters.some(({ consumer }) => consumer === name);
+    if (own === undefined || hasFailed || own.hasSent || receivedBy(flow, own).length > 0) continue;
+    for (const before of own.receives.flatMap((one) => expectedSenders(facts, one)))
+      names.add(before);
+  }
+  return letters
+    .filter(({ consumer }) => names.has(consumer))
+    .map((letter) => {
+      const services = senders.includes(letter.consumer) ? [letter.consumer] : senders;
+      const link = { kind: "awaits-event", at, event: awaited.type, services } as const;
+      return { ...failureOf(letter), links: [link] };
+    });
+}
+
+/** What is known of a subject without an instance: the dead letters that stop it, or else where it was last seen. */
+export function observedCauses(facts: SubjectFacts, letters: readonly LetterFacts[]): FoundCause[] {
+  const imported = importedOf(letters);
+  // The newest of the events that a limited role can see need not be the last.
+  if (facts.isPartial) return imported.map(failureOf);
+  const flow = flowOf(facts, facts.subject);
+  const stopping = imported.filter((letter) => isStopping(flow, letter));
+  const silent = silentOf(flow, imported);
+  if (stopping.length > 0) {
+    const rankOf = ({ consumer }: LetterFacts): number =>
+      Number(!flow.services.some((one) => one.name === consumer && isAwaited(flow, one)));
+    return stopping
+      .sort((one, other) => rankOf(one) - rankOf(other))
+      .map((letter, at) => ({
+        ...failureOf(letter),
+        ...(at === stopping.length - 1 && silent.length > 0 && { silent }),
+      }));
+  }
+  const found = lastSeenOf(flow);
+  if (found === undefined || (imported.length === 0 && !isObserved(facts, flow))) return [];
+  const { last, undocumented } = found;
+  return [
+    {
+      status: "unknown",
+      root: `events ${facts.subject}`,
+      links: [],
+      at: notStarted({ machineId: last.sender ?? "", subject: facts.subject }),
+      problem: { kind: "last-seen", event: last.type, service: last.sender, undocumented },
+      ...(silent.length > 0 && { silent }),
+    },
+  ];
+}
+
+/** What a machine has published is left over from an instance that retention has deleted. */
+function isObserved({ events, subject, observers }: SubjectFacts, flow: Flow): boolean {
+  return (
+    !events.some((one) => one.subject === subject && one.machineId) &&
+    flow.events.some(({ topic, sender }) => sender || observers.some((one) => one.topic === topic))
+  );
+}
+
+/** The services that have received an event and neither answered nor rejected it, those that others wait for first. */
+function silentOf(flow: Flow, letters: readonly LetterFacts[]): ServiceEvent[] {
+  return flow.services
+    .filter((one) => isSilent(one) && !letters.some(({ consumer }) => consumer === one.name))
+    .filter((one) => !isBypassed(flow, one, receivedBy(flow, one)))
+    .sort((one, other) => Number(isAwaited(flow, other)) - Number(isAwaited(flow, one)))
+    .flatMap((one) =>
+      receivedBy(flow, one)
+        .slice(0, 1)
+        .map(({ type }) => ({ service: one.name, event: type })),
+    );
+}
+
+/** Whether the records show that the subject has stopped at a dead letter, in whichever order they were stored. */
+function isStopping(flow: Flow, { consumer, eventType }: LetterFacts): boolean {
+  if (flow.events.length === 0) return true;
+  const own = flow.services.find(({ name }) => name === consumer);
+  const isRejected = ({ type }: TopicType): boolean => type === eventType;
+  const rivals = flow.services.filter(
+    (one) => one !== own && isSilent(one) && receivedBy(flow, one).some(isRejected),
+  );
+  if (own !== undefined && isSilent(own)) {
+    if (isAwaited(flow, own)) return true;
+    const received = receivedBy(flow, own);
+    return !isBypassed(flow, own, received) && !rivals.some((one) => isAwaited(flow, one));
+  }
+  if (rivals.length > 0 || !flow.events.some(isRejected)) return false;
+  const unanswered = unansweredOf(flow);
+  if (unanswered.length > 0) return unanswered.every(isRejected);
+  // A service that drives the others has always sent something, so every event looks answered.
+  return own?.sends.some(({ type }) => !flow.events.some((one) => one.type === type)) === true;
+}
+
+/** Name, after the last cause, the imported dead letters that none of the causes reports. */
+export function withOtherFailures(
+  causes: readonly FoundCause[],
+  letters: readonly LetterFacts[],
+): readonly FoundCause[] {
+  const reported = letters.filter(({ id }) =>
+    causes.some(({ problem }) => problem.letterId === id),
+  );
+  const otherFailures = importedOf(letters)
+    .filter((letter) => !reported.some((one) => isRepeat(one, letter)))
+    .map(({ id, consumer, eventType }) => ({ service: consumer, event: eventType, letterId: id }));
+  return causes.map((cause, at) =>
+    at === causes.length - 1 && otherFailures.length > 0 ? { ...cause, otherFailures } : cause,
+  );
+}
