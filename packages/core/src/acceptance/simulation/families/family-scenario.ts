@@ -75,7 +75,8 @@ function withDeclines(order: Order): Order {
     ["declines"],
     ["declines"],
     ["declines", "declines"],
-    ["losesAnswer", "declines"],
+    // No engine can learn of a queued request that lands after an operator's answer, and then loses its response.
+    [order.queueRate ? "declines" : "losesAnswer", "declines"],
   ] as const;
   const declines = times(5, (at) => [`step${at}`, dice.pick(scripts)]);
   const repeats = new Set(
