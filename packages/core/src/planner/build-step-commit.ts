@@ -77,6 +77,8 @@ type StepExtras = Partial<Pick<StepCommit, "receipt" | "audit">> &
     readonly carried?: CarriedKeys;
     /** Set if the step takes a result that an operator has supplied or repaired, and that a provider may contradict. */
     readonly reliesOnOperator?: boolean | undefined;
+    /** Set if the step takes the result of a call that had failed before. */
+    readonly wasRetried?: boolean;
     /** Given by a command of the parent of a child saga. */
     readonly parent?: ParentLink | undefined;
     /** Given by a skipped compensation, or by a restart. */
@@ -102,7 +104,8 @@ export function buildStepCommit(
   const ofStep = runtime.saga && runOfStep(runtime.saga, instance, cause, carried);
   const relies =
     extras.reliesOnOperator || (cause.kind === "command" && takesSuccessReply(runtime, step));
-  const run = ofStep && relies ? { ...ofStep, reliesOnOperator: true } : ofStep;
+  const retried = ofStep && extras.wasRetried ? { ...ofStep, wasRetried: true as const } : ofStep;
+  const run = retried && relies ? { ...retried, reliesOnOperator: true } : retried;
   const { kind, event, causeEventId } = cause;
   const facts = {
     revision,

@@ -70,6 +70,7 @@ function answeredPlan(
         reliesOnOperator:
           work.outcome.reliesOnOperator ??
           (effect.call.child !== undefined && effect.commandId !== undefined),
+        wasRetried: effect.errors.length > 0 || effect.call.earlierAttempts !== undefined,
         endedGroup: endedGroupOf(work),
       },
     );

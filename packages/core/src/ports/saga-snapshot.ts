@@ -90,6 +90,8 @@ export type SagaRun = {
   /** The effects that the restart kept, until the run has used or passed their keys. */
   readonly kept?: readonly KeptKey[];
   readonly isRestarted?: true;
+  /** Set once a call has succeeded after a failed attempt. */
+  readonly wasRetried?: true;
   /**
    * The reused request ids whose compensation was confirmed before their command landed. A service would drop another
    * compensation with that id as a duplicate.

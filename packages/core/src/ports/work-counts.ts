@@ -1,3 +1,5 @@
+import type { JsonValue } from "../kernel/json.ts";
+import { runOf } from "./saga-snapshot.ts";
 import type { Settlement, StepCommit } from "./step-commit.ts";
 
 /**
@@ -89,11 +91,9 @@ function addEnd(counts: Record<WorkCounted, number>, instance: StepCommit["insta
   if (end === "completed" && wasRetried(instance.snapshot)) counts.retriedRuns += 1;
 }
 
-/**
- * Whether any step of a saga was retried. For each step that may be retried, a saga counts the failures in its context
- * as `attempt_<step>`.
- */
-function wasRetried(snapshot: unknown): boolean {
+/** Whether any step of a saga was retried. Its run records that for calls, and its context's counters for requests. */
+function wasRetried(snapshot: JsonValue): boolean {
+  if (runOf(snapshot)?.wasRetried) return true;
   const { context } = snapshot as { readonly context?: unknown };
   if (typeof context !== "object" || context === null) return false;
   return Object.entries(context).some(

@@ -62,6 +62,21 @@ describe("a saga from defineSaga", () => {
     expect(await after(0)).toBe("charge,ship");
   });
 
+  it.each([
+    [0, undefined],
+    [1, outage()],
+  ])("counts %i completed sagas as retried after the error %s", async (retriedRuns, ship) => {
+    const errors: Record<string, Error | undefined> = { ship };
+    const { bench, after } = await start(errors);
+    await after(0);
+    errors.ship = undefined;
+    await after(MINUTE_MS);
+    expect((await bench.inspect.counts()).get("order")).toMatchObject({
+      completed: 1,
+      retriedRuns,
+    });
+  });
+
   it("takes the defaults that it is given over its own", async () => {
     const retry = new RetryPolicy({ maxAttempts: 1 });
     const { after } = await start({ ship: outage() }, { defaults: { retry } });
