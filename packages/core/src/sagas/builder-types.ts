@@ -18,6 +18,7 @@ import type {
   SentKey,
   SleepOptions,
   StepOptions,
+  Stored,
   WaitOptions,
   WaitRounds,
 } from "./saga-types.ts";
@@ -81,8 +82,12 @@ export type OptionsWithSchema<Schema> = Omit<SagaOptions, "input"> & {
 };
 
 /** The builder of a saga whose input has a schema. The condition keeps this name out of users' declaration files. */
-export type BuilderOfSchema<Schema, Event extends SagaEvent> = [Schema] extends [unknown]
-  ? SagaBuilder<Loaded<ParsedOf<Schema>>, Event, unknown, GivenOf<Schema>>
+export type BuilderOfSchema<
+  Schema,
+  Event extends SagaEvent,
+  Lists extends "readonly" | "declared" = "readonly",
+> = [Schema] extends [unknown]
+  ? SagaBuilder<Loaded<ParsedOf<Schema>>, Event, unknown, GivenOf<Schema>, NoSleeps, Lists>
   : never;
 
 /** A saga as an entry of a project's `machines`. */
@@ -91,7 +96,7 @@ export interface SagaMachine<
   Event extends SagaEvent,
   Results,
   Given = Input,
-  Sleeps = unknown,
+  Sleeps = NoSleeps,
 > {
   readonly chart: JsonObject;
   readonly logic: MachineLogic;
@@ -112,13 +117,15 @@ export interface SagaMachine<
  *
  * @typeParam Given - the input that a caller passes, if the saga's schema transforms it
  * @typeParam Sleeps - has the names of the sleeps as its keys, because `Results` lacks them
+ * @typeParam Lists - whether the lists in results are `readonly`, as with `sagaBuilder`, or keep their declared type
  */
 export interface SagaBuilder<
   Input = unknown,
   Event extends SagaEvent = AnyEvent,
   Results = unknown,
   Given = Input,
-  Sleeps = unknown,
+  Sleeps = NoSleeps,
+  Lists extends "readonly" | "declared" = "readonly",
 > {
   /**
    * Add a step, after those declared before.
@@ -149,9 +156,10 @@ export interface SagaBuilder<
   ): SagaBuilder<
     Input,
     Event,
-    WithResult<Results, Name, Loaded<Result>, NoInfer<Holds | GoesOn>>,
+    WithResult<Results, Name, ResultOf<Result, Lists>, NoInfer<Holds | GoesOn>>,
     Given,
-    Sleeps
+    Sleeps,
+    Lists
   >;
   /**
    * Add steps that run at the same time. The saga waits for all of them, even after one has failed, and then compensates exactly
@@ -162,16 +170,22 @@ export interface SagaBuilder<
   parallel<Branches extends Record<string, unknown>, Holds = unknown, Invoked = unknown>(
     name: string,
     steps: {
-      readonly [Name in keyof Branches]: StepOptions<Input, Results, Name & string, Branches[Name]>;
+      readonly [Name in keyof Branches]: StepOptions<
+        Input,
+        ResultsFor<Name, Results>,
+        Name & string,
+        Branches[Name]
+      >;
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> } & {
-      readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] };
+      readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] } & AnyOptions;
     },
   ): SagaBuilder<
     Input,
     Event,
-    Results & Merged<BranchResults<Returned<Branches, Invoked>, ConditionalNames<Holds>>>,
+    Results & Merged<BranchResults<Returned<Branches, Invoked>, ConditionalNames<Holds>, Lists>>,
     Given,
-    Sleeps
+    Sleeps,
+    Lists
   >;
   /**
    * Add a step that calls a service for each item of a list. The step's result is the list of item results, in order.
@@ -199,12 +213,13 @@ export interface SagaBuilder<
       Results,
       Name,
       readonly ([NoInfer<Tolerated>] extends [never]
-        ? Loaded<Result>
-        : ItemOutcome<Loaded<Result>>)[],
+        ? ResultOf<Result, Lists>
+        : ItemOutcome<ResultOf<Result, Lists>>)[],
       NoInfer<Holds>
     >,
     Given,
-    Sleeps
+    Sleeps,
+    Lists
   >;
   /**
    * Add a step that waits for an event, such as an approval.
@@ -234,7 +249,8 @@ export interface SagaBuilder<
     Event,
     WithResult<Results, Name, WaitResult<Event, Awaited, OnTimeout>, NoInfer<Holds>>,
     Given,
-    Sleeps
+    Sleeps,
+    Lists
   >;
   /**
    * Add a step that another service performs: publish a command, and wait for its reply.
@@ -250,7 +266,8 @@ export interface SagaBuilder<
     Event,
     WithResult<Results, Name, DataOf<Event, Success>, NoInfer<Holds>>,
     Given,
-    Sleeps
+    Sleeps,
+    Lists
   >;
   /**
    * Add a step that sleeps on a durable timer. Cancelling the saga ends the sleep immediately.
@@ -260,7 +277,7 @@ export interface SagaBuilder<
   sleep<Name extends string>(
     name: Name,
     options: SleepOptions<Input, Results>,
-  ): SagaBuilder<Input, Event, Results, Given, Sleeps & { readonly [Key in Name]?: true }>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps & { readonly [Key in Name]?: true }, Lists>;
   /**
    * Functions, or the names of actions, to run once the saga has failed or was cancelled, and compensation is complete.
    *
@@ -271,7 +288,7 @@ export interface SagaBuilder<
       | string
       | ((call: SagaCall<Input, Partial<Results>> & SentKey) => unknown)
     )[]
-  ): SagaBuilder<Input, Event, Results, Given, Sleeps>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps, Lists>;
   /**
    * A new builder with the options and steps declared so far. Steps that are added to either do not affect the other.
    *
@@ -281,7 +298,7 @@ export interface SagaBuilder<
   branch(
     name?: string,
     options?: Pick<SagaOptions, "version" | "publishResults">,
-  ): SagaBuilder<Input, Event, Results, Given, Sleeps>;
+  ): SagaBuilder<Input, Event, Results, Given, Sleeps, Lists>;
   /**
    * The saga as chart JSON.
    *
@@ -311,6 +328,19 @@ type GivenOf<Schema> = Schema extends StandardSchema<infer Given> ? Given : neve
 type ParsedOf<Schema> = Schema extends StandardSchema<unknown, infer Parsed> ? Parsed : never;
 
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
+
+/**
+ * If every option of every parallel step is a function without annotations, TypeScript infers no names for `Branches`. It
+ * has typed those functions by then, and these two types let them pass its final check.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: only `any` has the result of each step, whatever its name
+type ResultsFor<Name, Results> = string extends Name ? any : Results;
+type AnyOptions = { readonly [Option in keyof StepOptions<never, never, never, never>]?: unknown };
+
+type NoSleeps = Record<never, never>;
+
+/** What later steps and the client read of a step's result. */
+type ResultOf<Result, Lists> = Lists extends "declared" ? Loaded<Result> : Stored<Result>;
 
 /** What `rounds` adds to the arguments of a step's functions. */
 type RoundOf<Event extends SagaEvent, Count, Next> = [Count] extends [never]
@@ -368,9 +398,11 @@ type Returned<Branches, Invoked> = unknown extends Invoked
     };
 
 /** The results of parallel steps, of which those in `Optional` may be absent. */
-type BranchResults<Branches, Optional> = {
-  readonly [Name in keyof Branches as Exclude<Name, Optional>]: Loaded<Branches[Name]>;
-} & { readonly [Name in keyof Branches as Extract<Name, Optional>]?: Loaded<Branches[Name]> };
+type BranchResults<Branches, Optional, Lists> = {
+  readonly [Name in keyof Branches as Exclude<Name, Optional>]: ResultOf<Branches[Name], Lists>;
+} & {
+  readonly [Name in keyof Branches as Extract<Name, Optional>]?: ResultOf<Branches[Name], Lists>;
+};
 
 /** Flattens an intersection into a single object type. */
 type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};

@@ -34,7 +34,7 @@ type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
 export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,
   options: OptionsWithSchema<Schema>,
-): BuilderOfSchema<Schema, Event>;
+): BuilderOfSchema<Schema, Event, "declared">;
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
@@ -50,7 +50,7 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
 export function defineSaga<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
   options?: SagaOptions<NoInfer<Input>>,
-): SagaBuilder<Input, Event>;
+): SagaBuilder<Input, Event, unknown, Input, Record<never, never>, "declared">;
 export function defineSaga(name: string, options: SagaOptions<unknown> = {}): unknown {
   const { defaults = {} } = options;
   const all = {

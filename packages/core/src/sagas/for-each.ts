@@ -14,6 +14,7 @@ import type {
   SagaCall,
   SagaContext,
   SentKey,
+  Stored,
   UndoKeys,
 } from "./saga-types.ts";
 import { optionsOf } from "./step-options.ts";
@@ -24,13 +25,18 @@ const CONCURRENCY_MAX = 1_000;
 
 /** The arguments of an item's call. All items share one frozen `context`. */
 export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
-  readonly item: Loaded<Item>;
+  readonly item: Stored<Item>;
   /** The item's zero-based index. */
   readonly index: number;
 }
 
+/** An {@link ItemCall} whose item can be passed to any function of its declared type. */
+type ItemCallOf<Input, Results, Item> = Omit<ItemCall<Input, Results, Item>, "item"> & {
+  readonly item: Loaded<Item>;
+};
+
 type ItemArguments<Input, Results, Item> = Pick<
-  ItemCall<Input, Results, Item>,
+  ItemCallOf<Input, Results, Item>,
   "subject" | "context" | "item" | "index"
 >;
 
@@ -42,9 +48,9 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
     Limits<ItemArguments<Input, Results, Item>>,
     KeyLifetimes,
     Lookups<
-      ItemCall<Input, Results, Item> & SentKey,
+      ItemCallOf<Input, Results, Item> & SentKey,
       NoInfer<Result>,
-      ItemCall<Input, Results, Item> &
+      ItemCallOf<Input, Results, Item> &
         UndoKeys & { readonly result: ResultToUndo<NoInfer<Result>> | undefined }
     >,
     ChildOptions<ItemArguments<Input, Results, Item>, ChildInput> {
@@ -57,12 +63,12 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
   readonly concurrency?: number;
   /** The function called for each item, which is registered as a service with the step's name; or a saga to run for each. */
   readonly invoke:
-    | ((call: ItemCall<Input, Results, Item> & SentKey) => Promise<Result>)
+    | ((call: ItemCallOf<Input, Results, Item> & SentKey) => Promise<Result>)
     | Saga<ChildInput, Result>;
 }
 
 type ItemCompensation<Input, Results, Item, Result> = (
-  call: ItemCall<Input, Results, Item> & UndoKeys & { readonly result: Result },
+  call: ItemCallOf<Input, Results, Item> & UndoKeys & { readonly result: Result },
 ) => Promise<unknown>;
 
 /** The options of `forEach`. Timeouts and retry policies apply to each item. */

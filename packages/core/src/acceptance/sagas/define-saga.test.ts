@@ -1,8 +1,9 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
-import type { SagaOptions } from "../../sagas/builder-types.ts";
+import type { SagaBuilder, SagaOptions } from "../../sagas/builder-types.ts";
 import { defineSaga } from "../../sagas/define-saga.ts";
+import type { ItemCall } from "../../sagas/for-each.ts";
 import { recommendedOptions } from "../../sagas/recommended-options.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
@@ -188,6 +189,42 @@ describe("the types of a saga", () => {
     // @ts-expect-error the compensation expects another result
     saga.step("wrong", { invoke: ({ attempt }) => pack([`${attempt}`]), compensate: release });
     expect(Object.keys(saga.logic().actions ?? {})).toContain("onFailure");
+  });
+
+  it("take a parallel group in which every step has a compensation", () => {
+    const connect = async (flat: string) => ({ flat });
+    const saga = defineSaga<{ flat: string }>("tenancy")
+      .parallel("utilities", {
+        power: {
+          invoke: ({ context }) => connect(context.input.flat),
+          compensate: ({ subject }) => connect(subject),
+        },
+        water: {
+          invoke: ({ context }) => connect(context.input.flat),
+          compensate: ({ subject }) => connect(subject),
+        },
+      })
+      .step("next", {
+        invoke: async ({ context }) =>
+          expectTypeOf(context.results.water.flat).toEqualTypeOf<string>(),
+      });
+    expect(saga.steps).toHaveLength(3);
+  });
+
+  it("stay as released for sagaBuilder, and fit a function that takes any builder", () => {
+    const same = <Input, Event extends { type: string }, Results>(
+      saga: SagaBuilder<Input, Event, Results>,
+    ) => saga;
+    let saga = sagaBuilder("order")
+      .step("list", { invoke: async () => ["a"] })
+      .sleep("nap", { durationMs: 1 });
+    saga = same(saga);
+    type Output = NonNullable<ReturnType<typeof saga.machine>["~types"]>["output"];
+    expectTypeOf<Output["list"]>().toEqualTypeOf<readonly string[]>();
+    expectTypeOf<ItemCall<unknown, unknown, string[]>["item"]>().toEqualTypeOf<readonly string[]>();
+    expect(
+      same(defineSaga("order").step("list", { invoke: async () => ["a"] })).steps,
+    ).toHaveLength(1);
   });
 
   it("know the round, its event's data, and that a result may be absent", () => {
