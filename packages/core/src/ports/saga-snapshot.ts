@@ -97,6 +97,8 @@ export type SagaRun = {
    * compensation with that id as a duplicate.
    */
   readonly spentUndos?: readonly string[];
+  /** The request ids, of any run, that a restart counted as spent although their compensation was unconfirmed. It may still be delivered. */
+  readonly openUndos?: readonly string[];
   /** By a reused key or request id: that of an earlier compensation which may have been made, and which the next one repeats. */
   readonly undoKeys?: Readonly<Record<string, string>>;
   /** See {@link reliesOnOperator}. */
@@ -129,7 +131,7 @@ export function reliesOnOperator(run: SagaRun | undefined): boolean {
 /** What a restart passes on to the new run. */
 export type CarriedKeys = Pick<
   SagaRun,
-  "reused" | "refusedKeys" | "kept" | "spentUndos" | "undoKeys" | "reliesOnOperator"
+  "reused" | "refusedKeys" | "kept" | "spentUndos" | "openUndos" | "undoKeys" | "reliesOnOperator"
 >;
 
 /** The keys that a step's next call must reuse. */

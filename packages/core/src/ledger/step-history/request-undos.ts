@@ -1,4 +1,5 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
+import type { JsonValue } from "../../kernel/json.ts";
 import type { PastLetter } from "../../ports/records.ts";
 import {
   findStepCall,
@@ -28,9 +29,12 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
   const distinct = all.filter(
     (one) => (all.find((same) => isBetter(same, one)) ?? all.findLast(hasKey(one.key))) === one,
   );
-  const isReported = letters.some(({ errorName }) => errorName === LATE_COMPENSATION);
   const isCrossed = letters.some((one) => reports(one, "undone-unordered"));
-  const sent = withConfirmation(isReported ? withReport(distinct) : distinct, confirms);
+  const reported = withReports(distinct, letters, stored);
+  // The id that a restart has replaced is no longer the saga's own, so only its report records it.
+  const isReplacedMade = isCrossed && runOf(snapshot)?.openUndos?.includes(key);
+  const known = withConfirmation(reported, isReplacedMade ? `${key}:undo` : undefined);
+  const sent = withConfirmation(known, confirms);
   const hasSucceededLate = letters.some(isAboutLateSuccess);
   const skip = skipAnswersOf(snapshot)?.[key];
   const hasSucceeded = hasResult(snapshot, entry.step) || skip?.hasSucceeded;
@@ -41,7 +45,7 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
     if (hasSucceededLate) return "overtaken";
     return one.key === `${key}:undo` && hasSucceeded ? "after" : "unknown";
   };
-  const calledAt = firstRevisionOf(findStepCall(snapshot, entry.step)) ?? 0;
+  const calledAt = calledAtOf(snapshot, entry.step);
   const isInUse = hasResult(snapshot, entry.step) || (status === "active" && entry.isPending);
   const isRefused = !hasSucceededLate && letters.some((one) => reports(one, "reply-refused"));
   return {
@@ -94,10 +98,43 @@ function ownOf({ instance: { snapshot }, entry, key: ofStep }: StoredStep): read
   return [{ key, outcome: compensation.error || isPending || isSkipped ? "open" : "confirmed" }];
 }
 
-/** A dead letter does not say which command a late confirmation answered. If two were sent, it has reported both. */
-function withReport(sent: readonly Sent[]): readonly Sent[] {
-  const first = sent.find(({ outcome }) => outcome !== "refused");
-  return sent.map((one) => (one === first ? { ...one, outcome: "confirmed", isLate: true } : one));
+/**
+ * A dead letter does not say which command a late confirmation answered. If two had been sent by then, it has reported both.
+ * It must not count for a later command, whose own confirmation would then be ignored as a duplicate.
+ */
+function withReports(
+  sent: readonly Sent[],
+  letters: readonly PastLetter[],
+  stored: StoredStep,
+): readonly Sent[] {
+  const reported = letters
+    .filter(({ errorName }) => errorName === LATE_COMPENSATION)
+    .map((report) =>
+      sent.find((one) => one.outcome !== "refused" && !isSentAfter(one, report, letters, stored)),
+    );
+  return sent.map((one) =>
+    reported.includes(one) ? { ...one, outcome: "confirmed", isLate: true } : one,
+  );
+}
+
+/** Whether a command is the `undo-late` that has followed a report, and so replaces the compensation that was reported. */
+function isSentAfter(
+  { key }: Sent,
+  report: PastLetter,
+  letters: readonly PastLetter[],
+  { instance, entry, key: ofStep }: StoredStep,
+): boolean {
+  if (key !== `${ofStep}:undo-late`) return false;
+  const reportedAt = report.revision ?? 0;
+  const late = letters.find((one) => requestOfLetter(one)?.undo === "undo-late");
+  // A late success supersedes the timeout's dead letter, which only a restart's copy of the request opens again.
+  if (late !== undefined && late !== report && reportedAt <= (late.revision ?? 0)) return true;
+  const isOfThisRun = !late?.sentOccurrence && entry.compensation !== undefined;
+  return isOfThisRun && reportedAt < calledAtOf(instance.snapshot, entry.step);
+}
+
+function calledAtOf(snapshot: JsonValue, step: string): number {
+  return firstRevisionOf(findStepCall(snapshot, step)) ?? 0;
 }
 
 function withConfirmation(sent: readonly Sent[], key: string | undefined): readonly Sent[] {

@@ -1,10 +1,14 @@
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { awaitsCompensation, judgeLateUndo } from "../../ledger/late-answers.ts";
 import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
+import { reports } from "../../ledger/outcome-reports.ts";
 import { isAboutLateSuccess } from "../../ledger/step-history/request-undos.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
-import { wasUndoneThroughLetter } from "../../ledger/step-history/undone-by-hand.ts";
+import {
+  wasUndoneByHand,
+  wasUndoneThroughLetter,
+} from "../../ledger/step-history/undone-by-hand.ts";
 import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { findStepCall, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
@@ -46,6 +50,24 @@ export function planAfterCompensation(reply: Reply): Plan {
     ...(hasSucceededLate(reply) ? (planLateCompensation(reply).commit?.deadLetters ?? []) : []),
   ];
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
+}
+
+/**
+ * Plan the reply to a compensation in `SagaRun.openUndos`. It was sent before the step's late success, so it may have done
+ * nothing, or have undone the effect that the restart kept.
+ */
+export function planReplacedUndo(reply: Reply): Plan {
+  const { handling, request, id, event, entry } = reply;
+  const isKnown = lettersOf(handling, id).some((one) => reports(one, "undone-unordered"));
+  if (event.type !== request.success || entry === undefined || isKnown)
+    return settled(handling, "ignored");
+  const { state, compensation } = entry;
+  const isSecond =
+    state === "undone" ||
+    wasUndoneByHand(entry) ||
+    (compensation !== undefined && compensation.error?.name !== "Rejected");
+  const evidence = { kind: isSecond ? "undone-twice" : "undone-unordered" } as const;
+  return planSecondUndo(reply) ?? reported(reply, { ...id, undo: "undo-late" }, { evidence });
 }
 
 function hasSucceededLate({ handling, id }: Reply): boolean {

@@ -11,13 +11,17 @@ import { findStepCall, ownUndoOf, runOf, skipAnswersOf } from "../../ports/saga-
 import { resolveRequestLetter } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
-import { parseRequestId, REQUEST_ID } from "../../sagas/request-id.ts";
+import { parseRequestId, REQUEST_ID, type RequestId } from "../../sagas/request-id.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { refusedPlan } from "../failures/failure-plans.ts";
 import { positionOf } from "../instance-letter.ts";
 import type { Plan } from "../plan.ts";
-import { planAfterCompensation, planReplayedUndo } from "./plan-compensation-reply.ts";
+import {
+  planAfterCompensation,
+  planReplacedUndo,
+  planReplayedUndo,
+} from "./plan-compensation-reply.ts";
 import {
   isCurrent,
   lettersOf,
@@ -70,6 +74,7 @@ export function planUnawaitedReply(
   const run = runOf(instance.snapshot);
   const own = isCurrent(instance, id) ? ownUndoOf(run, id.ofStep) : "undo";
   const isRepeated = run?.undoKeys?.[id.ofStep] !== undefined;
+  if (isReplacedUndo(instance, id)) return planReplacedUndo(reply);
   // A further confirmation of a spent id says nothing about the compensation that has replaced it.
   if (own !== "undo" && id.undo === "undo" && run?.spentUndos?.includes(id.ofStep))
     return settled(handling, "ignored");
@@ -117,6 +122,7 @@ function awaitedIdOf({ snapshot }: InstanceRecord, request: ChartRequest): strin
 export function isUnawaitedReply({ extensions }: Envelope, instance: InstanceRecord): boolean {
   const id = parseRequestId(extensions[REQUEST_ID]);
   if (id?.machineId !== instance.machineId) return false;
+  if (isReplacedUndo(instance, id)) return true;
   const group = id.undo === undefined ? SAGA_STATES.steps : SAGA_STATES.compensating;
   const isAtRequest =
     instance.status === "active" &&
@@ -148,6 +154,13 @@ export function planUndeclaredReply(handling: ResolvedHandling): Plan | undefine
   const commit = settleOnly(instance, settlements.done, { deadLetters });
   const error = deadLetters[0]?.errors[0];
   return { outcome: "dead_lettered", reason: "unknown_outcome", error, commit };
+}
+
+/** Whether the id is that of a compensation which was unconfirmed when a restart replaced it with another. */
+function isReplacedUndo(instance: InstanceRecord, id: RequestId): boolean {
+  const run = runOf(instance.snapshot);
+  const isOwn = isCurrent(instance, id) && ownUndoOf(run, id.ofStep) === "undo";
+  return id.undo === "undo" && !isOwn && run?.openUndos?.includes(id.ofStep) === true;
 }
 
 function isWaitingFor({ status, states }: InstanceRecord, request: ChartRequest): boolean {

@@ -105,9 +105,19 @@ function carriedKeys(
       findStepCall(snapshot, step)?.compensationReply === undefined);
   const reusedKeys = new Set<unknown>(Object.values(reused).flat());
   const kept = ledger.filter(({ key }) => reusedKeys.has(key));
-  const spentUndos = kept
-    .filter((entry) => findStep(saga, entry.step)?.kind === "request" && isSpent(entry))
-    .flatMap(({ key }) => key ?? []);
+  const spent = kept.filter(
+    (entry) => findStep(saga, entry.step)?.kind === "request" && isSpent(entry),
+  );
+  const spentUndos = spent.flatMap(({ key }) => key ?? []);
+  const isUnconfirmed = (entry: LedgerEntry): boolean =>
+    stepHistoryOf({ instance, records }, entry).undos.some(
+      ({ key, outcome, isCrossed }) =>
+        key === `${entry.key}:undo` && outcome === "open" && !isCrossed,
+    );
+  const openUndos = [
+    ...(runOf(snapshot)?.openUndos ?? []),
+    ...spent.filter(isUnconfirmed).flatMap(({ key }) => key ?? []),
+  ];
   const answered = kept.filter((one) => one.compensation ?? one.deadLetterId ?? one.answer);
   const repeated = answered.flatMap((entry) => {
     const { key = "", child } = entry;
@@ -129,6 +139,7 @@ function carriedKeys(
     ...(refusals.length > 0 && { refusedKeys: refusals.map(({ key }) => key) }),
     ...(inEffect.length > 0 && { kept: inEffect }),
     ...(spentUndos.length > 0 && { spentUndos }),
+    ...(openUndos.length > 0 && { openUndos }),
     ...(undoKeys.length > 0 && { undoKeys: Object.fromEntries(undoKeys) }),
     reliesOnOperator: answered.length > 0 || kept.some(({ child }) => child),
   };
