@@ -23,7 +23,7 @@ export interface InstanceReading {
   /**
    * A dead letter that blocks the instance until it is replayed. It stems from the instance's start, from a service
    * call, request or timer that the instance waits for, or from a dead-letter state. For a saga that has ended, it may also stem
-   * from a step whose outcome is unknown.
+   * from a step whose outcome is unknown. An active instance has none while a worker is about to process its cancellation.
    */
   readonly blocker: LetterSummary | undefined;
 }

@@ -73,12 +73,9 @@ export class CallNotMadeError extends SagascopeError {
   readonly nonRetryable = true;
   readonly outcomeUnknown = false;
 
-  /** @param wasDead - whether it waited for an operator instead, in a saga that was cancelled or has failed */
-  constructor(service: string, wasDead = false) {
+  constructor(service: string) {
     super(
-      wasDead
-        ? `service '${callLabel(service)}' was not called again, because the saga was cancelled or another step had failed`
-        : `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a worker, a limit or a retry`,
+      `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a worker, a limit or a retry`,
     );
   }
 }

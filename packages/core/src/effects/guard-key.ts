@@ -159,7 +159,7 @@ async function endByHistory(
   control: CallControl,
 ): Promise<EffectOutcome | StillPending> {
   const { effect, history, lookup, pending } = attempt;
-  const error = isItem(effect) ? new ItemStoppedError() : new CallNotMadeError(effect.src, true);
+  const error = isItem(effect) ? new ItemStoppedError() : new CallNotMadeError(effect.src);
   const notMade: EffectOutcome = { kind: "failed", error };
   const decision = decideEnding(history, lookup !== undefined);
   if (decision === "use-result") return { kind: "answered", output: history?.output ?? null };

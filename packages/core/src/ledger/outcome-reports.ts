@@ -7,6 +7,8 @@ import type { UndoReport } from "./step-history/step-decision.ts";
 export type Evidence =
   /** No answer showed whether it took effect. */
   | { readonly kind: "unconfirmed"; readonly why: string }
+  /** It succeeded, but its result was not stored, and the saga has ended the call. */
+  | { readonly kind: "result-lost"; readonly why: string }
   /** It succeeded after the saga had abandoned it. */
   | { readonly kind: "late" }
   /** A lookup has found that it took effect. */

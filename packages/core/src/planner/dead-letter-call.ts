@@ -1,5 +1,6 @@
 import type { DeadLetterReason, ErrorRecord } from "../dead-letters/letter.ts";
 import { parseTagged } from "../kernel/json-text.ts";
+import { wasNotMade } from "../ledger/entries/call-attempts.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { concluded, concludedAudit } from "./conclude-call.ts";
@@ -63,16 +64,21 @@ export function deadLetterCallPlan(
   };
 }
 
-/** An error from handling a call's outcome is no evidence that the call had no effect. */
+/** An error from handling a call's outcome is no evidence of what the call did, so its record takes that from the outcome. */
 function recordOf(env: PlanEnvironment, work: EffectResultWork, error: unknown): ErrorRecord {
   const { effect, outcome } = work;
   const record = effectError(env, effect, error, quotableDataOf(work));
-  const mayHaveEffect =
-    work.mustGiveUp ||
-    outcome.kind === "answered" ||
-    (outcome.error !== error && effectError(env, effect, outcome.error).outcomeUnknown);
-  if (!mayHaveEffect) return record;
-  const { refused: _refused, refusal: _refusal, ...rest } = record;
+  const own =
+    outcome.kind === "failed" && outcome.error !== error
+      ? effectError(env, effect, outcome.error)
+      : undefined;
+  const mayHaveEffect = work.mustGiveUp || outcome.kind === "answered" || own?.outcomeUnknown;
+  const { refused: _refused, refusal: _refusal, outcomeUnknown: _unknown, ...rest } = record;
+  if (!mayHaveEffect) {
+    if (own?.refusal === undefined || own.child !== undefined || wasNotMade(own)) return record;
+    const { refusal, refused, found } = own;
+    return { ...rest, refusal, ...(refused && { refused }), ...(found && { found }) };
+  }
   return {
     ...rest,
     outcomeUnknown: true,

@@ -92,7 +92,7 @@ function failedPlan(
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
   if (work.mustGiveUp || (isUnstorable(error) && declared?.continueOn !== "any-error"))
     return deadLetterCallPlan(env, work, runtime, instance, error);
-  const record = lastErrorOf(env, work, declared, error);
+  const { earlier, record } = errorsOf(env, work, declared, error);
   const { name, message, code, retryAfterMs, child, isKeyRefused } = record;
   const goesOn = declared && survivesFailure(runtime, declared, instance, { error, isKeyRefused });
   if (!goesOn && (declared?.isAfterPivot || !handlesError(runtime, effect)))
@@ -104,7 +104,7 @@ function failedPlan(
       error,
       declared?.isAfterPivot && "paused",
     );
-  const errors = [...effect.errors, record];
+  const errors = [...earlier, record];
   const failed = serviceFailed(effect.ref, {
     name,
     message,
@@ -155,6 +155,27 @@ function failedPlan(
   } catch (stepError) {
     return deadLetterCallPlan(env, work, runtime, instance, stepError);
   }
+}
+
+/** A call that its saga ends has made no further attempt, so it keeps its last error unless there is news about its key. */
+function errorsOf(
+  env: PlanEnvironment,
+  work: EffectResultWork,
+  declared: CallStep | undefined,
+  error: unknown,
+): { readonly earlier: readonly ErrorRecord[]; readonly record: ErrorRecord } {
+  const { errors } = work.effect;
+  const record = lastErrorOf(env, work, declared, error);
+  const last = errors.at(-1);
+  const isNews = record.found
+    ? last?.found === undefined
+    : record.code !== "CALL_NOT_MADE" || record.child !== undefined;
+  if (!isEnding(work.effect) || last === undefined || isNews) return { earlier: errors, record };
+  const { isKeyRefused } = record;
+  return {
+    earlier: errors.slice(0, -1),
+    record: isKeyRefused === undefined ? last : { ...last, isKeyRefused },
+  };
 }
 
 /** It records the refusal where the chart depends on it, so that the step can be taken again from the history. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { awaitsDecision } from "../../ledger/ledger-standing.ts";
 import type { InstanceAction } from "../../operations/instances/instance-action.ts";
 import { createDice } from "../simulation/scenario.ts";
 import type { Backend } from "../simulation/worker.ts";
@@ -83,7 +84,15 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
       await order.pass();
       return (await backend.findCommand(id))?.result;
     };
-    return { ...order, backend, status, request, dryRun };
+    /** The ledger entry of the scripted requests. */
+    const charge = async () =>
+      (await order.client.get("order", "o-1"))?.ledger?.find(
+        ({ key }) => key === order.bank.requests[0],
+      );
+    const shownStatus = async () => (await order.client.get("order", "o-1"))?.shownStatus;
+    const reasonOf = (wait: Promise<unknown>) => wait.catch(({ reason }) => reason);
+    const result = () => reasonOf(order.client.result("order", "o-1", { timeoutMs: 0 }));
+    return { ...order, backend, status, request, dryRun, charge, shownStatus, reasonOf, result };
   };
 
   it.each(Array.from({ length: seedCount }, (_, at) => first + at))(
@@ -136,6 +145,70 @@ export function pausedOrderContract(openBackend: () => Promise<Backend>, seedCou
       expect(bank.requests, heading).toEqual(sent);
     },
   );
+
+  it.each<[Shape, Attempt, string]>([
+    ["call", "busy", "status 429"],
+    ["call", "lost", "status 502"],
+    ["branch", "lost", "status 502"],
+    ["item", "lost", "status 502"],
+    ["older chart", "busy", "status 429"],
+  ])("an ended %s keeps its attempts and its last error (%s)", async (shape, attempt, message) => {
+    const order = await open({ shape, attempts: [attempt, attempt] });
+    await order.cancel();
+    expect(await order.charge()).toMatchObject({ attempts: 2, error: { message } });
+    const shown = JSON.stringify(await order.client.get("order", "o-1"));
+    expect(shown).not.toContain("was not called");
+    if (attempt === "lost")
+      await expect(order.client.result("order", "o-1")).rejects.toThrow(
+        `may have taken effect and was not compensated: ${message}`,
+      );
+  });
+
+  it.each<[Shape, Attempt]>([
+    ["bug after it", "succeeds"],
+    ["call", "unstorable"],
+    ["branch", "unstorable"],
+    ["item", "unstorable"],
+  ])("a success whose result was lost stays known (%s, %s)", async (shape, attempt) => {
+    const { bank, ...order } = await open({ shape, attempts: [attempt] });
+    await order.cancel();
+    const entry = await order.charge();
+    expect([entry && awaitsDecision(entry), entry?.attempts]).toEqual([true, 1]);
+    expect(await order.shownStatus()).toBe("needs_decision");
+    expect(JSON.stringify(await order.backend.diagnose("o-1"))).toContain(
+      "took effect and was not compensated, because its result was not stored",
+    );
+    await expect(order.client.result("order", "o-1")).rejects.toThrow("' took effect and");
+    await order.onLetter("replay");
+    expect([bank.books.size, await order.shownStatus()]).toEqual([0, "cancelled"]);
+  });
+
+  it.each<[Attempt[]]>([[["declined"]], [["busy", "declined"]]])(
+    "a refusal stays known if the transition after it threw (%j)",
+    async (attempts) => {
+      const order = await open({ shape: "bug after its refusal", attempts });
+      expect(await order.letters()).toEqual(["max_attempts"]);
+      await order.cancel();
+      expect([await order.status(), await order.letters()]).toEqual(["cancelled", []]);
+      expect(await order.charge()).toMatchObject({ state: "refused", attempts: attempts.length });
+    },
+  );
+
+  it.each<[Shape, string]>([
+    ["call", "cancelled"],
+    ["sagaBuilder", "stuck"],
+  ])("a client waits for a stored cancellation (%s)", async (shape, reason) => {
+    const order = await open({ shape, attempts: ["busy"] });
+    await order.client.send("order", "o-1", { type: "OTHER" });
+    expect(await order.result()).toBe("stuck");
+    await order.client.cancel("order", "o-1");
+    expect([await order.result(), await order.reasonOf(order.step())]).toEqual([
+      "timeout",
+      "timeout",
+    ]);
+    await order.pass();
+    expect(await order.result()).toBe(reason);
+  });
 
   it("a saga from sagaBuilder compensates only after a resume, which sends the step", async () => {
     const { bank, ...order } = await open({ shape: "sagaBuilder", attempts: ["busy"] });

@@ -20,6 +20,7 @@ export type Shape =
   | "round"
   | "older chart"
   | "bug after it"
+  | "bug after its refusal"
   | "branch whose sibling fails"
   | "item whose sibling fails"
   | "pivot"
@@ -167,6 +168,10 @@ function declareOrder(
     case "bug after it": {
       const when = () => Object(undefined).missing.field;
       return [ending(order.step("charge", charge as never).step("wrap", { ...plain, when }))];
+    }
+    case "bug after its refusal": {
+      const between = { event: "NEW_CARD", timeoutMs: () => Object(undefined).missing.field };
+      return [ending(order.step("charge", { ...charge, rounds: 2, between } as never))];
     }
     case "pivot":
       return [order.step("charge", { ...stopping, pivot: true } as never).machine()];

@@ -42,6 +42,18 @@ describe("cancelling a saga from defineSaga", () => {
     expect([bank.requests.length, bank.books.size]).toEqual([3, 0]);
   });
 
+  it("starts no further round after a refusal whose transition threw, also in a replay of its history", async () => {
+    const { bank, charge, saga } = openBank("declined");
+    const between = { event: "NEW_CARD", timeoutMs: (): number => bug() };
+    const bench = sagaBench(() =>
+      saga()
+        .step("charge", { ...charge, rounds: 2, between })
+        .machine(),
+    );
+    expect(await cancel(bench)).toBe("max_attempts >  > cancelled");
+    expect([bank.requests.length, bank.books.size]).toEqual([1, 0]);
+  });
+
   it("ends a forEach whose list could not be computed", async () => {
     const { bank, charge, saga } = openBank();
     const bench = sagaBench(() =>

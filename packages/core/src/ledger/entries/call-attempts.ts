@@ -17,6 +17,11 @@ const NOT_MADE: readonly unknown[] = [
   "STEP_CONTRADICTED",
 ];
 
+/** Whether an error is that of an attempt which the engine did not make. */
+export function wasNotMade({ code }: ErrorRecord): boolean {
+  return NOT_MADE.includes(code);
+}
+
 /**
  * Combine the calls that share a key. Without any call, the outcome is unknown.
  *
@@ -75,7 +80,7 @@ export function isLastInconclusive(errors: readonly ErrorRecord[]): boolean {
 }
 
 function refusalsOf(errors: readonly ErrorRecord[]): readonly ErrorRecord["refusal"][] {
-  return errors.filter(({ code }) => !NOT_MADE.includes(code)).map(refusalOf);
+  return errors.filter((error) => !wasNotMade(error)).map(refusalOf);
 }
 
 /**
@@ -86,7 +91,7 @@ export function isKeyRefused(effect: Pick<EffectRecord, "errors" | "deaths" | "c
   const { errors, call } = effect;
   const last = errors.at(-1);
   if (last?.found === "refused") return true;
-  if (last === undefined || NOT_MADE.includes(last.code) || call.repeatsKey) return false;
+  if (last === undefined || wasNotMade(last) || call.repeatsKey) return false;
   return !leavesDoubt(effect) && areRefusals(errors);
 }
 

@@ -147,6 +147,8 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     : LATE_REPORTS.find(
         ({ name }) => name === (letter?.resolution === null ? letter.errorName : twice),
       );
+  // The error of a call whose result was lost is no doubt about its effect, and its dead letter quotes it.
+  const error = report ?? (reports(letter, "result-lost") ? undefined : step.error);
   const pending = step.pending ?? compensation?.pending;
   const isOpen = verdict.state === "unknown" || verdict.state === "declared";
   return {
@@ -155,7 +157,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(key !== undefined && { key }),
     ...(isHarmless ? { state: "assumed" } : verdict),
     ...(isOpen && evidence.isConfirmed && !wasCompensated && { hasSucceeded: true }),
-    ...shownAttempts(report ? { ...step, error: report } : step),
+    ...shownAttempts({ ...step, error }),
     ...(compensation && { compensation: shownAttempts(compensation) }),
     ...(deadLetterId !== undefined && { deadLetterId }),
     ...((step.isPending || compensation?.isPending) && { isPending: true }),

@@ -136,6 +136,8 @@ interface UnknownOutcome {
   readonly isFound?: true | undefined;
   /** Set if an operator had answered `kept` before the dead letter opened. */
   readonly wasKept?: true | undefined;
+  /** Set if the call succeeded, and the saga ended it because its result was not stored. */
+  readonly isResultLost?: true | undefined;
   /** Set if a restart kept the step, and the new run went on without it. */
   readonly isUnused?: true | undefined;
   /** Set while its provider may still finish the step or its compensation. */

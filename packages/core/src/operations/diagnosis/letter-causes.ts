@@ -102,6 +102,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     ...(history?.isRefused &&
       !isContradicted &&
       compensation !== "confirmed" && { isRefused: true }),
+    ...(reports(found?.letter, "result-lost") && { isResultLost: true }),
     ...(reports(found?.letter, "unused") && { isUnused: true }),
     ...(entry?.followed && { isFollowed: true }),
     ...(isContradicted && { isContradicted }),

@@ -128,9 +128,10 @@ export function outcomeClause(
   error: string | undefined,
 ): string {
   const { isFound, hasSucceeded, replayError } = problem;
-  const known = isFound
-    ? "took effect, as its lookup has found"
-    : hasSucceeded && "succeeded after the saga had stopped waiting for it";
+  const success = problem.isResultLost
+    ? "took effect, but its result was not stored"
+    : "succeeded after the saga had stopped waiting for it";
+  const known = isFound ? "took effect, as its lookup has found" : hasSucceeded && success;
   const replay = replayError === undefined ? "" : `, and its compensation failed (${replayError})`;
   return `step ${stepText(problem)} ${known ?? `may have taken effect${because(error)}`}${replay}`;
 }

@@ -103,7 +103,7 @@ function failedPlan(
         { subject, revision: effect.revision },
         {
           call: effect,
-          evidence: { kind: "unconfirmed", why: doubt.message },
+          evidence: { kind: doubt.kind ?? "unconfirmed", why: doubt.message },
         },
       )
     : [];

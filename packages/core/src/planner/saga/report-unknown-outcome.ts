@@ -27,7 +27,7 @@ export function reportUnknownOutcome(
   if (step?.isReadOnly) return [];
   const at = env.clock.now().toISOString();
   const { evidence } = outcome;
-  const isAnswer = !["unconfirmed", "undo-sent", "unused"].includes(evidence.kind);
+  const isAnswer = !["unconfirmed", "result-lost", "undo-sent", "unused"].includes(evidence.kind);
   const error = {
     ...errorOf(ref, step, evidence),
     at,
@@ -72,6 +72,11 @@ function errorOf(
       return error(
         "UnknownOutcome",
         `may have taken effect and ${irreversible ?? "was not compensated"}: ${evidence.why}`,
+      );
+    case "result-lost":
+      return error(
+        "LateSuccess",
+        `took effect and ${irreversible ?? "was not compensated, because its result was not stored"}: ${evidence.why}`,
       );
     case "late":
       return error(

@@ -33,6 +33,8 @@ export interface CallFacts {
     readonly ref: string;
     readonly attempts: number;
     readonly message: string;
+    /** Set if the call is known to have succeeded. */
+    readonly kind?: "result-lost";
   };
   /** The failed call that led to the step, if a lookup found its key refused. That clears the doubt of earlier attempts. */
   readonly refusedRef?: string | undefined;
@@ -220,10 +222,11 @@ function unknownOutcomeOf(
   facts: CallFacts,
 ): UnknownOutcome {
   const { name, src } = declared;
-  const running = facts.unconfirmed?.ref === name ? facts.unconfirmed.attempts : 1;
+  const failed = facts.unconfirmed?.ref === name ? facts.unconfirmed : undefined;
+  const running = failed?.attempts ?? 1;
   const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
   const call = { ref: name, src, revision, attempts, causeEventId: facts.causeEventId };
-  return { call, evidence: { kind: "unconfirmed", why } };
+  return { call, evidence: { kind: failed?.kind ?? "unconfirmed", why } };
 }
 
 /**

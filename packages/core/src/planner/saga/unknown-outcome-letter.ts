@@ -1,4 +1,6 @@
+import { provesSuccess } from "../../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { isEnding } from "../../ports/ending-calls.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { CallFacts } from "./saga-calls.ts";
 
@@ -20,12 +22,17 @@ export function unconfirmedBecause({
  * child saga has reported what remains.
  */
 export function unconfirmedOf(
-  { ref, attempts, deaths }: EffectRecord,
+  effect: EffectRecord,
   errors: readonly ErrorRecord[],
 ): CallFacts["unconfirmed"] {
   if (errors.at(-1)?.child?.isReported) return undefined;
+  const { ref, attempts, deaths, call } = effect;
   const message = unconfirmedBecause({ errors, deaths });
-  return message === undefined ? undefined : { ref, attempts, message };
+  if (message === undefined) return undefined;
+  const success = isEnding(effect) && !call.child && errors.findLast(provesSuccess);
+  return success
+    ? { ref, attempts, message: success.message, kind: "result-lost" }
+    : { ref, attempts, message };
 }
 
 /** Whether a failed call needs no operator: it had no effect, can have none, or is compensated anyway. */

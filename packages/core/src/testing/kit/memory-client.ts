@@ -10,7 +10,7 @@ import {
 } from "../../client/client-store.ts";
 import { UnknownMachineError } from "../../client/errors.ts";
 import { createStoreClient } from "../../client/store-client.ts";
-import { START_EVENT } from "../../envelope/event-names.ts";
+import { CANCEL_EVENT, defaultEventName, START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { isLimitQueue, isWithdrawn } from "../../ports/call-limits.ts";
@@ -78,8 +78,11 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
   const isOf =
     (key: InstanceKey) => (row: { readonly machineId?: string; readonly subject: string }) =>
       row.machineId === key.machineId && row.subject === key.subject;
-  const pendingEvents = ({ machineId, subject }: InstanceKey): number =>
-    db.deliveries.rows().filter((row) => row.sink === machineId && row.subject === subject).length;
+  const deliveriesOf = ({ machineId, subject }: InstanceKey) =>
+    db.deliveries.rows().filter((row) => row.sink === machineId && row.subject === subject);
+  const pendingEvents = (key: InstanceKey): number => deliveriesOf(key).length;
+  const awaitsCancellation = (key: InstanceKey): boolean =>
+    deliveriesOf(key).some(({ type }) => defaultEventName(type) === CANCEL_EVENT);
   const openLetters = (key: InstanceKey) =>
     db.letters.rows().filter((row) => isOf(key)(row) && row.resolvedAtMs === undefined);
   const instanceOf = async (key: InstanceKey) => (await lanes.load([key], [])).instance(key);
@@ -95,6 +98,8 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       const effect = db.effects.get(effectId);
       return effect?.kind === "invoke" && effect.status === "dead";
     };
+    if (instance?.status === "active" && awaitsCancellation(key))
+      return { instance, blocker: undefined };
     const hasFailed = instance && instance.status !== "active" && instance.phase !== "completed";
     const own = openLetters(key).findLast(blocks);
     return { instance, blocker: summaryOf(own ?? (hasFailed ? blockerBelow(key) : undefined)) };

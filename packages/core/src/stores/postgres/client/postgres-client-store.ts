@@ -19,6 +19,7 @@ import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { readLedger } from "../instances/read-ledger.ts";
+import { IS_CANCELLATION } from "../operations/find-past.ts";
 import type { Published } from "../outbox/publish-and-wake.ts";
 import { lookUpAndInsert } from "../outbox/publish-events.ts";
 import { sqlStateOf } from "../pg-errors.ts";
@@ -49,9 +50,22 @@ const BLOCKER_BELOW = `
       AND (reason = 'unknown_outcome' OR (source = 'state' AND d.phase = 'failed')) OFFSET 0) l
   ORDER BY l.source = 'state' DESC, l.last_seen_at DESC LIMIT 1`;
 
+const hasWorker = (machineId: string): string => `EXISTS (
+  SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
+  WHERE m.machine_id = ${machineId} AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp())`;
+
+/** Whether a worker is about to process a cancellation of instance `k`. For `OFFSET 0`, see `isKnownSubject`. */
+const AWAITS_CANCELLATION = `EXISTS (
+  SELECT FROM (
+    SELECT event_seq, event_at FROM sagascope.delivery
+    WHERE hashtext(subject) = hashtext(k.subject) AND subject = k.subject AND sink = k.machine_id AND kind = 'queue' OFFSET 0) d
+  WHERE (SELECT ${IS_CANCELLATION} FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at))
+  AND ${hasWorker("k.machine_id")}`;
+
 /**
  * Reads instances, each with the open dead letter that blocks it, if any. A dead-lettered start does not block while
- * another start is pending. If `$3` is true, only instances that have ended or are blocked are returned.
+ * another start is pending, and nothing blocks an active instance whose cancellation is about to be processed.
+ * If `$3` is true, only instances that have ended or are blocked are returned.
  */
 const READ = `
   SELECT k.n::int, coalesce(b.blocker, CASE WHEN i.status <> 'active' AND i.phase <> 'completed' THEN (${BLOCKER_BELOW}) END) AS blocker,
@@ -61,7 +75,8 @@ const READ = `
   LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
   LEFT JOIN LATERAL (
-    SELECT ${LETTER} AS blocker FROM sagascope.dead_letter l
+    SELECT CASE WHEN i.status = 'active' AND ${AWAITS_CANCELLATION} THEN NULL ELSE ${LETTER} END AS blocker
+    FROM sagascope.dead_letter l
     WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
       WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
         SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
@@ -85,8 +100,7 @@ const FIND_PENDING = `
                 ORDER BY due_at LIMIT 5) AS timers,
          (SELECT ${LETTER} FROM sagascope.dead_letter l WHERE l.machine_id = $1 AND l.subject = $2 AND l.resolved_at IS NULL
           ORDER BY l.last_seen_at DESC LIMIT 1) AS letter,
-         EXISTS (SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
-                 WHERE m.machine_id = $1 AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp()) AS "hasWorker",
+         ${hasWorker("$1")} AS "hasWorker",
          (SELECT ${heldBecause("i")} FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2) AS "heldBecause"`;
 
 const MISSING: InstanceReading = { instance: undefined, blocker: undefined };

@@ -44,7 +44,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
   readonly workKey: string;
   readonly eventType: string;
   readonly title: string;
-  readonly errors: readonly Partial<Record<"name" | "code" | "source", string>>[];
+  readonly errors: readonly Partial<Record<"name" | "code" | "source" | "report", string>>[];
   readonly states: readonly string[] | null;
   readonly chartId: number | null;
   readonly hash: string | null;
@@ -56,6 +56,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
 
 /** In place of the engine's report, which names one item. */
 const SUCCESS_TEXT = "the service reported a success after the saga had gone on";
+const RESULT_LOST_TEXT = "the call succeeded, but its result was not stored";
 const CACHED_MAX = 500;
 const sagasByHash = new Map<string, SagaModel | undefined>();
 
@@ -85,7 +86,8 @@ export async function describeLetters(
     const { id, consumer, subject, source, reason, errors } = row;
     const redactor = redaction.of(row.machineId ?? undefined);
     const name = errors.at(-1)?.name;
-    const own = name === "LateSuccess" ? SUCCESS_TEXT : lastErrorText(errors, redactor);
+    const success = errors.at(-1)?.report === "result-lost" ? RESULT_LOST_TEXT : SUCCESS_TEXT;
+    const own = name === "LateSuccess" ? success : lastErrorText(errors, redactor);
     const isCallInDoubt = source === "effect" && isInDoubt(errors);
     const isOpen = reason === "paused" ? isCallInDoubt : name === "UnknownOutcome";
     return {
