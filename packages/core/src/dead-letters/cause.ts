@@ -8,6 +8,8 @@ import { statusCodesOf } from "./status-codes.ts";
 const TITLE_CHARACTERS_MAX = 160;
 const FINGERPRINT_DIGITS = 32;
 const VARIANT_DIGITS = 8;
+/** Starts the variant of a dead-letter state. It is no hexadecimal digit, so it starts no variant of an error. */
+export const STATE_VARIANT = "s";
 
 /** What every error of one cause has in common. */
 export interface Cause {
@@ -51,7 +53,7 @@ export function causeOf(
     const { causeStates: states = [] } = letter;
     const title =
       states.length > 0 ? `entered the dead-letter state ${states.join(", ")}` : pattern;
-    return { fingerprint: withVariant(family, states), title: truncateTitle(title) };
+    return { fingerprint: withVariant(family, states, STATE_VARIANT), title: truncateTitle(title) };
   }
   const root = error.causes?.at(-1);
   // For relays and feeds, leave the event type out of the variant unless the error mentions it: a destination that is
@@ -70,9 +72,14 @@ export function causeOf(
   };
 }
 
-function withVariant(family: string, variant: readonly string[] = []): string {
+/** Whether a filter's `cause` selects a fingerprint. A family also selects its states' variants, whose fingerprint it was in 0.8.0. */
+export function selectsFingerprint(cause: string, fingerprint: string): boolean {
+  return fingerprint === cause || fingerprint.startsWith(`${cause}.${STATE_VARIANT}`);
+}
+
+function withVariant(family: string, variant: readonly string[], mark = ""): string {
   if (variant.length === 0) return family;
-  return `${family}.${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`;
+  return `${family}.${mark}${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`;
 }
 
 function inFormerWording(error: NonNullable<CauseFacts["error"]>): typeof error {

@@ -1,4 +1,5 @@
 import { sourceEntry } from "../../lib/role-scope.ts";
+import { causeCondition } from "../reads/instances/instance-filter.ts";
 import type { DatabaseHandles } from "./narrow-database.ts";
 
 /**
@@ -34,10 +35,10 @@ const ofIdsOrSelection: MachinesOf = async (db, input) => {
 };
 
 const ofCause: MachinesOf = async ({ prisma }, { cause }) => {
-  const machines = await prisma.deadLetter.groupBy({
-    by: ["machineId", "source", "consumer"], // group in the database, since a cause may have a million dead letters
-    where: { fingerprint: stringOrNull(cause) ?? "" },
-  });
+  // Group in the database, since a cause may have a million dead letters.
+  const machines = await prisma.$queryRaw<Parameters<typeof ownerOf>[0][]>`
+    SELECT DISTINCT machine_id AS "machineId", source, consumer FROM sagascope.dead_letter
+    WHERE ${causeCondition(stringOrNull(cause) ?? "")}`;
   return machines.map(ownerOf);
 };
 

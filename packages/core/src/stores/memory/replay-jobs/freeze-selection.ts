@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { selectsFingerprint } from "../../../dead-letters/cause.ts";
 import { subjectPattern } from "../../../dead-letters/subject-pattern.ts";
 import { newId } from "../../../kernel/ids.ts";
 import { requireFilter } from "../../../operations/jobs/job-request.ts";
@@ -92,7 +93,7 @@ export function isMeant(filter: LetterFilter, row: LetterRow): boolean {
   return (
     (consumer === undefined || row.consumer === consumer) &&
     (reason === undefined || row.reason === reason) &&
-    (cause === undefined || row.fingerprint === cause) &&
+    (cause === undefined || selectsFingerprint(cause, row.fingerprint)) &&
     (eventType === undefined || row.eventType === eventType) &&
     (subject === undefined || new RegExp(subjectPattern(subject), "i").test(row.subject)) &&
     (capturedFrom === undefined || row.capturedAtMs >= capturedFrom.getTime()) &&

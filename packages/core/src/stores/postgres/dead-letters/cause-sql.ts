@@ -1,3 +1,4 @@
+import { STATE_VARIANT } from "../../../dead-letters/cause.ts";
 import { FOLD_PREFIX } from "../../../dead-letters/folded-causes.ts";
 
 /**
@@ -61,5 +62,12 @@ export function hasCause(cause: string, scope: string = LETTER_SCOPE): string {
     CASE WHEN ${cause}::text IS NULL THEN true
          WHEN starts_with(${cause}::text, '${FOLD_PREFIX}')
            THEN ${cause}::text = '${FOLD_PREFIX}' || ${except} || '/' || ${scope} AND fingerprint <> ALL (string_to_array(${except}, ','))
-         ELSE fingerprint = ${cause}::text END`;
+         ELSE ${selectsFingerprintSql(cause)} END`;
+}
+
+/** `selectsFingerprint`, as a condition on a row. The range lets an index find the variants, whose digits sort before `z`. */
+export function selectsFingerprintSql(cause: string): string {
+  const states = `(${cause}::text || '.${STATE_VARIANT}')`;
+  return `(fingerprint = ${cause}::text OR (strpos(${cause}::text, '.') = 0
+    AND fingerprint > ${states} AND fingerprint < ${states} || 'zz' AND starts_with(fingerprint, ${states})))`;
 }

@@ -5,7 +5,7 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
-import { withFamily } from "./cause-sql.ts";
+import { selectsFingerprintSql, withFamily } from "./cause-sql.ts";
 
 const NOTE_CHARACTERS_MAX = 4_000;
 const NAME_CHARACTERS_MAX = 200;
@@ -28,7 +28,7 @@ const LIST_CAUSES = `
   JOIN sagascope.letter_selection_item i ON i.selection_no = s.no
   JOIN sagascope.dead_letter l ON l.id = i.letter_id
   WHERE s.id = $1 AND s.hash = $2 AND s.purpose = 'assign' ORDER BY 1 LIMIT $3`;
-const HAS_LETTERS = "SELECT 1 FROM sagascope.dead_letter WHERE fingerprint = $1 LIMIT 1";
+const HAS_LETTERS = `SELECT 1 FROM sagascope.dead_letter WHERE ${selectsFingerprintSql("$1")} LIMIT 1`;
 const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
 /** A cause's assignee and its notes, oldest first. */

@@ -1,4 +1,5 @@
 import type { Sql } from "../sql.ts";
+import { selectsFingerprintSql } from "./cause-sql.ts";
 import { type CauseTriage, findCauseTriage } from "./cause-triage.ts";
 
 /** A cause's assignee and notes, and how many subjects it affects. */
@@ -14,7 +15,7 @@ const LETTERS_MAX = 10_000;
 
 const COUNT_SUBJECTS = `
   SELECT count(DISTINCT subject)::int AS subjects, count(*)::int AS letters FROM (
-    SELECT subject FROM sagascope.dead_letter WHERE fingerprint = $1 AND resolved_at IS NULL
+    SELECT subject FROM sagascope.dead_letter WHERE ${selectsFingerprintSql("$1")} AND resolved_at IS NULL
     ORDER BY captured_at DESC, id LIMIT $2) newest`;
 
 /** Read a cause's assignee and notes, and count the subjects of its newest open dead letters. */

@@ -2,6 +2,7 @@ import type { DeadLetterSource, ErrorRecord } from "../../../dead-letters/letter
 import type { SendStatus } from "../../../dead-letters/send-status.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { Sql } from "../sql.ts";
+import { selectsFingerprintSql } from "./cause-sql.ts";
 import { maskTexts } from "./mask-texts.ts";
 import { withSendStatus } from "./read-send-status.ts";
 
@@ -14,7 +15,7 @@ export const SUMMARY_COLUMNS = `
 const LIST_LETTERS = `
   SELECT ${SUMMARY_COLUMNS} FROM sagascope.dead_letter
   WHERE ($1 OR resolved_at IS NULL) AND ($2::text IS NULL OR machine_id = $2 OR (source = 'external' AND consumer = $2))
-    AND (archived_at IS NOT NULL) = $4 AND ($5::text IS NULL OR fingerprint = $5)
+    AND (archived_at IS NOT NULL) = $4 AND ($5::text IS NULL OR ${selectsFingerprintSql("$5")})
   ORDER BY captured_at, id LIMIT $3`;
 
 const FIND_LETTER_VIEW = `
