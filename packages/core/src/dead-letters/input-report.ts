@@ -30,7 +30,7 @@ export interface InputReport {
   readonly expiredAgoMs?: number;
   /** Set if the other workers count the same messages in their `expired`. */
   readonly isExpiredFoundByAll?: boolean;
-  /** Messages that an intake has stored without a subject since its worker started. Absent if they are few, or any has had one. */
+  /** Messages that an intake has stored without a subject since its worker started. Absent if they are few, or it or its topic has had one. */
   readonly withoutSubject?: number;
   /** Set once an observed intake's `decode` has found a subject. */
   readonly hasFoundSubject?: boolean;

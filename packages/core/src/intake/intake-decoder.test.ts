@@ -20,13 +20,14 @@ function open(decode: IntakeDefinition["decode"] = decodeJson(MAPPING), project:
   const decoder = createIntakeDecoder(
     { observers: [{ name: "shop", topic: "bus" }], routes: [], ...project },
     { broker: memoryBroker(), from: "bus", decode },
+    {},
     jsonLogger((line) => warnings.push(line)),
   );
   const read = (text: string, type = "stock.level") => {
     const result = readArrival({ body: Buffer.from(text), headers: { type } }, decoder);
     if (result.kind !== "envelope") return result.kind;
     const { envelope } = result;
-    const [, data] = encodeEnvelope(envelope).slice(0, -1).split('"data":');
+    const [, data] = /"data":(.*)}$/.exec(encodeEnvelope(envelope)) ?? [];
     return { type: envelope.type, subject: envelope.subject, data };
   };
   return { decoder, read, warnings };
@@ -50,6 +51,29 @@ describe("NestJS's { pattern, data }", () => {
     const event = decoding({ subjectFrom })(rawMessageOf({ body, headers: { type: "t" } }));
     expect(event).toMatchObject({ subject: "order-42", data: JSON.parse(INVOICE) });
   });
+
+  it.each([
+    [{ id: "request-1" }, true],
+    [{ tenant: "t1" }, false],
+    [{ id: "request-1", tenant: "t1" }, false],
+  ])(
+    "with %j is unwrapped by a decoder that falls back to the whole body: %s",
+    (more, isUnwrapped) => {
+      const [flat, nested] = [decoding({}), decoding({ subjectFrom: "/data/orderId" })];
+      const body = { pattern: "asked", data: { orderId: 1 }, ...more };
+      const { read } = open((message) => {
+        try {
+          return flat(message);
+        } catch {
+          return nested(message);
+        }
+      });
+      expect(read(JSON.stringify(body))).toMatchObject({
+        subject: "order-1",
+        data: JSON.stringify(isUnwrapped ? body.data : body),
+      });
+    },
+  );
 
   it("gives an imported dead letter its subject, and no other field", () => {
     const fields = fieldsOf(rawMessageOf({ body: Buffer.from(INVOICE), headers: {} }));
@@ -104,9 +128,14 @@ describe("a message without a subject", () => {
     expect(open().read(JSON.stringify(sns))).toMatchObject({ type: "inner", subject: "s-1" });
   });
 
-  it("is reported and logged once if it is the only kind, until a subject is found", () => {
+  it("is reported and logged once if it is the only kind, until a subject is found", async () => {
     const { decoder, read, warnings } = open();
-    const counts = Array.from({ length: 6 }, () => read(STOCK) && decoder.report().withoutSubject);
+    const counts: (number | undefined)[] = [];
+    while (counts.length < 6) {
+      const arrival = readArrival({ body: Buffer.from(STOCK), headers: { type: "t" } }, decoder);
+      await decoder.requireSubjects(arrival.kind === "envelope" ? [arrival] : []);
+      counts.push(decoder.report().withoutSubject);
+    }
     expect(counts).toEqual([undefined, undefined, undefined, undefined, 5, 6]);
     expect(warnings).toEqual([expect.stringContaining("check its subjectFrom")]);
     read('{"orderId":1}');

@@ -161,13 +161,14 @@ export function createIntake(options: IntakeOptions): Intake {
   };
 
   /**
-   * Store a batch as events. If the store rejects a batch of one message, that message is dead-lettered.
+   * Store a batch as events. If the decoder or the store rejects a batch of one message, that message is dead-lettered.
    *
-   * @returns false if the store rejects a batch of several messages, which the caller must then record one by one
+   * @returns false if either rejects a batch of several messages, which the caller must then record one by one
    */
   const record = async (batch: readonly BrokerDelivery[]): Promise<boolean> => {
     const storedAtMs = hold && (await hold.caughtUpMs());
     try {
+      await decoder?.requireSubjects(batch);
       await store.receive(
         batch.map((delivery) => receivedEventOf(topic, delivery)),
         storedAtMs,

@@ -45,6 +45,10 @@ export interface IntakeStore {
    * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
   receive(events: readonly ReceivedEvent[], storedAtMs?: number): Promise<ReceivedCounts>;
+  /** The types that any project routes or relays from a topic, with `*` if a relay takes all. */
+  listConsumedTypes?(topic: string): Promise<readonly string[]>;
+  /** The types of a topic's recent events that have a subject. */
+  listTypesWithSubject?(topic: string): Promise<readonly string[]>;
   /** Store a Kafka topic's number of partitions, unless one is stored and `replaces` is false. @returns the stored number */
   keepPartitions?(topic: string, partitions: number, replaces: boolean): Promise<number>;
   /** Replace an intake's hold atomically. `change` gets the store's time, and may be called again. @returns the new state */

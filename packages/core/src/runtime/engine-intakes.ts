@@ -62,7 +62,7 @@ export function createEngineIntakes(options: {
       intake,
       store: stores.intake,
       hold: holds.get(intake),
-      decoder: createIntakeDecoder(project, intake, logger),
+      decoder: createIntakeDecoder(project, intake, stores.intake, logger),
     }),
   );
   const dueTimers: LaneStore["dueTimers"] = async (shards, limit, after) =>

@@ -2,7 +2,6 @@ import { readArrival } from "../../brokers/read-arrival.ts";
 import { messageView } from "../../dead-letters/message-view.ts";
 import { unpackMessage } from "../../dead-letters/stored-message.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
-import { createIntakeDecoder } from "../../intake/intake-decoder.ts";
 import { findStoredMessage } from "../../intake/message-keys.ts";
 import { receivedEventOf } from "../../intake/received-event.ts";
 import { redactorOf } from "../../kernel/redaction/redaction-settings.ts";
@@ -66,10 +65,7 @@ function decodeAgain(project: Project, letter: LetterRecord, packed: Uint8Array)
   const intake = candidates.find((one) => intakeTopic(one) === letter.topic) ?? candidates[0];
   const read = readArrival(
     { ...message, details: () => message },
-    {
-      maxBytes: intake?.broker.maxBytes,
-      decode: intake && createIntakeDecoder(project, intake).decode,
-    },
+    { maxBytes: intake?.broker.maxBytes, decode: intake?.decode },
   );
   if (read.kind === "undecodable") throw read.error;
   if (read.kind === "skipped")

@@ -12,6 +12,16 @@ export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeSt
   holdsOf.set(db, holds);
   return {
     receive: async (events, storedAtMs) => insertEvents(db, events, "received", storedAtMs),
+    listConsumedTypes: async (topic) =>
+      db.subscriptions
+        .rows()
+        .filter((one) => one.topic === topic && (one.type !== "*" || one.kind === "relay"))
+        .map(({ type }) => type),
+    listTypesWithSubject: async (topic) =>
+      db.events
+        .rows()
+        .filter((one) => one.topic === topic && one.subject !== "")
+        .map(({ type }) => type),
     async updateHold(intake, change) {
       const state = change(holds.get(keyOf(project, intake)), db.nowMs());
       holds.set(keyOf(project, intake), state);
