@@ -35,6 +35,8 @@ interface Shop {
   readonly variables: Readonly<Record<string, string>>;
   /** The position of its configuration in the guide. */
   readonly configuration: number;
+  /** The number of its intakes and dead-letter sources. */
+  readonly inputs: number;
   /** The commands that delete what Sagascope creates. */
   readonly deletions: readonly RegExp[];
   send(type: string, body: object): Promise<void>;
@@ -95,7 +97,7 @@ async function followGuide(shop: Shop): Promise<void> {
         await read(
           `SELECT FROM sagascope.worker, json_array_elements(inputs::json) input WHERE input ->> 'state' = 'reading'`,
         )
-      ).length === shop.deletions.length,
+      ).length === shop.inputs,
     WAIT_MS,
   );
   const doctor = async () => (await runHere(variables, ["doctor"], cwd)).stdout;
@@ -179,10 +181,11 @@ it.skipIf(noRabbit)(
       await rabbit.channel.waitForConfirms();
     };
     await followGuide({
-      ...{ name, send, sendRejected: send, configuration: 0 },
+      ...{ name, send, sendRejected: send, configuration: 0, inputs: queues.length },
       variables: { AMQP_URL: TEST_RABBITMQ_URL },
       deletions: queues.map(
-        (queue) => new RegExp(`rabbitmqctl delete_queue -p \\S+ '?${queue}'?$`),
+        (queue) =>
+          new RegExp(`stop all workers and run: rabbitmqctl delete_queue -p \\S+ '?${queue}'?$`),
       ),
     });
     for (const queue of queues) expect(await rabbit.exists("queue", queue)).toBe(true);
@@ -209,9 +212,13 @@ it.skipIf(noKafka)(
     const register = `import { register } from "node:module"; register(${JSON.stringify(asModule(hook))})`;
     const groups = [...all.map((topic) => `bus.${topic}`), "warehouse"];
     await followGuide({
-      ...{ name, send, configuration: 1 },
+      ...{ name, send, configuration: 1, inputs: groups.length },
       variables: { KAFKA_URL: kafka.url, NODE_OPTIONS: `--import ${asModule(register)}` },
-      deletions: groups.map((end) => new RegExp(`--delete --group sagascope.${name}.${end}$`)),
+      deletions: [
+        new RegExp(
+          `--bootstrap-server ${new URL(kafka.url).host} --delete${groups.map((end) => ` --group sagascope.${name}.${end}`).join("")}$`,
+        ),
+      ],
       async sendRejected(type, body) {
         await send(type, body);
         const headers: Record<string, string>[] = [

@@ -6,6 +6,8 @@ export interface CreatedResource {
   readonly keepsFilling: boolean;
   /** The broker's command that deletes it. */
   readonly deleteCommand: string;
+  /** Set if one command deletes several: `command`, followed by the `argument` of each. */
+  readonly bulk?: { readonly plural: string; readonly command: string; readonly argument: string };
 }
 
 export function createdRabbitQueue(vhost: string, queue: string): CreatedResource {
@@ -16,11 +18,14 @@ export function createdRabbitQueue(vhost: string, queue: string): CreatedResourc
   };
 }
 
-export function createdKafkaGroup(group: string): CreatedResource {
+export function createdKafkaGroup(servers: string, group: string): CreatedResource {
+  const command = `kafka-consumer-groups.sh --bootstrap-server ${shellWord(servers)} --delete`;
+  const argument = `--group ${shellWord(group)}`;
   return {
     description: `consumer group '${group}'`,
     keepsFilling: false,
-    deleteCommand: `kafka-consumer-groups.sh --bootstrap-server HOST:PORT --delete --group ${shellWord(group)}`,
+    deleteCommand: `${command} ${argument}`,
+    bulk: { plural: "consumer groups", command, argument },
   };
 }
 
@@ -41,5 +46,5 @@ export function createdRedisGroup(stream: string, group: string): CreatedResourc
 }
 
 function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return /^[\w.,:/-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -7,7 +7,10 @@ import { describeCreatedResources } from "./created-resources.ts";
 import { defineProject } from "./define-project.ts";
 
 it("names what each input creates at its broker and the command that deletes it, but nothing that the user has named", async () => {
-  const [url, kafkaUrl] = ["amqp://127.0.0.1/eu", "kafka://127.0.0.1:9092"];
+  const [url, kafkaUrl] = [
+    "amqp://127.0.0.1/eu",
+    "kafka://ada:secret@127.0.0.1:9092,127.0.0.1:9093",
+  ];
   const [rabbit, kafka] = [rabbitMqBroker({ url }), kafkaBroker({ url: kafkaUrl })];
   const intakes = [
     { broker: rabbit, from: { exchange: "shop", routingKey: "#" } },
@@ -28,19 +31,22 @@ it("names what each input creates at its broker and the command that deletes it,
         { name: "paused", ...copying, queue: "other", paused: true },
         { name: "drained", url, queue: "third" },
         { name: "topic", url: kafkaUrl, queue: "orders.DLT" },
+        { name: "apart", url: "kafka://127.0.0.1:9094", queue: "stock.DLT" },
       ],
     }),
   );
   expect(lines[0]).toMatch(
     /^the intake from exchange 'shop'.* durable queue 'sagascope.shop.bus.shop.#', which keeps filling/,
   );
-  const deleteGroup = "kafka-consumer-groups.sh --bootstrap-server HOST:PORT --delete --group";
-  expect(lines.map((line) => line.split("delete it: ")[1])).toEqual([
+  expect(lines[1]).toMatch(/^reading creates 2 consumer groups/);
+  expect(lines.join()).not.toMatch(/ada|secret/);
+  const kafkaAt = "kafka-consumer-groups.sh --bootstrap-server";
+  expect(lines.map((line) => line.split("stop all workers and run: ")[1])).toEqual([
     "rabbitmqctl delete_queue -p eu 'sagascope.shop.bus.shop.#'",
-    `${deleteGroup} sagascope.shop.bus.orders`,
+    `${kafkaAt} 127.0.0.1:9092,127.0.0.1:9093 --delete --group sagascope.shop.bus.orders --group sagascope.shop.topic`,
     "nats consumer rm ORDERS 'sagascope=2eshop=2ebus'",
     "redis-cli XGROUP DESTROY orders sagascope.shop.bus",
     "rabbitmqctl delete_queue -p eu sagascope.shop.copied.copy",
-    `${deleteGroup} sagascope.shop.topic`,
+    `${kafkaAt} 127.0.0.1:9094 --delete --group sagascope.shop.apart`,
   ]);
 });

@@ -1,23 +1,25 @@
 import type { CreatedResource } from "../brokers/created-resource.ts";
+import { groupBy } from "../kernel/group-by.ts";
 import type { Share } from "../kernel/share.ts";
 import { openDeadLetterQueue } from "./dead-letter-source.ts";
 import type { Project } from "./define-project.ts";
 import { fromName, inputOf } from "./intake.ts";
 import { intakesOfShare, projectOfShare } from "./project-of-share.ts";
 
-/** A sentence for each queue, group or consumer that a project's inputs create at other services' brokers. Does not connect. */
+/** An application's own adapter may name its queue without a command. */
+type Creation = Omit<CreatedResource, "deleteCommand"> &
+  Partial<CreatedResource> & { readonly owner: string };
+
+/** Notices of the queues, groups and consumers that a project's inputs create at other services' brokers. Does not connect. */
 export async function describeCreatedResources(
   project: Project,
   share?: Share,
 ): Promise<readonly string[]> {
-  const lines = intakesOfShare(project, share).flatMap(({ from, ...intake }) =>
-    typeof from === "string"
-      ? []
-      : describe(
-          `the intake from ${fromName({ from })}`,
-          inputOf(project.name, { ...intake, from }).created,
-        ),
-  );
+  const creations = intakesOfShare(project, share).flatMap(({ from, ...intake }): Creation[] => {
+    if (typeof from === "string") return [];
+    const { created } = inputOf(project.name, { ...intake, from });
+    return created ? [{ ...created, owner: `the intake from ${fromName({ from })}` }] : [];
+  });
   for (const source of projectOfShare(project, share).deadLetterSources ?? []) {
     if (source.paused) continue;
     const queue = openDeadLetterQueue(project.name, source);
@@ -27,22 +29,28 @@ export async function describeCreatedResources(
       (copyQueue === undefined
         ? undefined
         : { description: `durable queue '${copyQueue}'`, keepsFilling: true });
-    lines.push(...describe(`dead-letter source '${source.name}'`, created));
+    if (created) creations.push({ ...created, owner: `dead-letter source '${source.name}'` });
     await queue.close().catch(() => undefined);
   }
-  return lines;
+  const byCommand = groupBy(
+    creations,
+    (one) => one.bulk?.command ?? one.deleteCommand ?? one.owner,
+  );
+  return [...byCommand.values()].flatMap(describe);
 }
 
-/** An application's own adapter may name its queue without a command. */
-function describe(
-  owner: string,
-  created: (Omit<CreatedResource, "deleteCommand"> & Partial<CreatedResource>) | undefined,
-): string[] {
-  if (created === undefined) return [];
-  const { description, keepsFilling, deleteCommand } = created;
-  const fate = keepsFilling ? "keeps filling" : "remains";
-  const how = deleteCommand === undefined ? "" : `: ${deleteCommand}`;
-  return [
-    `${owner} creates the ${description}, which ${fate} while Sagascope is stopped, until you delete it${how}`,
-  ];
+/** One notice for resources that one command deletes. */
+function describe([first, ...others]: readonly Creation[]): readonly string[] {
+  if (first === undefined) return [];
+  const { owner, description, keepsFilling, deleteCommand, bulk } = first;
+  const how = "stop all workers and run";
+  if (bulk !== undefined && others.length > 0) {
+    const all = new Set([first, ...others].map((one) => one.bulk?.argument));
+    return [
+      `reading creates ${all.size} ${bulk.plural}. To delete them, ${how}: ${bulk.command} ${[...all].join(" ")}`,
+    ];
+  }
+  const fate = keepsFilling ? ", which keeps filling while Sagascope is stopped" : "";
+  const deletion = deleteCommand === undefined ? "" : `. To delete it, ${how}: ${deleteCommand}`;
+  return [`${owner} creates the ${description}${fate}${deletion}`];
 }

@@ -52,6 +52,8 @@ export interface KafkaConnection {
    * @throws {BrokerAddressMissingError} if the topic does not exist
    */
   produce(topic: string, record: KafkaRecord): Promise<RecordPlace>;
+  /** The bootstrap servers, as `host:port` separated by commas. */
+  readonly servers: string;
   /** The producer's own limit on a record's size. */
   readonly recordMaxBytes: number;
   /**
@@ -136,6 +138,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
   return {
     use,
     inspect,
+    servers: String(settings["bootstrap.servers"]),
     recordMaxBytes: Number(settings["message.max.bytes"]),
     async produce(topic, record) {
       const send = (producer: ProducerSession) => sendRecord(producer, topic, record, timeoutMs);

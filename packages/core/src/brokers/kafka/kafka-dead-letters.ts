@@ -47,7 +47,7 @@ export function kafkaDeadLetters(options: KafkaDeadLetterOptions): DeadLetterAda
       ownDestination: topic,
       leavesMessages: true,
       importEffect: "reads through its own consumer group and leaves records in the topic",
-      created: createdKafkaGroup(group),
+      created: createdKafkaGroup(kafka.servers, group),
       async inspect() {
         // Tolerate a failed lag query: the lag is unknown while a partition has no leader, but the other partitions are
         // still imported.

@@ -27,7 +27,7 @@ export function kafkaExisting(
       const group = share?.groupOf(named) ?? named;
       return {
         effect: `reads through consumer group '${group}'`,
-        created: address.group === undefined ? createdKafkaGroup(group) : undefined,
+        created: address.group === undefined ? createdKafkaGroup(kafka.servers, group) : undefined,
         layout: { protocol: "kafka", addresses: [topic], group },
         async check() {
           const partitions = await kafka.partitionsOf(topic);
