@@ -17,6 +17,8 @@ export interface MatchedMessage
   readonly events: readonly TopicType[];
   /** Set if its address has a wildcard, so that it may also describe types that nothing else names. */
   readonly isPattern: boolean;
+  /** The positions of the projects' intakes and relays that carry it. */
+  readonly carriers: readonly number[];
 }
 
 /** An external service, as its imported document describes it. */
@@ -55,7 +57,10 @@ export function matchDocuments(
       const { key, type, direction, address, addresses } = message;
       const isPattern = addresses.some((one) => isOpen("amqp", one) || isOpen("nats", one));
       const events = eventsOf(message, endpoints, declared, known);
-      return { key, type, direction, address, events, isPattern };
+      const carriers = endpoints.flatMap((one, at) =>
+        eventsOf(message, [one], declared, known).length > 0 ? at : [],
+      );
+      return { key, type, direction, address, events, isPattern, carriers };
     });
     const passages = matched.flatMap(({ direction, address, type, events }) =>
       (events.length > 0 ? events : [{ topic: address, type }]).map((one) => ({

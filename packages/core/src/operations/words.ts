@@ -13,12 +13,14 @@ import type { ReplayOutcome } from "./letters/replay-report.ts";
 
 export {
   cancellationNote,
+  causesText,
   headlineOf,
   hiddenText,
   namesItsMachine,
   storySentences,
 } from "./diagnosis/diagnosis-text.ts";
 export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
+export { ownActionsOf } from "./diagnosis/own-actions.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
 export { isSerial } from "./story/namesakes.ts";
 

@@ -1,5 +1,5 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
-import { hiddenText, stepText } from "@sagascope/core/internal/words";
+import { causesText, hiddenText, stepText } from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -56,6 +56,8 @@ interface DiagnosisPanelProps {
   readonly run?: SagaRun | undefined;
   /** Leaves out the effects and the repair, to make room for a statechart. */
   readonly isBrief?: boolean | undefined;
+  /** Set by a page that does not show the status Overdue itself. */
+  readonly isOverdue?: boolean | undefined;
 }
 
 /** What went wrong, what is still in effect, and what to do. Where all is well, it is one sentence. */
@@ -74,7 +76,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
     if (offer && cause !== chosen) repair.setDraft(begin(repair.draft, offer));
   };
   const hasFailed = causes.some(({ isFailedSaga }) => isFailedSaga);
-  const { tone, glyph, box } = appearanceOf(diagnosis);
+  const { tone, glyph, box } = props.isOverdue ? APPEARANCES.unknown : appearanceOf(diagnosis);
   const isRolledBack =
     status === "finished" &&
     (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
@@ -108,7 +110,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
               </Heading>
             )}
             {causes.length > 1 && repairable.length === 0 && (
-              <b className="pt-1.5 font-strong">There are {causes.length} possible causes.</b>
+              <b className="pt-1.5 font-strong">{causesText(causes)}</b>
             )}
             {shown.map((cause) => (
               <CauseRow
@@ -229,6 +231,7 @@ function CauseRow(
     <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
       <div className={cx("min-w-0", hasForm ? "flex-1" : "flex-[1_1_20rem]")}>
         <p className={cx("text-14 wrap-anywhere", props.isChosen && "font-medium")}>
+          {props.isOverdue && <b className="font-strong">Overdue: </b>}
           {headlineOf(cause, run, now)}
         </p>
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">

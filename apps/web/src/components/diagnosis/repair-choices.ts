@@ -10,6 +10,7 @@ import {
   ANSWER_WORDS,
   actionWords,
   type OperatorAction,
+  ownActionsOf,
   stepPhrases,
   stepText,
 } from "@sagascope/core/internal/words";
@@ -48,19 +49,20 @@ export function choicesOf(
   cause: DiagnosedCause,
   inEffect: Diagnosis["inEffect"] = [],
 ): readonly Choice[] {
-  const first = firstAnswerable(cause.actions);
+  const actions = ownActionsOf(cause);
+  const first = firstAnswerable(actions);
   const asked = first?.kind === "resolve" ? letterOf(first) : undefined;
   const isQuestion = asksForFinding(cause);
   const isRefused = ({ kind }: SuggestedAction): boolean =>
     cause.problem.isRetryRefused === true && (kind === "resume" || kind === "replay");
   const isLateLookup = (action: SuggestedAction): boolean =>
-    action.kind === "lookup" && action !== cause.actions[0] && action === cause.actions.at(-1);
+    action.kind === "lookup" && action !== actions[0] && action === actions.at(-1);
   // "No" comes after every "Yes", and only a refused retry, or a lookup that is advised last, comes after that.
   const rank = ({ action, answer }: { action: SuggestedAction; answer?: Answer }): number =>
     isRefused(action) || isLateLookup(action)
       ? 2
       : Number(isQuestion && (answer === "no-effect" || action.isKeyExpired === true));
-  return cause.actions
+  return actions
     .filter((action) => asked === undefined || letterOf(action) === asked)
     .flatMap((action) => answersOf(action).map((answer) => ({ action, answer })))
     .sort((one, other) => rank(one) - rank(other))

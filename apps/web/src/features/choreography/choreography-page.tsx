@@ -17,7 +17,9 @@ import { Note } from "@/ui/note.tsx";
 import type { ChoreographyView, SubjectPath } from "./choreography.ts";
 import { MapContent } from "./components/map-content.tsx";
 import { MapTitle } from "./components/map-title.tsx";
+import { MeantSubjects } from "./components/meant-subjects.tsx";
 import { PathChoices } from "./components/path-choices.tsx";
+import { isOverdue } from "./path/path-marks.ts";
 import { useMapUrl } from "./use-map-url.ts";
 
 const REFRESH_MS = 2_000; // counts over a day do not need faster updates
@@ -105,7 +107,13 @@ function PathSummary(props: {
   if (!isEmpty(path)) {
     return (
       <>
-        {path.diagnosis && <DiagnosisPanel diagnosis={path.diagnosis} isBrief />}
+        {path.diagnosis && (
+          <DiagnosisPanel
+            diagnosis={path.diagnosis}
+            isOverdue={path.diagnosis.causes.every((one) => isOverdue(path.instances, one))}
+            isBrief
+          />
+        )}
         {path.hasExpired && <Note kind="info">{EXPIRED_STORY_TEXT}</Note>}
       </>
     );
@@ -137,6 +145,7 @@ function PathSummary(props: {
     >
       Its path appears here when its first event arrives.
       {path.unrecorded?.hasSources && ` ${EARLIER_FAILURES_TEXT}`}
+      <MeantSubjects text={path.subject} />
     </Note>
   );
 }

@@ -153,6 +153,10 @@ describe("without a chart", () => {
       code: 0,
       stdout: expect.stringContaining(DISPATCHED),
     });
+    const { stdout } = await run("order-45");
+    expect(stdout).toContain(INVOICING);
+    expect(stdout).not.toMatch(/next:|no instances/);
+    expect((await run("43")).stderr).toContain("include it, as in 'order-43'");
     const { code, stderr } = await run("order-39");
     expect(code).not.toBe(0);
     expect(stderr).toMatch(/nothing is recorded for subject 'order-39'.*before it first started/);
@@ -227,7 +231,9 @@ describe("without a chart", () => {
 
   it("shows a limited role only its own source's dead letters", async () => {
     const warehouse = limitedTo("source:warehouse");
-    expect(await summaryOf(47, warehouse)).toBe(FAILED);
+    expect(await summaryOf(47, warehouse)).toBe(
+      `${FAILED} Without access to documents, it is unknown whether order-47 depends on warehouse.`,
+    );
     for (const subject of ["order-39", "order-46"]) {
       const { diagnosis, unrecorded } = await warehouse.subjects.diagnosis({ subject });
       expect([diagnosis, unrecorded]).toEqual([undefined, { isPartial: true, hasSources: true }]);
@@ -275,6 +281,13 @@ describe("with a chart", () => {
     [48, `order is waiting for shipping to send shipment.delivered. ${INVOICING}`],
   ])("describes order %i", async (order, summary) => {
     expect(await summaryOf(order)).toBe(summary);
+  });
+
+  it("keeps the repairs of a finished order's dead letter in its actions", async () => {
+    const { diagnosis } = await viewer().subjects.diagnosis({ subject: "order-45" });
+    expect(diagnosis?.causes[0]?.actions.map(({ request }) => request)).toEqual(
+      ["replay", "resolve"].map((kind) => ({ kind, target: { letterId: "invoicing-45" } })),
+    );
   });
 
   it("draws the chart's events from their documented senders, not from the observer of the whole topic", async () => {

@@ -6,6 +6,8 @@ import {
   choicesText,
   EARLIER_FAILURES_TEXT,
   EXPIRED_STORY_TEXT,
+  isSerial,
+  ownActionsOf,
 } from "@sagascope/core/internal/words";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -38,10 +40,8 @@ export const diagnose = defineCommand({
     if (found.choices) return invocation.output.result(found, listChoices(subject, found.choices));
     // A console before 0.9 sends no overall status.
     const status = statusLead(found.overall ?? mostUrgentStatus(withoutListeners(found.instances)));
-    invocation.output.result(
-      found,
-      `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}${storyText(subject, found)}`,
-    );
+    const lead = `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}`;
+    invocation.output.result(found, `${lead.trimEnd()}${storyText(subject, found)}`);
   },
 });
 
@@ -54,7 +54,13 @@ function missingText(
   if (machine !== undefined || unrecorded === undefined)
     return `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`;
   const lead = `nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for subject '${subject}'${hint}`;
-  return unrecorded.hasSources ? `${lead}. ${EARLIER_FAILURES_TEXT}` : lead;
+  return [
+    lead,
+    isSerial(subject) && `If the subject has a prefix, include it, as in 'order-${subject}'`,
+    unrecorded.hasSources && EARLIER_FAILURES_TEXT,
+  ]
+    .filter(Boolean)
+    .join(". ");
 }
 
 /** The unrelated instances that have one number. None of their repairs is offered, because the user has not said which they mean. */
@@ -84,9 +90,11 @@ export function statusText({
 /** Format a diagnosis, followed by each cause's dead letter and the commands that would help. */
 export function diagnosisText({ summary, causes }: Diagnosis): string {
   // A console before 0.5 sends no actions.
-  const commands = causes.flatMap(({ letterId, actions = [] }) => [
+  const commands = causes.flatMap(({ letterId, ...cause }) => [
     ...(letterId === undefined ? [] : [`dead letter: sagascope dlq show ${letterId}`]),
-    ...actions.map((action, at) => `${at === 0 ? "next" : "or"}: ${suggestionText(action)}`),
+    ...ownActionsOf(cause).map(
+      (action, at) => `${at === 0 ? "next" : "or"}: ${suggestionText(action)}`,
+    ),
   ]);
   return [summary, ...commands].join("\n");
 }
@@ -121,7 +129,7 @@ function positionsText(
       statusText(instance),
       timeText(instance.updatedAt),
     ]),
-    "no instances",
+    "",
   );
 }
 

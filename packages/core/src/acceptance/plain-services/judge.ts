@@ -6,6 +6,8 @@ import { arrivalsOf, type PlainService, type PlainSystem } from "./generate.ts";
 export interface Verdict {
   /** Whose dead letters it reports as causes. */
   readonly blamed: readonly string[];
+  /** Whose dead letters it reports as causes, while saying that the order may not depend on them. */
+  readonly doubted?: readonly string[];
   /** Whose dead letters it names after them. */
   readonly mentioned: readonly string[];
   readonly silent: readonly string[];
@@ -38,7 +40,7 @@ function isLinked(
 
 function falseStatements(system: PlainSystem, verdict: Verdict): string[] {
   const { failed, quiet } = truthOf(system);
-  const named = [...verdict.blamed, ...verdict.mentioned].sort().join();
+  const named = [...verdict.blamed, ...(verdict.doubted ?? []), ...verdict.mentioned].sort().join();
   return [
     ...(named === failed.toSorted().join() ? [] : [`names [${named}], but [${failed}] failed`]),
     ...verdict.silent.flatMap((name) => (quiet.includes(name) ? [] : `${name} is not silent`)),
@@ -62,13 +64,19 @@ export function judgeWithoutChart(system: PlainSystem, verdict: Verdict): string
   const wrong = system.sides.filter(
     (one) => verdict.blamed.includes(one.name) && !mayBeNeeded(system, one),
   );
-  const found = culprit?.fault === "fails" ? verdict.blamed : verdict.silent;
+  // Only a document can show that the order depends on a service, or that it does not.
+  const causes = [...verdict.blamed, ...(verdict.doubted ?? [])];
+  const isBare = [...system.chain, ...system.sides].every(({ document }) => !document);
+  const found = culprit?.fault === "fails" ? causes : verdict.silent;
   const isKnown =
     isLinked(system, culprit) || (system.hasTypedObservers && culprit?.fault === "fails");
   const isMissed = culprit && isKnown && !found.includes(culprit.name);
   return [
     ...falseStatements(system, verdict),
     ...wrong.map(({ name }) => `blames ${name}, which does not hold up the order`),
+    ...(isBare ? [...verdict.blamed, ...verdict.mentioned] : []).map(
+      (name) => `judges ${name} without documents`,
+    ),
     ...(isMissed ? [`misses ${culprit.name}`] : []),
   ];
 }
@@ -81,6 +89,18 @@ export function judgeWithChart(system: PlainSystem, verdict: Verdict): string[] 
   return [
     ...falseStatements(system, verdict),
     ...(verdict.blamed.join() === blamed ? [] : [`blames [${verdict.blamed}], not [${blamed}]`]),
+    ...(culprit && !isKnown ? verdict.mentioned : []).map((name) => `clears ${name}`),
+    ...(culprit && !isKnown ? [] : (verdict.doubted ?? [])).map((name) => `doubts ${name}`),
     ...(verdict.awaited === culprit?.output ? [] : [`waits for ${verdict.awaited}`]),
   ];
+}
+
+/** The events that led to no other, any of which may be the last, and that a text omits. */
+export function omittedEnds(system: PlainSystem, text: string): string[] {
+  const types = arrivalsOf(system).flatMap(({ type, rejectedBy }) => (rejectedBy ? [] : type));
+  const isAnswered = (type: string): boolean =>
+    [...system.chain, ...system.sides].some(
+      ({ trigger, output = "" }) => trigger === type && types.includes(output),
+    );
+  return types.filter((type) => !isAnswered(type) && !text.includes(type));
 }

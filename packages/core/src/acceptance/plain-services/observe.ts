@@ -190,9 +190,10 @@ export function verdictOf(diagnosis: Diagnosis | undefined): Verdict {
   const causes = diagnosis?.causes ?? [];
   const wait = causes[0]?.links[0] ?? causes[0]?.problem;
   return {
-    blamed: causes.flatMap(({ problem, at }) =>
-      problem.kind === "dead-letter" && problem.source === "external" ? at.machineId : [],
+    blamed: causes.flatMap(({ problem, at, doubt }) =>
+      problem.kind === "dead-letter" && problem.source === "external" && !doubt ? at.machineId : [],
     ),
+    doubted: causes.flatMap(({ at, doubt }) => (doubt ? at.machineId : [])),
     mentioned: causes.flatMap(({ otherFailures = [] }) =>
       otherFailures.map(({ service }) => service),
     ),

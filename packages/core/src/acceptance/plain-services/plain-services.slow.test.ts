@@ -8,7 +8,7 @@ import {
   type PlainSystem,
   rearranged,
 } from "./generate.ts";
-import { judgeWithChart, judgeWithoutChart } from "./judge.ts";
+import { judgeWithChart, judgeWithoutChart, omittedEnds } from "./judge.ts";
 import { observe, verdictOf } from "./observe.ts";
 
 const ORDERINGS = sized(6, 30);
@@ -41,13 +41,35 @@ describe("an order in generated plain services", () => {
     expect(kinds.size).toBe(6);
   });
 
+  it("has one text in every order of arrival, which omits no event that may be the last", () => {
+    for (const { system, label, causal, orderings, diagnose } of runs) {
+      const { summary = "", causes = [] } = diagnose(causal) ?? {};
+      for (const arrivals of orderings) expect(diagnose(arrivals)?.summary, label).toBe(summary);
+      if (causes.some(({ problem, doubt }) => doubt || problem.kind === "last-seen"))
+        expect(omittedEnds(system, summary), label).toEqual([]);
+    }
+  });
+
+  it("offers a replay and a resolve whenever a dead letter is open, as 0.8.0 did", () => {
+    for (const { label, causal, diagnose } of runs.filter((run) =>
+      run.causal.some(({ rejectedBy }) => rejectedBy),
+    ))
+      for (const options of [{}, { chart: "onTime" }, { isPartial: true }] as const) {
+        const kinds = diagnose(causal, options)?.causes[0]?.actions.map(({ kind }) => kind);
+        expect(kinds, label).toEqual(expect.arrayContaining(["replay", "resolve"]));
+      }
+  });
+
   it("with a chart, blames only the sender of the awaited event, also after a deadline", () => {
     for (const { system, label, orderings, diagnose } of runs)
       for (const arrivals of orderings.slice(1, sized(3, 30))) {
         const onTime = verdictOf(diagnose(arrivals, { chart: "onTime" }));
         expect(judgeWithChart(system, onTime), label).toEqual([]);
         const late = verdictOf(diagnose(arrivals, { chart: "late" }));
-        expect([late.blamed, late.mentioned], label).toEqual([onTime.blamed, onTime.mentioned]);
+        expect([late.blamed, late.mentioned], label).toEqual([
+          onTime.blamed,
+          [...(onTime.doubted ?? []), ...onTime.mentioned],
+        ]);
       }
   });
 
@@ -102,6 +124,28 @@ describe("the judge of plain services", () => {
       ]);
     },
   );
+
+  it("leaves the doubt and the order of events open where no document settles them", () => {
+    const { chain, sides, ...rest } = systemWith({ document: undefined });
+    const bare = { ...rest, sides, chain: chain.map((one) => ({ ...one, document: undefined })) };
+    const diagnosis = observe(bare)(arrivalsOf(bare));
+    expect(diagnosis).toMatchObject({
+      status: "blocked",
+      summary:
+        "x failed on a.done (rejected). Without documents, it is unknown whether order-42 depends on x. Seen: a.done from shop, b.done from shop, and c.done from shop.",
+    });
+    const cleared = { blamed: [], mentioned: ["x"], silent: [] };
+    expect(judgeWithoutChart(bare, cleared)).toEqual(["judges x without documents"]);
+    expect(omittedEnds(bare, "Last seen: b.done from shop.")).toEqual(["c.done"]);
+    const both = systemWith({ trigger: "b.done", fault: undefined });
+    expect(observe(both)(arrivalsOf(both))?.summary).toBe(
+      "Seen: c.done from c, and x.done from x.",
+    );
+    const twice = systemWith({}, "fails");
+    expect(observe(twice)(arrivalsOf(twice), { isPartial: true })?.summary).toMatch(
+      /^There are 2 open problems\./,
+    );
+  });
 
   it("rejects a false silence, an omitted failure and a replaced wait", () => {
     expect(judgeWithoutChart(systemWith({}), { blamed: [], mentioned: [], silent: ["c"] })).toEqual(

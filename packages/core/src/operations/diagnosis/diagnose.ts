@@ -13,7 +13,7 @@ import { isImported } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { stoppedByChild } from "./restart-advice.ts";
-import { observedCauses, withOtherFailures } from "./service-causes.ts";
+import { doubtfulFailures, observedCauses, withOtherFailures } from "./service-causes.ts";
 import { childrenOf, notStarted, situationOf } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -73,6 +73,7 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
     ),
     ...causes,
     ...(isBlocked ? [] : asides(inquiry, sources, letters, causes)),
+    ...(isBlocked ? [] : doubtfulFailures(facts, causes, letters)),
     ...own.flatMap(({ below }) => below),
     ...pending,
   ];

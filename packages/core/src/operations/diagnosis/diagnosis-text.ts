@@ -4,7 +4,7 @@ import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, type RoundStanding, roundText } from "../../sagas/round-standing.ts";
-import type { Explanation, Link, ProblemOf, Situation } from "./explanation.ts";
+import type { Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
 import {
   briefEndedSentences,
   compensationAdvice,
@@ -40,15 +40,24 @@ export function summaryOf(causes: readonly Worded[], wording: Wording = {}): str
   let [before, after] = [0, 0];
   while (before < shortest - 1 && isShared(before)) before += 1;
   while (before + after < shortest - 1 && isShared(-after - 1)) after += 1;
-  const isCertain = causes.every(({ links, at }) => (links[0]?.at ?? at).ending !== undefined);
   return [
     ...first.slice(0, before),
-    `There are ${chains.length} ${isCertain ? "open problems" : "possible causes"}.`,
+    causesText(causes),
     ...chains.map(
       (one, index) => `(${index + 1}) ${one.slice(before, one.length - after).join(" ")}`,
     ),
     ...first.slice(first.length - after),
   ].join(" ");
+}
+
+/** The sentence that introduces several causes. */
+export function causesText(causes: readonly Explanation[]): string {
+  const isCertain = causes.every(
+    ({ links, at, problem }) =>
+      (links[0]?.at ?? at).ending !== undefined ||
+      (problem.kind === "dead-letter" && problem.source === "external"),
+  );
+  return `There are ${causes.length} ${isCertain ? "open problems" : "possible causes"}.`;
 }
 
 /** A cause for a page that shows a saga's path, effects, times and repairs itself. Any other cause is worded in full. */
@@ -80,7 +89,8 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   const families: string[][] = [[]];
   for (const [index, link] of links.entries()) {
     if (link.kind === "awaits-event") {
-      const from = `${link.event} from ${link.services?.join(" or ") ?? situationAt(cause, index + 1).machineId}`;
+      const sender = link.services?.join(" or ") ?? situationAt(cause, index + 1).machineId;
+      const from = sender ? `${link.event} from ${sender}` : link.event;
       families[0]?.push(
         `${nameAt(cause, index)} ${waitText(link.at)} for ${from}${roundNote(link.at.round)}.`,
       );
@@ -96,6 +106,7 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
     ...families.flat(),
     exitsSentence(cause, wording),
     ...storySentences(cause),
+    ...doubtSentences(cause),
     cause.problem.kind === "last-seen" ? "" : silenceSentence(cause),
     ...(cause.otherFailures ?? []).map(
       ({ service, event }) => `${service} has an open dead letter${event && ` for ${event}`}.`,
@@ -108,9 +119,24 @@ function silenceSentence({ silent = [] }: Explanation): string {
   return sources.length === 0 ? "" : `Nothing has been seen ${sources.join(", or ")}.`;
 }
 
-function lastSeenSentences({ event, service, undocumented }: ProblemOf<"last-seen">): string[] {
+function doubtSentences({ doubt, at }: Explanation): string[] {
+  if (doubt === undefined) return [];
+  const lack = doubt.documents === "hidden" ? "access to documents" : "documents";
   return [
-    `Last seen: ${event}${service === undefined ? "" : ` from ${service}`}.`,
+    `Without ${lack}, it is unknown whether ${at.subject} depends on ${at.machineId}.`,
+    doubt.seen.length === 0 ? "" : `Seen: ${eventsText(doubt.seen)}.`,
+  ];
+}
+
+function eventsText(events: readonly SentEvent[]): string {
+  const all = events.map(({ event, service }) => (service ? `${event} from ${service}` : event));
+  return all.length === 1 ? all.join("") : `${all.slice(0, -1).join(", ")}, and ${all.at(-1)}`;
+}
+
+function lastSeenSentences(problem: ProblemOf<"last-seen">): string[] {
+  const { rivals, undocumented } = problem;
+  return [
+    `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText([problem, ...rivals])}.`,
     undocumented.length === 0 ? "" : `Also seen, but in no document: ${undocumented.join(", ")}.`,
   ];
 }

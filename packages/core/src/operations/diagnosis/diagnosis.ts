@@ -1,4 +1,4 @@
-import { actionsOf, type SuggestedAction } from "./advice.ts";
+import { actionsOf, onLetter, type SuggestedAction } from "./advice.ts";
 import { contradictionActions } from "./contradiction-advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
 import type { Explanation } from "./explanation.ts";
@@ -51,7 +51,7 @@ export interface DiagnosedCause extends FoundCause {
   readonly canRetryNow?: true;
   /** From the top of the family that has the problem, down to the step that threw its error. */
   readonly path: readonly PathLevel[];
-  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary. */
+  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary, and it ends with the repairs of `otherFailures`. */
   readonly actions: readonly SuggestedAction[];
 }
 
@@ -104,6 +104,11 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const { letterId } = cause.problem;
   const usual = [...first, ...withKeyAdvice(facts, cause, actionsOf(cause))];
   const actions = offer(facts, contradictionActions(facts, cause, usual) ?? usual);
+  // While a cause blocks the subject, a program must not take another service's repair for that of the cause.
+  const others = (cause.status === "blocked" ? [] : (cause.otherFailures ?? [])).flatMap((one) => [
+    onLetter("replay", one.letterId),
+    onLetter("resolve", one.letterId),
+  ]);
   return {
     ...cause,
     text: summaryOf([found], { now: facts.readAt }),
@@ -113,7 +118,7 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
     ...(isFailedSaga(cause) && { isFailedSaga: true }),
     ...(actions.some(({ kind }) => kind === "retry") && { canRetryNow: true }),
     path: pathOf(cause),
-    actions,
+    actions: [...actions, ...others],
   };
 }
 

@@ -201,11 +201,15 @@ export type Problem = ProblemBase &
     /** No call, timer or event can move the instance. */
     | { readonly kind: "stuck" }
     | { readonly kind: "unexplained" }
-    /** The subject has only events. `undocumented`: the types that were stored after `event`, and that no document describes. */
+    /**
+     * The subject has only events. `event` is the last, unless `rivals` lists others that may as well be. `undocumented`: the
+     * unanswered types that neither a document nor an observer names.
+     */
     | {
         readonly kind: "last-seen";
         readonly event: string;
         readonly service: string | undefined;
+        readonly rivals: readonly SentEvent[];
         readonly undocumented: readonly string[];
       }
     /** The instance can no longer publish the event that the last link waits for. */
@@ -295,8 +299,22 @@ export interface Explanation {
   readonly exits?: Exits | undefined;
   /** For a subject without an instance: the services that receive one of its events, and have sent none. */
   readonly silent?: readonly ServiceEvent[] | undefined;
-  /** On the last cause: the subject's imported dead letters that are not known to hold it up. */
+  /** Set for an imported dead letter if nothing shows whether the subject depends on its service. */
+  readonly doubt?: Doubt | undefined;
+  /** On the last cause: the subject's imported dead letters that, by its documents or chart, do not hold it up. */
   readonly otherFailures?: readonly (ServiceEvent & { readonly letterId: string })[] | undefined;
+}
+
+/** Why it is unknown whether a subject depends on a service, and which of the subject's events have been seen. */
+export interface Doubt {
+  readonly documents: "missing" | "hidden";
+  readonly seen: readonly SentEvent[];
+}
+
+/** The type of an event, and the external service that sent it. */
+export interface SentEvent {
+  readonly event: string;
+  readonly service: string | undefined;
 }
 
 /** An external service, and the type of an event that it receives. The type of a dead letter may be empty. */

@@ -1,9 +1,10 @@
 // What a subject's events and the imported documents show about external services. Two topics of a broker are stored in
-// any order, so no function here but `lastSeenOf` depends on the order of the events.
+// any order, so only `isSuperseded` depends on the order of the events.
 
 import type { Passage } from "../../asyncapi/document-record.ts";
 import { groupBy } from "../../kernel/group-by.ts";
-import { findSender } from "../../projects/senders.ts";
+import { expectedSenders, findSender } from "../../projects/senders.ts";
+import type { SentEvent } from "./explanation.ts";
 import type { LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
 export type TopicType = Pick<Passage, "topic" | "type">;
@@ -113,7 +114,7 @@ export function isAwaited(flow: Flow, service: FlowService): boolean {
   return service.sends.some((one) => isContinued(flow, one));
 }
 
-function isContinued(flow: Flow, event: TopicType): boolean {
+export function isContinued(flow: Flow, event: TopicType): boolean {
   return receiversOf(flow, event).some(({ sends }) => sends.length > 0);
 }
 
@@ -135,14 +136,52 @@ export function unansweredOf(flow: Flow): readonly SeenEvent[] {
   return flow.events.filter((one) => !receiversOf(flow, one).some(({ hasSent }) => hasSent));
 }
 
-/** The newest unanswered event, preferring those that a document describes, and the types of the newer ones. */
+/** The unanswered events that may be the last, and the types of those that neither a document nor an observer names. */
 export function lastSeenOf(
+  facts: SubjectFacts,
   flow: Flow,
-): { readonly last: SeenEvent; readonly undocumented: readonly string[] } | undefined {
+): { readonly candidates: readonly SentEvent[]; readonly undocumented: readonly string[] } {
   const unanswered = unansweredOf(flow);
-  const candidates = unanswered.length > 0 ? unanswered : flow.events;
-  const last = candidates.findLast((one) => flow.described.some(isSame(one))) ?? candidates.at(-1);
-  if (last === undefined) return undefined;
-  const later = candidates.slice(candidates.indexOf(last) + 1);
-  return { last, undocumented: [...new Set(later.map(({ type }) => type))] };
+  const open = unanswered.length > 0 ? unanswered : flow.events;
+  const named = open.filter(
+    (one) => flow.described.some(isSame(one)) || expectedSenders(facts, one).length > 0,
+  );
+  if (named.length === 0) return { candidates: listed(open), undocumented: [] };
+  const others = open.filter((one) => !named.includes(one));
+  return {
+    candidates: listed(named.filter((one) => !isSuperseded(facts, named, one))),
+    undocumented: [...new Set(others.map(({ type }) => type))].sort(),
+  };
+}
+
+/** Whether its sender has sent a further type through the same intake, which keeps their order. A repeat does not count. */
+function isSuperseded(
+  { services = [] }: SubjectFacts,
+  events: readonly SeenEvent[],
+  event: SeenEvent,
+): boolean {
+  const carrierOf = (one: SeenEvent): number | undefined => {
+    const carriers = (services.find(({ name }) => name === one.sender)?.messages ?? [])
+      .filter((message) => message.direction === "sends" && message.events.some(isSame(one)))
+      .flatMap((message) => message.carriers);
+    return new Set(carriers).size === 1 ? carriers[0] : undefined;
+  };
+  const carrier = carrierOf(event);
+  const first = events.findIndex(isSame(event));
+  return (
+    carrier !== undefined &&
+    events.some(
+      (one) =>
+        one.sender === event.sender &&
+        events.findIndex(isSame(one)) > first &&
+        carrierOf(one) === carrier,
+    )
+  );
+}
+
+/** Each type once per sender, in alphabetical order. */
+export function listed(events: readonly SeenEvent[]): readonly SentEvent[] {
+  return [...new Map(events.map((one) => [`${one.type} ${one.sender}`, one]))]
+    .sort(([one], [other]) => one.localeCompare(other, "en"))
+    .map(([, { type, sender }]) => ({ event: type, service: sender }));
 }

@@ -2,16 +2,18 @@
 
 import { expectedSenders } from "../../projects/senders.ts";
 import type { FoundCause } from "./diagnosis.ts";
-import type { ServiceEvent, Situation } from "./explanation.ts";
+import type { Doubt, ServiceEvent, Situation } from "./explanation.ts";
 import { letterCause } from "./letter-causes.ts";
 import {
   type Flow,
   flowOf,
   isAwaited,
   isBypassed,
+  isContinued,
   isImported,
   isSilent,
   lastSeenOf,
+  listed,
   receivedBy,
   type TopicType,
   unansweredOf,
@@ -72,34 +74,88 @@ export function failuresBefore(
 /** What is known of a subject without an instance: the dead letters that stop it, or else where it was last seen. */
 export function observedCauses(facts: SubjectFacts, letters: readonly LetterFacts[]): FoundCause[] {
   const imported = importedOf(letters);
-  // The newest of the events that a limited role can see need not be the last.
-  if (facts.isPartial) return imported.map(failureOf);
   const flow = flowOf(facts, facts.subject);
-  const stopping = imported.filter((letter) => isStopping(flow, letter));
+  // The newest of the events that a limited role can see need not be the last.
+  if (facts.isPartial)
+    return imported.map((letter) => ({ ...failureOf(letter), doubt: doubtOf(facts, []) }));
+  const stopping = imported.filter((one) => isStopping(flow, one) || !isCleared(facts, flow, one));
   const silent = silentOf(flow, imported);
   if (stopping.length > 0) {
-    const rankOf = ({ consumer }: LetterFacts): number =>
-      Number(!flow.services.some((one) => one.name === consumer && isAwaited(flow, one)));
+    const isNeeded = ({ consumer }: LetterFacts): boolean =>
+      flow.services.some((one) => one.name === consumer && isAwaited(flow, one));
+    const isDoubted = (letter: LetterFacts): boolean =>
+      flow.events.length > 0 && !isNeeded(letter) && !hasDocument(facts, letter.consumer);
+    const rankOf = (letter: LetterFacts): number =>
+      Number(!isNeeded(letter)) + Number(isDoubted(letter));
     return stopping
       .sort((one, other) => rankOf(one) - rankOf(other))
       .map((letter, at) => ({
         ...failureOf(letter),
+        ...(isDoubted(letter) && { doubt: doubtOf(facts, listed(flow.events)) }),
         ...(at === stopping.length - 1 && silent.length > 0 && { silent }),
       }));
   }
-  const found = lastSeenOf(flow);
-  if (found === undefined || (imported.length === 0 && !isObserved(facts, flow))) return [];
-  const { last, undocumented } = found;
+  const { candidates, undocumented } = lastSeenOf(facts, flow);
+  const [last, ...rivals] = candidates;
+  if (last === undefined || (imported.length === 0 && !isObserved(facts, flow))) return [];
   return [
     {
       status: "unknown",
       root: `events ${facts.subject}`,
       links: [],
-      at: notStarted({ machineId: last.sender ?? "", subject: facts.subject }),
-      problem: { kind: "last-seen", event: last.type, service: last.sender, undocumented },
+      at: notStarted({ machineId: last.service ?? "", subject: facts.subject }),
+      problem: { kind: "last-seen", ...last, rivals, undocumented },
       ...(silent.length > 0 && { silent }),
     },
   ];
+}
+
+/** The imported dead letters of a subject that waits for an event of an unknown sender, which may be any of their services. */
+export function doubtfulFailures(
+  facts: SubjectFacts,
+  causes: readonly FoundCause[],
+  letters: readonly LetterFacts[],
+): FoundCause[] {
+  const [link] = causes.flatMap(({ problem, at }) => {
+    if (problem.kind !== "awaits-event" || problem.step !== undefined) return [];
+    const { event, services, machines } = problem;
+    const isKnown = facts.routes.some(
+      (route) => route.type === event && expectedSenders(facts, route).length > 0,
+    );
+    return isKnown || machines ? [] : ({ kind: "awaits-event", at, event, services } as const);
+  });
+  if (link === undefined) return [];
+  const doubt = doubtOf(facts, []);
+  return importedOf(letters).map((letter) => ({
+    ...failureOf(letter),
+    links: [link],
+    isAside: true,
+    doubt,
+  }));
+}
+
+function doubtOf({ isPartial }: SubjectFacts, seen: Doubt["seen"]): Doubt {
+  return { documents: isPartial ? "hidden" : "missing", seen };
+}
+
+function hasDocument({ services = [] }: SubjectFacts, service: string): boolean {
+  return services.some(({ name }) => name === service);
+}
+
+/**
+ * Whether documents show that the subject does not depend on a dead letter's service: no service needs a further event from
+ * it, or another one continues from the rejected event.
+ */
+function isCleared(facts: SubjectFacts, flow: Flow, { consumer, eventType }: LetterFacts): boolean {
+  const documented = flow.services.filter(({ name }) => hasDocument(facts, name));
+  const own = documented.find(({ name, receives }) => name === consumer && receives.length > 0);
+  if (own !== undefined)
+    return !own.sends.some(
+      (sent) => isContinued(flow, sent) && !flow.events.some(({ type }) => type === sent.type),
+    );
+  return documented.some(
+    ({ receives, sends }) => sends.length > 0 && receives.some(({ type }) => type === eventType),
+  );
 }
 
 /** What a machine has published is left over from an instance that retention has deleted. */

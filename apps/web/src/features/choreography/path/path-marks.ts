@@ -53,6 +53,17 @@ const FAILED: NodeMark = {
 
 const SILENT: NodeMark = { ...STOPS.unknown, text: "nothing seen", isCallout: true };
 
+const OVERDUE: NodeMark = { ...STOPS.unknown, glyph: "st-overdue", text: "is overdue" };
+
+/** Whether a cause is the wait of an instance that has the status Overdue. */
+export function isOverdue(
+  instances: SubjectPath["instances"],
+  { status, machineId, subject }: DiagnosedCause,
+): boolean {
+  const own = instances.find((one) => one.machineId === machineId && one.subject === subject);
+  return status === "waiting" && own !== undefined && shownStatusOf(own) === "overdue";
+}
+
 export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
   const [cause] = path.diagnosis?.causes ?? [];
   return {
@@ -112,7 +123,7 @@ function nodeMarks(
   for (const cause of diagnosis?.causes.toReversed() ?? []) {
     const { status, machineId } = cause;
     if (status === "finished" || machineId === undefined) continue;
-    const stop = STOPS[status];
+    const stop = isOverdue(instances, cause) ? OVERDUE : STOPS[status];
     marks.set(`machine:${machineId}`, {
       ...stop,
       text: `${nameOf(cause, machineId)} ${stop.text}`,

@@ -197,6 +197,28 @@ describe("a subject's path", () => {
     expect(arrows.get("machine:order → machine:shipment")).toBe("failed");
   });
 
+  it("calls no service pending because another has rejected the event", () => {
+    const { text } = follow([
+      sent("packing", "warehouse.pick", by("carrier", { ...FAILURE, isMachine: false })),
+    ]);
+    expect(text).toEqual(["warehouse.pick packing to carrier (dead letter), warehouse"]);
+  });
+
+  it.each([
+    ["overdue", "shipment-3 is overdue"],
+    ["active", "shipment-3 is waiting"],
+  ])("marks a waiting instance that has the status %s", (displayStatus, text) => {
+    const { machineId, subject } = AWAITS_CARRIER;
+    const path = {
+      envelopes: [],
+      letters: [],
+      instances: [{ machineId, subject, relation: "own", displayStatus }],
+      diagnosis: { causes: [AWAITS_CARRIER] },
+    } as unknown as SubjectPath;
+    const { nodes } = pathMarks(path, tracePath(SHOP, path));
+    expect(nodes.get("machine:shipment")?.text).toBe(text);
+  });
+
   it("ends at a relay that has failed, and not at the service behind it", () => {
     const { text, nodes, graph } = follow([
       sent("packing", "warehouse.pick", by("bus", { ...FAILURE, isMachine: false })),

@@ -137,8 +137,10 @@ function receiversOf(
 ): readonly Receiver[] {
   const externalId = (name: string): string =>
     nodes.find((node) => node.kind !== "machine" && node.name === name)?.id ?? `${UNDRAWN}${name}`;
+  // A service's dead letter does not keep the event from the other services, as a relay's does.
   const isForwarded = consumers.every(
-    ({ name, isMachine }) => isMachine || externalId(name).startsWith(UNDRAWN),
+    ({ name, isMachine }) =>
+      isMachine || [UNDRAWN, "service:"].some((kind) => externalId(name).startsWith(kind)),
   );
   const hasNoTransport = unheard.some((one) => one.topic === topic && one.type === type);
   const declared = links
