@@ -111,7 +111,7 @@ async function followGuide(shop: Shop): Promise<void> {
     await shop.send(type, { orderId: 41 });
   await shop.send("order.invoiced", {
     pattern: "order.invoiced",
-    data: { orderId: 41 },
+    data: { type: "order.invoiced", orderId: 41 },
   });
   await shop.send("order.placed", { orderId: 42 });
   await shop.sendRejected("payment.captured", { orderId: 42 });
@@ -203,8 +203,11 @@ it.skipIf(noKafka)(
     const all = Object.values(topics).map((topic) => `${name}.${topic}`);
     await Promise.all([...all, rejected].map((topic) => kafka.createTopic(topic, 2)));
     const topicOf = (type: string) => `${name}.${Reflect.get(topics, type.split(".")[0] ?? "")}`;
+    // NestJS's wrapper has no field for the type.
     const send: Shop["send"] = (type, body) =>
-      kafka.produce(topicOf(type), [{ value: JSON.stringify({ type, ...body }) }]);
+      kafka.produce(topicOf(type), [
+        { value: JSON.stringify("pattern" in body ? body : { type, ...body }) },
+      ]);
     // A user installs the client beside Sagascope, but this checkout keeps it elsewhere.
     const client = JSON.stringify(pathToFileURL(testKafkaFile()).href);
     const asModule = (code: string) => `data:text/javascript,${encodeURIComponent(code)}`;
