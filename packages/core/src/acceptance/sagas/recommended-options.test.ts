@@ -86,7 +86,7 @@ describe("project check", () => {
 
   it("names the sagas that compensate and set none of the options, in one note", () => {
     expect(noteOf(saga("a"), saga("b", recommendedOptions), saga("c"))).toMatch(
-      /^sagas 'a', 'c' compensate .*recommendedOptions/,
+      /^sagas 'a', 'c' compensate .*defineSaga/,
     );
   });
 
