@@ -1,5 +1,6 @@
 import type { Chart } from "../../../charts/chart.ts";
 import { deadEndsOf } from "../../../charts/dead-ends.ts";
+import { InvalidChartError } from "../../../charts/errors.ts";
 import { chartGraph } from "../../../charts/graph.ts";
 import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
@@ -52,7 +53,7 @@ async function readVersions(sql: Sql): Promise<(Version & Partial<Traits>)[]> {
     ]);
     if (traitsByHash.size > CACHED_MAX) traitsByHash.clear();
     for (const { hash, chart } of rows) {
-      const traits = traitsOf(parseChart(chart));
+      const traits = traitsOfStored(chart);
       traitsByHash.set(hash, traits);
       known.set(hash, traits);
     }
@@ -92,6 +93,22 @@ export async function readWaits(
     const searched = own.some(({ isParent }) => isParent) ? versions : own;
     return searched.flatMap(({ waits = [] }) => waits).find(({ name }) => name === step);
   };
+}
+
+/** A chart that this release cannot read has no traits, so that it does not stop the alerts and statuses of all others. */
+function traitsOfStored(chart: unknown): Traits {
+  try {
+    return traitsOf(parseChart(chart));
+  } catch (error) {
+    if (!(error instanceof InvalidChartError)) throw error;
+    return {
+      isSaga: false,
+      isParent: false,
+      waits: [],
+      deadEnds: undefined,
+      overdueStates: undefined,
+    };
+  }
 }
 
 function traitsOf(chart: Chart): Traits {
