@@ -1,6 +1,7 @@
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { progressOf } from "../ledger/entries/saga-progress.ts";
 import {
   awaitsOperator,
   leavesOf,
@@ -35,11 +36,9 @@ export function reportOf({ instance, shownStatus, saga, ledger }: StateReading):
 }
 
 /** See {@link InstanceState.step}. A terminated saga keeps its states. */
-function currentStepOf({ steps }: SagaModel, { status, states }: Instance): string | undefined {
-  const isIn = (path: string | undefined): boolean =>
-    states.some((state) => state === path || state.startsWith(`${path}.`));
-  const step = steps.find(({ state, retryState }) => isIn(state) || isIn(retryState));
-  return status === "active" ? (step?.betweenRoundsOf ?? step?.name) : undefined;
+function currentStepOf({ steps }: SagaModel, instance: Instance): string | undefined {
+  const step = steps.find((one) => progressOf(one, instance).isAtStep);
+  return instance.status === "active" ? (step?.betweenRoundsOf ?? step?.name) : undefined;
 }
 
 /** What an instance's own record says. */

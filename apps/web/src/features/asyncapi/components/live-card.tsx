@@ -52,7 +52,7 @@ function Counts({
   const types = eventsOf(message).map(({ type }) => type);
   const letters = traffic.letters.filter(({ type }) => types.includes(type));
   const open = letters.reduce((sum, one) => sum + one.open, 0);
-  const takers = document.consumers.filter(({ type }) => types.includes(type));
+  const consumers = document.consumers.filter(({ type }) => types.includes(type));
   return (
     <>
       <div className="px-3.5 py-3">
@@ -82,7 +82,7 @@ function Counts({
         {isSent && (
           <Line title="Consumed by">
             <span className="min-w-0 text-right text-ink-2">
-              {takers.map(({ sink }) => sink).join(", ") || "no registered machine"}
+              {consumers.map(({ sink }) => sink).join(", ") || "no registered machine"}
             </span>
           </Line>
         )}
