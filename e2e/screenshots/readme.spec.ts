@@ -2,8 +2,9 @@ import path from "node:path";
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ROOT } from "../fixtures/test-stack.ts";
+import { orderDetails, tillEvent } from "../fixtures/till.ts";
 
-test("takes the README's pictures of order 42, whose payment is stuck as in the demo", async ({
+test("takes the README's pictures of the demo's orders 42 and 47", async ({
   page,
   account,
   shell,
@@ -48,10 +49,13 @@ test("takes the README's pictures of order 42, whose payment is stuck as in the 
   await expect(asyncapi.valid).toBeVisible();
   await take("asyncapi");
 
+  await world.calm();
+  const ids = { orderId: "order-47", paymentId: "payment-47", shipmentId: "shipment-47" };
+  await till.postEvent(tillEvent("shop.sale.open", "order-47", { ...orderDetails(), ...ids }));
   // Smaller, so that its labels stay legible on the README's first screen.
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/choreography?subject=order-42");
-  await expect(choreography.path("order-42")).toContainText("order.placed");
-  await expect(choreography.place("machine", "payment")).toBeVisible();
+  await page.goto("/choreography?subject=order-47");
+  await expect(choreography.path("order-47")).toContainText("parcel.collected", { timeout: 60_000 });
+  await expect(page.getByText("next: parcel.delivered")).toBeVisible({ timeout: 60_000 });
   await take("order-map");
 });

@@ -22,7 +22,7 @@ it.each([
   const record = (name) => async () => void calls.push(name);
   const carrier = { ship: () => Promise.reject(error) };
   const providers = { bank: { charge: record("charge"), refund: record("refund") }, carrier };
-  const modules = { "@sagascope/core": sagascope, zod, "./providers.js": providers };
+  const modules = { sagascope, zod, "./providers.js": providers };
   const module = {};
   new Function("module", "require", code)(module, (id) => modules[id]);
   const project = sagascope.defineProject({ name: "shop", machines: [module.exports.order] });
