@@ -26,8 +26,20 @@ test("takes the README's pictures of the demo's orders 42 and 47", async ({
   await account.createAdmin(ADMIN);
   await expect(shell.person).toBeVisible();
 
-  // A completed order gives the map its traffic, and the contract its example.
   await world.calm();
+  const ids = { orderId: "order-47", paymentId: "payment-47", shipmentId: "shipment-47" };
+  await till.postEvent(tillEvent("shop.sale.open", "order-47", { ...orderDetails(), ...ids }));
+  // Only as tall as the path, which then fills the map.
+  await page.setViewportSize({ width: 1_360, height: 570 });
+  await page.goto("/choreography?subject=order-47");
+  // The carrier collects the parcel after 30 seconds.
+  await expect(choreography.path("order-47")).toContainText(/Next:\s*parcel\.delivered/, {
+    timeout: 60_000,
+  });
+  await take("order-map");
+  await page.setViewportSize({ width: 1_440, height: 900 });
+
+  // A completed order gives the contract its example.
   await till.placeOrder("order-40");
   await page.goto("/choreography?subject=order-40");
   await expect(choreography.path("order-40")).toContainText("payment.captured");
@@ -48,14 +60,4 @@ test("takes the README's pictures of the demo's orders 42 and 47", async ({
   await expect(asyncapi.messageTitle).toHaveText("payment.captured");
   await expect(asyncapi.valid).toBeVisible();
   await take("asyncapi");
-
-  await world.calm();
-  const ids = { orderId: "order-47", paymentId: "payment-47", shipmentId: "shipment-47" };
-  await till.postEvent(tillEvent("shop.sale.open", "order-47", { ...orderDetails(), ...ids }));
-  // Smaller, so that its labels stay legible on the README's first screen.
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/choreography?subject=order-47");
-  await expect(choreography.path("order-47")).toContainText("parcel.collected", { timeout: 60_000 });
-  await expect(page.getByText("next: parcel.delivered")).toBeVisible({ timeout: 60_000 });
-  await take("order-map");
 });

@@ -23,7 +23,8 @@ const OPTIONS = {
   "elk.edgeRouting": "ORTHOGONAL",
   "elk.json.shapeCoords": "ROOT",
   "elk.json.edgeCoords": "ROOT",
-  "elk.spacing.nodeNode": "18",
+  // A path's callout fits between two nodes. Any farther away, it would seem to name the neighbour.
+  "elk.spacing.nodeNode": "32",
   "elk.spacing.edgeNode": "10",
   "elk.spacing.edgeEdge": "10",
   "elk.spacing.edgeLabel": "2",

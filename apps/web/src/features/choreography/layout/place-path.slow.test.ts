@@ -121,6 +121,18 @@ describe("placePath", () => {
     expect(overlap(bounds as Box, layout.boxes.get("machine:b") as Box)).toBe(false);
   });
 
+  it("has room for a callout next to each node of a column, so that it names no neighbour", async () => {
+    const column = ["b", "c", "d"];
+    const links = column.flatMap((id) => [link("a", id, "x"), link(id, "e", "y")]);
+    const scene = sceneOf(mapGraph({ one: ["a", ...column, "e"] }, links), {});
+    const layout = await layOut(scene, "RIGHT");
+    const lit = scene.lines.flatMap(({ arrows }) => arrows.map(({ id }) => id));
+    for (const id of column.map((name) => `machine:${name}`)) {
+      const { callouts } = placePath(scene, layout, marksOf([[id, "shipment-47 is waiting"]], lit));
+      expect(callouts.get(id)?.stem).toMatchObject({ width: 1, height: 6 });
+    }
+  });
+
   it("keeps a callout next to a node that has neighbours on every side", () => {
     const places = { a: [0, 0], b: [0, -52], c: [0, 52], d: [-180, 0], e: [190, 21] } as const;
     const scene = sceneOf(mapGraph({ one: Object.keys(places) }, []), {});
