@@ -29,13 +29,19 @@ test("takes the README's pictures of the demo's orders 42 and 47", async ({
   await world.calm();
   const ids = { orderId: "order-47", paymentId: "payment-47", shipmentId: "shipment-47" };
   await till.postEvent(tillEvent("shop.sale.open", "order-47", { ...orderDetails(), ...ids }));
-  // Only as tall as the path, which then fills the map.
-  await page.setViewportSize({ width: 1_360, height: 570 });
+  // The page's least height, at which the path fills the map.
+  await page.setViewportSize({ width: 1_360, height: 644 });
   await page.goto("/choreography?subject=order-47");
   // The carrier collects the parcel after 30 seconds.
   await expect(choreography.path("order-47")).toContainText(/Next:\s*parcel\.delivered/, {
     timeout: 60_000,
   });
+  // Drag the edge of the shop's other flows out of view.
+  await page.mouse.move(400, 460);
+  await page.mouse.down();
+  await page.mouse.move(400, 400, { steps: 30 });
+  await page.mouse.up();
+  await expect(choreography.place("machine", "warehouse")).not.toBeInViewport();
   await take("order-map");
   await page.setViewportSize({ width: 1_440, height: 900 });
 
