@@ -43,7 +43,9 @@ export async function readLetter(letter: LetterState): Promise<LetterView> {
     delivery: { count: zero },
     instance: { findUnique: none },
   } as unknown as PrismaClient;
-  const pool = { query: async () => ({ rows: [{ letters: 1 }] }) } as unknown as pg.Pool;
+  // One row serves every query: the dead letter is alone in its group, and has no edit.
+  const rows = [{ letters: 1, edit: null, original: null, unstored: null, entries: null }];
+  const pool = { query: async () => ({ rows }) } as unknown as pg.Pool;
   return roundTripWire(await getLetter({ prisma, pool }, letter.id));
 }
 
