@@ -97,7 +97,7 @@ export type SagaRun = {
    * compensation with that id as a duplicate.
    */
   readonly spentUndos?: readonly string[];
-  /** The request ids, of any run, that a restart counted as spent although their compensation was unconfirmed. It may still be delivered. */
+  /** The request ids, of any run, whose compensation `:undo` was unconfirmed when a restart replaced it with another. It may still be delivered. */
   readonly openUndos?: readonly string[];
   /** By a reused key or request id: that of an earlier compensation which may have been made, and which the next one repeats. */
   readonly undoKeys?: Readonly<Record<string, string>>;

@@ -3,6 +3,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { Move } from "./moves.ts";
 import { play } from "./play.ts";
+import type { Shape } from "./shapes.ts";
 import { openShop, type Shop } from "./shop.ts";
 
 /** A request and its refund time out, and an operator finds no charge. */
@@ -13,12 +14,19 @@ const SPENT: Move[] = [...SKIPPED, "apply refund", "apply charge"];
 const QUEUED: Move[] = [...SKIPPED, "apply charge"];
 const FAILED_RUN: Move[] = ["decline charges", "approve", "charges work", "restart"];
 const RESTART: Move[] = ["answer kept", "restart", "approve"];
+/** The request and its refund time out, and the order has failed. */
+const TIMED_OUT: Move[] = ["hold charges", "hold refunds", "approve"];
+/** Like `QUEUED`, but the operator skips the refund after the charge has landed, so its id is not spent. */
+const KEPT: Move[] = [...TIMED_OUT, "apply charge", "skip refund as kept"];
+/** Like `SPENT`, but the refund is confirmed before the operator skips it. */
+const CONFIRMED: Move[] = [...TIMED_OUT, "apply refund", "apply charge", "skip refund as kept"];
+const FAIL: Move[] = ["shipping fails", "pack", "shipping works"];
 
 const TWICE = "may have been undone twice";
 const STOPPED = "starts no further step";
 
-async function playRequest(moves: readonly Move[]) {
-  const shop = await openShop("request", { isSlow: true, compensateOnFailure: true });
+async function playRequest(moves: readonly Move[], shape: Shape = "request") {
+  const shop = await openShop(shape, { isSlow: true, compensateOnFailure: true });
   const { outcome, violations } = await play(shop, (_, at) => moves[at]);
   expect(violations).toEqual([]);
   return { shop, outcome };
@@ -31,6 +39,19 @@ async function confirmAgain({ bank, engine, pass }: Shop): Promise<void> {
   );
   if (made) await engine.publish("shop.commands", confirmationOf(made.key));
   await pass();
+}
+
+/** The saga's own refund of the first charge. */
+function firstRefundOf({ bank }: Shop) {
+  const refund = [...bank.operations.values()].find(({ kind }) => kind === "refund");
+  if (refund === undefined) throw new Error("the bank has received no refund");
+  return refund;
+}
+
+async function playOn(shop: Shop, ...moves: Move[]): Promise<string> {
+  const { outcome, violations } = await play(shop, (_, at) => moves[at]);
+  expect(violations).toEqual([]);
+  return outcome;
 }
 
 function confirmationOf(requestid: string): Envelope {
@@ -127,5 +148,99 @@ describe("a request's refund that lands after an answer and a restart", () => {
     await confirmAgain(shop);
     const { outcome } = await play(shop, (_, at) => (at === 0 ? "pack" : undefined));
     expect(outcome).toBe("running, paid 1, refunded 0, shipped 1");
+  });
+});
+
+describe("a refund that is confirmed after its charge, in an unknown order", () => {
+  const CANCELLED: Move[] = [...QUEUED, ...RESTART, "apply refund", "refunds work", "cancel"];
+
+  it.each<Shape>(["call", "request", "child request"])(
+    "is not followed by another if the restarted saga of a %s is cancelled",
+    async (shape) => {
+      const { shop, outcome } = await playRequest(CANCELLED, shape);
+      expect(outcome).toContain("paid 0, refunded 1, shipped 0");
+      expect(shop.diagnose()?.summary).toContain("in an unknown order");
+      expect(await playOn(shop, "answer undone")).toMatch(/paid 0, refunded 1, shipped 0$/);
+    },
+  );
+
+  it("leaves the charge to a replay if it had run first", async () => {
+    const { shop } = await playRequest(SKIPPED);
+    const refund = firstRefundOf(shop);
+    const replies = refund.waiting.splice(0);
+    await playOn(shop, "apply refund", "apply charge", ...RESTART);
+    for (const reply of replies) reply("applied");
+    expect(await playOn(shop, "refunds work", "cancel")).toBe(
+      "cancelled, paid 1, refunded 0, shipped 0, unknown_outcome",
+    );
+    expect(await playOn(shop, "replay", "answer undone")).toBe(
+      "cancelled, paid 0, refunded 1, shipped 0",
+    );
+  });
+
+  describe.each<Shape>(["call", "request"])("of a %s", (shape) => {
+    it.each<[string, Move[]]>([
+      ["a skip", [...QUEUED, "apply refund", "refunds work"]],
+      ["a skip in a second run", [...FAILED_RUN, ...KEPT, "apply refund", "refunds work"]],
+      ["a restart and a cancellation", CANCELLED],
+    ])("makes a replay after %s report the second refund", async (_, moves) => {
+      const { shop, outcome } = await playRequest([...moves, "replay"], shape);
+      expect(outcome).toMatch(/paid 0, refunded 2, shipped 0, unknown_outcome$/);
+      expect(shop.diagnose()?.summary).toContain(TWICE);
+    });
+  });
+});
+
+describe("the recorded confirmation of a request's skipped refund", () => {
+  it.each<[string, Move[], string]>([
+    ["a confirmed replay", [...SPENT, "refunds work", "replay"], "paid 0, refunded 1"],
+    ["an unanswered replay", [...SPENT, "replay"], "paid 1, refunded 0"],
+    ["the late charge", SPENT, "paid 1, refunded 0"],
+    ["a later skip and a replay", [...CONFIRMED, "refunds work", "replay"], "paid 0, refunded 1"],
+    ["the answer 'undone'", [...QUEUED, "apply refund", "answer undone"], "paid 0, refunded 1"],
+  ])("changes nothing if it is repeated after %s", async (_, moves, books) => {
+    const { shop, outcome } = await playRequest(moves);
+    expect(outcome).toContain(books);
+    const read = async () => [
+      shop.engine.database.letters.rows(),
+      (await shop.engine.client.get("order", "o-1"))?.ledger,
+    ];
+    const before = await read();
+    await shop.engine.publish("shop.commands", confirmationOf(firstRefundOf(shop).key));
+    await shop.pass();
+    expect(await read()).toEqual(before);
+  });
+
+  it.each<Shape>(["call", "request"])(
+    "gives the refund of a restarted %s a new key, if it preceded the charge",
+    async (shape) => {
+      const moves: Move[] = [...CONFIRMED, ...RESTART, "refunds work", ...FAIL];
+      const { outcome } = await playRequest(moves, shape);
+      expect(outcome).toBe("compensated, paid 0, refunded 1, shipped 0");
+    },
+  );
+});
+
+describe("a request's refund that stays in the queue past a replay", () => {
+  it("stops the order if it lands after two restarts", async () => {
+    const { shop, outcome } = await playRequest([
+      ...[...KEPT, "replay" as const, ...RESTART, ...FAIL],
+      ...(["skip refund as kept", "restart", "approve", "apply refund", "pack"] as const),
+    ]);
+    expect(outcome).toContain("paid 0, refunded 1, shipped 0");
+    expect(shop.diagnose()?.summary).toContain(STOPPED);
+  });
+
+  it.each<[string, Move[]]>([
+    ["at once", []],
+    ["after the answer 'kept'", ["answer kept"]],
+  ])("is reported after a restart, if the replay was confirmed %s", async (_, moves) => {
+    const { shop } = await playRequest([...QUEUED, "replay", ...moves]);
+    const replayed = [...shop.bank.operations.values()].at(-1);
+    if (replayed) shop.bank.release(replayed, "applied");
+    await shop.pass();
+    expect(await playOn(shop, "restart")).toBe("running, paid 0, refunded 1, shipped 0");
+    expect(await playOn(shop, "apply refund")).toContain("paid 0, refunded 2");
+    expect(shop.diagnose()?.summary).toContain(TWICE);
   });
 });

@@ -23,17 +23,20 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
   const letters = records.letters.filter((one) => requestOfLetter(one)?.ofStep === key);
   const replayed = letters.filter(({ sentOccurrence }) => sentOccurrence).map(replayOf);
   const own = ownOf(stored);
-  const isOwnLast = entry.compensation !== undefined && runOf(snapshot)?.isRestarted;
+  const isCrossed = letters.some((one) => reports(one, "undone-unordered"));
+  // Once an operator has skipped the first compensation, or a restart has replaced its id, only its report records it.
+  const isFirstCrossed =
+    isCrossed && (recordsFirstUndo(letters) || runOf(snapshot)?.openUndos?.includes(key));
+  const crossedKey = isFirstCrossed ? `${key}:undo` : undefined;
+  const isOwnLast =
+    entry.compensation !== undefined && runOf(snapshot)?.isRestarted && own[0]?.key !== crossedKey;
   const all = isOwnLast ? [...replayed, ...own] : [...own, ...replayed];
   // A restarted saga may have repeated a replay's id.
   const distinct = all.filter(
     (one) => (all.find((same) => isBetter(same, one)) ?? all.findLast(hasKey(one.key))) === one,
   );
-  const isCrossed = letters.some((one) => reports(one, "undone-unordered"));
   const reported = withReports(distinct, letters, stored);
-  // The id that a restart has replaced is no longer the saga's own, so only its report records it.
-  const isReplacedMade = isCrossed && runOf(snapshot)?.openUndos?.includes(key);
-  const known = withConfirmation(reported, isReplacedMade ? `${key}:undo` : undefined);
+  const known = withConfirmation(reported, crossedKey);
   const sent = withConfirmation(known, confirms);
   const hasSucceededLate = letters.some(isAboutLateSuccess);
   const skip = skipAnswersOf(snapshot)?.[key];
@@ -52,7 +55,7 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
     undos: sent.map((one) => ({
       ...one,
       order: orderOf(one),
-      ...(isCrossed && own.some(hasKey(one.key)) && { isCrossed }),
+      ...(isCrossed && (one.key === crossedKey || own.some(hasKey(one.key))) && { isCrossed }),
     })),
     isRefused: isRefused && kept === undefined,
     isReliedOn:
@@ -65,6 +68,16 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
 /** The report of a kept request that a restart did not use has the same work key, but the request had succeeded in time. */
 export function isAboutLateSuccess(letter: PastLetter): boolean {
   return requestOfLetter(letter)?.undo === "undo-late" && !reports(letter, "unused");
+}
+
+/**
+ * Whether a request's dead letters prove that its first compensation, `:undo`, was confirmed. A report does not name its
+ * command, so it proves nothing if it may be that of a replay.
+ */
+export function recordsFirstUndo(letters: readonly PastLetter[]): boolean {
+  const timeout = letters.find((one) => requestOfLetter(one)?.undo === "undo-unconfirmed");
+  if (timeout?.sentOccurrence) return false;
+  return reports(timeout, "undone-late") || letters.some((one) => reports(one, "undone-unordered"));
 }
 
 function hasKey(key: string): (one: Sent) => boolean {
@@ -110,7 +123,12 @@ function withReports(
   const reported = letters
     .filter(({ errorName }) => errorName === LATE_COMPENSATION)
     .map((report) =>
-      sent.find((one) => one.outcome !== "refused" && !isSentAfter(one, report, letters, stored)),
+      // After a replay, the confirmation of any other command would have been reported as a second one.
+      report.sentOccurrence && reports(report, "undone-late")
+        ? sent.find(hasKey(replayOf(report).key))
+        : sent.find(
+            (one) => one.outcome !== "refused" && !isSentAfter(one, report, letters, stored),
+          ),
     );
   return sent.map((one) =>
     reported.includes(one) ? { ...one, outcome: "confirmed", isLate: true } : one,

@@ -9,7 +9,8 @@ import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { parentOf } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
-import { reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
+import { ownUndoOf, reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
+import { requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
 import { StepContradictedError } from "../errors.ts";
@@ -46,17 +47,25 @@ export function withContradiction(
   if (instance === undefined || ledger === undefined || !mayBeContradicted(instance)) return env;
   const contradiction = instance.phase === "running" ? contradictionOf(ledger) : undefined;
   const saga = { instance, records: { calls: [], letters } };
+  // Only the id of a replay is sent again, because a service applies it once. A new id could undo the step twice.
+  const repeatsReplay = ({ key = "" }: LedgerEntry): boolean => {
+    const undo = ownUndoOf(runOf(instance.snapshot), key);
+    const id = undo === "undo" ? undefined : requestWorkKey({ ofStep: key, undo });
+    return letters.some(({ workKey, sentOccurrence }) => workKey === id && sentOccurrence);
+  };
   const refusedRequests = ledger
     .filter(({ key, isContradicted }) => isContradicted && parseRequestId(key))
-    .filter((entry) => decideStep(stepHistoryOf(saga, entry)).effect === "refused")
+    .filter(
+      (one) => !repeatsReplay(one) || decideStep(stepHistoryOf(saga, one)).effect === "refused",
+    )
     .map(({ step }) => step);
   return { ...env, contradiction, refusedRequests };
 }
 
-/** The event, in a saga's history, that passes over the compensation of a refused request. */
+/** The event, in a saga's history, that passes over the compensation of a contradicted request. */
 const NOTHING_TO_UNDO = "sagascope.nothingToUndo";
 
-/** A step that goes on past the compensation of each refused request, as the worker does for a call, without its command. */
+/** A step that goes on past the compensation of each contradicted request, as the worker does for a call, without its command. */
 export function withoutRefusedUndos(
   env: PlanEnvironment,
   runtime: MachineRuntime,

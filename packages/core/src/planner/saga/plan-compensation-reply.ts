@@ -2,7 +2,7 @@ import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { awaitsCompensation, judgeLateUndo } from "../../ledger/late-answers.ts";
 import { awaitsOperator, isConfirmed } from "../../ledger/ledger-standing.ts";
 import { reports } from "../../ledger/outcome-reports.ts";
-import { isAboutLateSuccess } from "../../ledger/step-history/request-undos.ts";
+import { isAboutLateSuccess, recordsFirstUndo } from "../../ledger/step-history/request-undos.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import {
@@ -53,8 +53,8 @@ export function planAfterCompensation(reply: Reply): Plan {
 }
 
 /**
- * Plan the reply to a compensation in `SagaRun.openUndos`. It was sent before the step's late success, so it may have done
- * nothing, or have undone the effect that the restart kept.
+ * Plan the reply to a compensation in `SagaRun.openUndos`. It may have run before the step's late success and done nothing,
+ * have undone the effect that the restart kept, or have followed another compensation.
  */
 export function planReplacedUndo(reply: Reply): Plan {
   const { handling, request, id, event, entry } = reply;
@@ -84,9 +84,11 @@ function wasSkipped(instance: InstanceRecord, id: RequestId): boolean {
 
 /** Plan the confirmation of a compensation that an operator has skipped, and may have replaced with a replay. */
 function planSkippedUndo(reply: Reply): Plan {
+  const { handling, id, entry } = reply;
+  if (id.undo === "undo" && recordsFirstUndo(lettersOf(handling, id)))
+    return settled(handling, "ignored");
   const second = planSecondUndo(reply);
   if (second !== undefined) return second;
-  const { handling, id, entry } = reply;
   // Without a late success, the step was confirmed before this compensation, and only a restart's copy is unanswered.
   const isAfterSuccess = entry !== undefined && isConfirmed(entry) && !hasSucceededLate(reply);
   if (isAfterSuccess && awaitsCompensation(entry) && findOpenTimeout(reply) !== undefined) {
@@ -206,6 +208,25 @@ function planOvertakenUndo(reply: Reply, key: RequestLetterKey, entry: LedgerEnt
     ? reported(reply, { ...key, undo: "undo-late" }, { evidence: { kind: "undone-unordered" } })
     : planLateCompensation(reply);
   // The timeout's dead letter, which the success has replaced, records that its command is no longer on its way.
+  return withUndoRecord(plan, reply, key);
+}
+
+/**
+ * The plan of a step's late success, with a record of the compensation that was confirmed before it. So far only the failed
+ * saga's dead letter shows that confirmation, and a skip would discard it.
+ */
+export function withEarlierUndo(plan: Plan, reply: Reply): Plan {
+  const { handling, instance, id, entry } = reply;
+  const isConfirmedLate =
+    failedCompensationOf(handling.runtime, instance)?.step === id.step &&
+    entry?.state === "undone" &&
+    entry.compensation !== undefined &&
+    lettersOf(handling, id).length === 0;
+  return isConfirmedLate ? withUndoRecord(plan, reply, { ...id, undo: "undo-unconfirmed" }) : plan;
+}
+
+/** A plan that also writes a resolved dead letter, as the record of a confirmed compensation. */
+function withUndoRecord(plan: Plan, reply: Reply, key: RequestLetterKey): Plan {
   const confirmed = { evidence: { kind: "undone-late" }, resolution: "compensated" } as const;
   const record = reported(reply, key, confirmed).commit?.deadLetters ?? [];
   const { commit } = plan;

@@ -21,6 +21,7 @@ import {
   planAfterCompensation,
   planReplacedUndo,
   planReplayedUndo,
+  withEarlierUndo,
 } from "./plan-compensation-reply.ts";
 import {
   isCurrent,
@@ -214,7 +215,8 @@ function planAfterStep(reply: Reply): Plan {
   // A dead letter keeps its first envelope, so the timeout's dead letter is replaced by a new one that holds this
   // result.
   const replaced = resolveRequestLetter(unconfirmed, "superseded");
-  return reported(reply, { ...id, undo: "undo-late" }, judgeLateSuccess(entry), [replaced]);
+  const plan = reported(reply, { ...id, undo: "undo-late" }, judgeLateSuccess(entry), [replaced]);
+  return withEarlierUndo(plan, reply);
 }
 
 function refuse(handling: ResolvedHandling, reason: DeadLetterReason, problem: string): Plan {

@@ -4,6 +4,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { keptKeysOf } from "../../ledger/kept-keys.ts";
 import { keysToReuse, refusalsToRepeat } from "../../ledger/reused-keys.ts";
+import { recordsFirstUndo } from "../../ledger/step-history/request-undos.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
@@ -18,6 +19,7 @@ import {
   type SkipAnswers,
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
+import { requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
@@ -100,6 +102,7 @@ function carriedKeys(
     // The command has landed since its compensation was sent and skipped, so the compensation may have run first.
     (answer === "kept" && skipAnswersOf(snapshot)?.[key]?.answer === "no-effect") ||
     skipAnswersOf(snapshot)?.[key]?.isCompensated === true ||
+    recordsFirstUndo(records.letters.filter((one) => requestOfLetter(one)?.ofStep === key)) ||
     (compensation !== undefined &&
       compensation.error === undefined &&
       findStepCall(snapshot, step)?.compensationReply === undefined);
@@ -109,15 +112,6 @@ function carriedKeys(
     (entry) => findStep(saga, entry.step)?.kind === "request" && isSpent(entry),
   );
   const spentUndos = spent.flatMap(({ key }) => key ?? []);
-  const isUnconfirmed = (entry: LedgerEntry): boolean =>
-    stepHistoryOf({ instance, records }, entry).undos.some(
-      ({ key, outcome, isCrossed }) =>
-        key === `${entry.key}:undo` && outcome === "open" && !isCrossed,
-    );
-  const openUndos = [
-    ...(runOf(snapshot)?.openUndos ?? []),
-    ...spent.filter(isUnconfirmed).flatMap(({ key }) => key ?? []),
-  ];
   const answered = kept.filter((one) => one.compensation ?? one.deadLetterId ?? one.answer);
   const repeated = answered.flatMap((entry) => {
     const { key = "", child } = entry;
@@ -127,6 +121,23 @@ function carriedKeys(
     // A request's own id is repeated anyway, unless it is spent.
     return undo && undo.key !== `${key}:undo` ? [[key, undo.key] as const] : [];
   });
+  // The new run no longer recognises the id `:undo` of a request that is compensated, or whose compensation has another id.
+  const replaced = ledger.filter(
+    (entry) =>
+      entry.state === "undone" ||
+      spent.includes(entry) ||
+      repeated.some(([key]) => key === entry.key),
+  );
+  const isUnconfirmed = (entry: LedgerEntry): boolean =>
+    parseRequestId(entry.key) !== undefined &&
+    stepHistoryOf({ instance, records }, entry).undos.some(
+      ({ key, outcome, isCrossed }) =>
+        key === `${entry.key}:undo` && outcome === "open" && !isCrossed,
+    );
+  const openUndos = [
+    ...(runOf(snapshot)?.openUndos ?? []),
+    ...replaced.filter(isUnconfirmed).flatMap(({ key }) => key ?? []),
+  ];
   // A reply to an earlier run's compensation is recognised by its id.
   const earlier = Object.entries(runOf(snapshot)?.undoKeys ?? {}).filter(
     ([key]) => parseRequestId(key) && !reusedKeys.has(key),
