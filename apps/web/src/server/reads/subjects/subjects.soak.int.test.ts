@@ -52,7 +52,9 @@ describe("a subject that is stuck in a running engine", () => {
     expect((await cli("diagnose", subject)).stdout).toContain(`stuck: ${diagnosis?.summary}`);
     const shown = JSON.parse((await cli("instances", "show", "payment", subject, "--json")).stdout);
     expect(shown.diagnosis).toEqual(instances[1]?.diagnosis);
-    expect((await cli("diagnose", "order-0")).stderr).toContain("has no instance");
+    expect((await cli("diagnose", "order-0")).stderr).toContain(
+      "nothing is recorded for subject 'order-0'",
+    );
   });
 
   it("is shown to a role limited to one machine without any details of the other machine", async () => {
