@@ -5,9 +5,7 @@ import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
 import { SOON, useFormat } from "./use-format.ts";
 
 const fixture = useFormat("format-7", "SHOP_BOOKS");
-const { cli, effectsOf, resultOf, rows } = fixture;
-/** Every call that the provider accepted, including repeats of a key. */
-const servicesOf = (order: string) => fixture.callsOf(order).map((call) => call.split(" ")[0]);
+const { cli, effectsOf, resultOf, rows, servicesOf } = fixture;
 const resultsOf = (order: string, charge: string, ship = "after") => ({
   reserve: receiptOf(order),
   charge,

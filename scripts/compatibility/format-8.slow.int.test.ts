@@ -1,15 +1,6 @@
-import { once } from "node:events";
-import { appendFileSync, readFileSync } from "node:fs";
-import http from "node:http";
-import type { AddressInfo } from "node:net";
-import { json } from "node:stream/consumers";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createAlertSender } from "../../packages/core/src/alerts/sending/create-sender.ts";
-import { evaluateAlerts } from "../../packages/core/src/alerts/watch-alerts.ts";
-import { silentLogger } from "../../packages/core/src/kernel/logger.ts";
-import { parseSealKeys } from "../../packages/core/src/kernel/seal/seal-key-ring.ts";
+import { appendFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
 import { createOutboxRelay } from "../../packages/core/src/outbox/relay/outbox-relay.ts";
-import { postgresAlertStore } from "../../packages/core/src/stores/postgres/alerts/postgres-alert-store.ts";
 import {
   defineOutboxTable,
   fromPgPool,
@@ -17,69 +8,18 @@ import {
   requeueDeadLetters,
 } from "../../packages/core/src/stores/postgres/index.ts";
 import project from "./format-8/project.ts";
-import { expectLosslessMigration, FOR_REAL, SETTINGS } from "./released-database.ts";
+import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
+import {
+  keysOf,
+  type Notification,
+  RECEIVER_HOST,
+  useAlertReceiver,
+} from "./use-alert-receiver.ts";
 import { SOON, useFormat } from "./use-format.ts";
 
-/** A request to the webhook `/chat`, or to the PagerDuty channel `/pager`. */
-interface Notification {
-  readonly path: string | undefined;
-  readonly id: unknown;
-  readonly body: Readonly<Record<string, unknown>>;
-}
-
-const RECEIVER_HOST = "127.0.0.1";
-const RELEASED: readonly Notification[] = readFileSync(
-  new URL("format-8/notifications.jsonl", import.meta.url),
-  "utf8",
-)
-  .trim()
-  .split(/\r?\n/)
-  .map((line) => JSON.parse(line));
-
 const fixture = useFormat("format-8", "SHOP_BOOKS");
-const { cli, effectsOf, resultOf, rows } = fixture;
-/** Every call that the provider accepted, including repeats of a key. */
-const servicesOf = (order: string) => fixture.callsOf(order).map((call) => call.split(" ")[0]);
-
-const received: Notification[] = [];
-const receiver: http.Server = http.createServer(async (request, response) => {
-  const body = (await json(request)) as Notification["body"];
-  received.push({ path: request.url, id: request.headers["x-sagascope-id"], body });
-  response.writeHead(202).end();
-});
-beforeAll(async () => {
-  await once(receiver.listen(0, RECEIVER_HOST), "listening");
-  // The channels still have the port of the receiver that the release notified.
-  await rows(
-    "UPDATE sagascope.alert_channel SET settings = regexp_replace(settings::text, 'http://[^/]+', $1)::json",
-    `http://${RECEIVER_HOST}:${(receiver.address() as AddressInfo).port}`,
-  );
-  // The notifications of an open alert outlast their retention.
-  await rows("UPDATE sagascope.alert_notice SET ended_at = ended_at - interval '1 year'");
-});
-afterAll(() => receiver.close().closeAllConnections());
-
-/** What a receiver matches or deduplicates each request by, sorted. */
-function keysOf(notifications: readonly Notification[], channel: string): string[] {
-  return notifications
-    .filter(({ path }) => path === channel)
-    .map(({ body }) => `${body.kind ?? body.event_action} ${body.alertId ?? body.dedup_key}`)
-    .toSorted();
-}
-
-/** Evaluate the rules and send what is due, as a worker does every five seconds. */
-async function evaluate(): Promise<void> {
-  const keys = parseSealKeys(SETTINGS.SAGASCOPE_SEAL_KEYS);
-  const store = postgresAlertStore(fromPgPool(fixture.database.pool), keys);
-  const send = createAlertSender([RECEIVER_HOST]);
-  const takeOver = async () => {
-    await rows("UPDATE sagascope.alert_watch SET leased_until = NULL");
-    return evaluateAlerts({ store, owner: "test", send, logger: silentLogger });
-  };
-  await expect.poll(takeOver, SOON).toMatchObject({ leads: true });
-  const unsent = () => rows("SELECT id FROM sagascope.alert_notice WHERE ended_at IS NULL");
-  await expect.poll(unsent, SOON).toEqual([]);
-}
+const { cli, effectsOf, resultOf, rows, servicesOf } = fixture;
+const { evaluate, expectRecoveries, received, released } = useAlertReceiver("format-8", fixture);
 
 /** The bank finishes the order's pending call, and sends its webhook. */
 async function finish(machine: string, order: string, status: string): Promise<void> {
@@ -125,11 +65,11 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("a timer and a deferred event each keep the correlation id of their order", async () => {
-    const released = () =>
+    const releases = () =>
       rows(
         "SELECT correlation_id AS id FROM sagascope.event WHERE type = 'points.released' ORDER BY 1",
       );
-    await expect.poll(released, SOON).toEqual([{ id: "order-1" }, { id: "order-2" }]);
+    await expect.poll(releases, SOON).toEqual([{ id: "order-1" }, { id: "order-2" }]);
     await fixture.client.send("loyalty", "customer-1", { type: "CLOSE" });
     await resultOf("loyalty", "customer-1");
   });
@@ -141,9 +81,9 @@ describe("after upgrading a database written by an older Sagascope version (form
     const alerts = await rows("SELECT silent_since, recovered_at FROM sagascope.alert");
     expect(alerts).toEqual([open, open]);
     expect(keysOf(received, "/pager")).toEqual([]);
-    expect(keysOf(received, "/chat")).toEqual(keysOf(RELEASED, "/chat"));
+    expect(keysOf(received, "/chat")).toEqual(keysOf(released, "/chat"));
     const idsOf = (all: readonly Notification[]) => all.flatMap(({ id }) => id ?? []).toSorted();
-    expect(idsOf(received)).toEqual(idsOf(RELEASED));
+    expect(idsOf(received)).toEqual(idsOf(released));
   });
 
   it("a call whose lookups kept failing completes without being sent again", async () => {
@@ -162,14 +102,7 @@ describe("after upgrading a database written by an older Sagascope version (form
   });
 
   it("each alert then recovers once, under the keys with which the release raised it", async () => {
-    received.length = 0;
-    await evaluate();
-    await rows("UPDATE sagascope.alert SET silent_since = silent_since - interval '1 minute'");
-    await evaluate();
-    const endsOf = (channel: string, end: string) =>
-      keysOf(RELEASED, channel).map((key) => key.replace(/^\w+/, end));
-    expect(keysOf(received, "/chat")).toEqual(endsOf("/chat", "recovered"));
-    expect(keysOf(received, "/pager")).toEqual(endsOf("/pager", "resolve"));
+    await expectRecoveries();
   });
 
   it("a followed charge that the bank refuses is not refunded, and its saga can then restart", async () => {

@@ -49,6 +49,12 @@ export function useFormat(format: string, booksVariable?: string) {
   const cli = (...argv: string[]) => runCommand(database, argv);
   const resultOf = (machine: string, subject: string) =>
     client.result(machine, subject, { timeoutMs: SOON.timeout });
+  /** An order's lines in the books, or in another such file, without the order. */
+  const callsOf = (order: string, file: string | URL = books): string[] =>
+    readFileSync(file, "utf8")
+      .split(/\r?\n/)
+      .filter((line) => line.startsWith(`${order} `))
+      .map((line) => line.slice(order.length + 1));
 
   return {
     get database() {
@@ -63,6 +69,7 @@ export function useFormat(format: string, booksVariable?: string) {
     rows,
     cli,
     resultOf,
+    callsOf,
 
     /** Start a worker of this release on the format's project. */
     async startWorker(settings: Readonly<Record<string, string>> = {}): Promise<void> {
@@ -97,13 +104,8 @@ export function useFormat(format: string, booksVariable?: string) {
       return [...new Map(applied.map(([, name = "", key]) => [key, name])).values()].toSorted();
     },
 
-    /** An order's lines in the books, or in another such file, without the order. */
-    callsOf(order: string, file: string | URL = books): string[] {
-      return readFileSync(file, "utf8")
-        .split(/\r?\n/)
-        .filter((line) => line.startsWith(`${order} `))
-        .map((line) => line.slice(order.length + 1));
-    },
+    /** Every call of an order that a provider accepted, including repeats of a key. */
+    servicesOf: (order: string) => callsOf(order).map((call) => call.split(" ")[0]),
 
     async expectFailed(machine: string, subject: string): Promise<void> {
       await expect
