@@ -109,6 +109,13 @@ describe("reads among many sleeping and finished sagas", () => {
     expect(read).toBeLessThan(100);
   });
 
+  it("list overdue instances without reading those that are within their time budget", async () => {
+    await pool.query("UPDATE sagascope.machine_version SET time_budget_ms = 20 * 86400000::bigint");
+    const read = await rowsRead(["instance"], () => listInstances(prisma, { is: "overdue" }, PAGE));
+    await pool.query("UPDATE sagascope.machine_version SET time_budget_ms = NULL");
+    expect(read).toBeLessThan(100);
+  });
+
   it("scrape metrics again without reading sleeping sagas", async () => {
     const scrape = async () => {
       const { statuses } = await readMetricFacts(fromPgPool(pool));

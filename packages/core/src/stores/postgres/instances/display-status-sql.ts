@@ -101,7 +101,8 @@ const isOverdue = (traits: string): string => `${isInOverdueState(traits)} OR ${
 
 /**
  * A query for `machine_id`, `subject` and `due_at` of each late timer, late service call and exceeded time budget. It
- * covers every instance with the status `overdue`, except those of {@link inOverdueStatesSql}.
+ * covers every instance with the status `overdue`, except those of {@link inOverdueStatesSql}. `OFFSET 0` prevents a join that
+ * would read every running instance.
  *
  * @param now - a SQL expression for the current time
  * @param scope - a SQL condition on the timers and calls
@@ -116,9 +117,11 @@ export function lateWorkSql(now: string, scope = "true"): string {
       WHERE ${scope} AND status = 'pending' AND queue IN ('', '${LARGE_QUEUE}') AND (leased_until IS NULL OR leased_until < ${now})
       UNION ALL
       SELECT i.machine_id, i.subject, ${dueAfterHoldSql("i.machine_id", BUDGET_END)}
-      FROM sagascope.machine_version v
-      JOIN sagascope.instance i ON i.chart_id = v.id AND i.status = 'active' AND i.phase = 'running'
-        AND i.started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms') AS due
+      FROM sagascope.machine_version v CROSS JOIN LATERAL (
+        SELECT machine_id, subject, started_at, resumed_at FROM sagascope.instance
+        WHERE chart_id = v.id AND status = 'active' AND phase = 'running'
+          AND started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms' OFFSET 0) i
+      WHERE v.time_budget_ms IS NOT NULL) AS due
     WHERE due_at < ${now} - ${LATE_MS} * interval '1 ms'`;
 }
 
