@@ -48,11 +48,11 @@ const LIST_OPEN = `
              AND l.last_seen_at > a.raised_at - ${NEW_LETTER_MS} * interval '1 ms') AS "hasOpenLetters"
   FROM sagascope.alert a WHERE recovered_at IS NULL ORDER BY raised_at`;
 
-/** The notifications of an open alert are kept. They say which channels know it, and under which keys. */
+/** Notifications are kept as long as their alert. They say which channels know it, and which keys its recovery resolves. */
 const DELETE_EXPIRED = `
   WITH notices AS (
     DELETE FROM sagascope.alert_notice n WHERE ended_at < clock_timestamp() - $1::float8 * interval '1 ms'
-      AND NOT EXISTS (SELECT FROM sagascope.alert a WHERE a.id = n.alert_id AND a.recovered_at IS NULL)
+      AND NOT EXISTS (SELECT FROM sagascope.alert a WHERE a.id = n.alert_id)
   ), gone AS (
     DELETE FROM sagascope.alert WHERE recovered_at < clock_timestamp() - $1::float8 * interval '1 ms' RETURNING 1
   )
