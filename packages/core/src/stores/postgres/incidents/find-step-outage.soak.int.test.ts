@@ -46,3 +46,29 @@ it("blames the step whose last round was refused, and not one after which the sa
   expect(await outageAt("charge")).toMatchObject({ of: "all" });
   expect(await outageAt("coupon")).toBeUndefined();
 }, 120_000);
+
+it("finds an outage and its end, whichever saga of a batch failed last", async () => {
+  const sql = fromPgPool(database.pool);
+  const batch = Array.from({ length: 50 }, (_, at) => `o-${6 + at}`);
+  const outagesByLastFailure = async () => {
+    const outages = new Set();
+    for (const subject of batch) {
+      await database.pool.query(
+        "UPDATE sagascope.saga_failure SET failed_at = now() WHERE subject = $1",
+        [subject],
+      );
+      const step = { machineId: "order", subject, step: "charge", kind: "call" } as const;
+      outages.add((await findStepOutage(sql, step))?.of);
+    }
+    return [...outages];
+  };
+  expect(await outagesByLastFailure()).toEqual(["all"]);
+
+  const client = createClient({ databaseUrl: database.url });
+  for (let at = 56; at < 66; at += 1) {
+    await client.start("order", `o-${at}`, { fails: false });
+    await client.result("order", `o-${at}`);
+  }
+  await client.close();
+  expect(await outagesByLastFailure()).toEqual([undefined]);
+}, 120_000);

@@ -87,8 +87,24 @@ function sampleSql(kind: FailedStep["kind"], side: "before" | "after"): string {
     WHERE o.outcome IS NOT NULL ORDER BY i.started_at ${order} LIMIT ${size}`;
 }
 
+/**
+ * The newest saga that has failed at the step. Sagas that run together end in any order, so it may have started at any time
+ * while the one that failed last was running. $1 the machine, $2 the saga that failed last, $3 the step.
+ */
 const FIND_ANCHOR = `
-  SELECT chart_id AS "chartId", started_at::text AS at FROM sagascope.instance WHERE machine_id = $1 AND subject = $2`;
+  SELECT coalesce(newer.chart_id, last.chart_id) AS "chartId", coalesce(newer.started_at, last.started_at)::text AS at
+  FROM sagascope.instance last LEFT JOIN LATERAL (
+    SELECT i.chart_id, i.started_at
+    FROM (SELECT last.chart_id UNION SELECT chart_id FROM sagascope.machine WHERE machine_id = $1) v CROSS JOIN LATERAL (
+      SELECT chart_id, started_at FROM (
+        SELECT chart_id, subject, started_at FROM sagascope.instance
+        WHERE chart_id = v.chart_id AND status = 'done' AND phase = 'compensated' AND started_at > last.started_at
+          AND started_at <= (SELECT failed_at FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = $2)
+        ORDER BY started_at DESC LIMIT ${EXAMINED_MAX}) ended
+      WHERE (SELECT step FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = ended.subject) = $3
+      ORDER BY started_at DESC LIMIT 1) i
+    ORDER BY i.started_at DESC LIMIT 1) newer ON true
+  WHERE last.machine_id = $1 AND last.subject = $2`;
 
 /** The last saga that completed before a time, and before several earlier ones, because a few may complete during an outage. */
 const LIST_EARLIER = `
@@ -100,14 +116,18 @@ const LIST_EARLIER = `
       ORDER BY started_at DESC LIMIT 1) i
     WHERE v.machine_id = $1 ORDER BY i.started_at DESC LIMIT 1) last`;
 
-/** Judge a step by the sagas that started around its latest failure. */
+/** Judge a step by the sagas that started around the newest one that failed there. */
 export async function findStepOutage(
   sql: Sql,
   { machineId, subject, step, kind }: FailedStep,
 ): Promise<StepOutage | undefined> {
   const sample = ({ chartId, at }: Anchor, side: "before" | "after"): Promise<StepOutcome[]> =>
     sql.query("sample a step", sampleSql(kind, side), [machineId, chartId, at, step]);
-  const [anchor] = await sql.query<Anchor>("find failed saga", FIND_ANCHOR, [machineId, subject]);
+  const [anchor] = await sql.query<Anchor>("find failed saga", FIND_ANCHOR, [
+    machineId,
+    subject,
+    step,
+  ]);
   if (anchor === undefined) return undefined;
   const later = (await sample(anchor, "after")).reverse();
   if (later.filter(({ outcome }) => outcome === "passed").length === LATER_MAX) return undefined;
