@@ -37,7 +37,12 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { refuseCancellation, refuseEvent, refuseStart } from "./refuse-event.ts";
 import { type ParentCommand, parentCommandOf } from "./saga/child-commands.ts";
-import { isAwaitedSuccess, planUnawaitedReply, planUndeclaredReply } from "./saga/plan-reply.ts";
+import {
+  isAwaitedSuccess,
+  planUnawaitedReply,
+  planUndeclaredReply,
+  withAwaitedReply,
+} from "./saga/plan-reply.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 import {
@@ -282,7 +287,7 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
       parent,
     },
   );
-  return { outcome: "processed", step, commit };
+  return withAwaitedReply({ outcome: "processed", step, commit }, handling, event);
 }
 
 /**

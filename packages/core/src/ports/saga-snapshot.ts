@@ -99,6 +99,8 @@ export type SagaRun = {
   readonly spentUndos?: readonly string[];
   /** The request ids, of any run, whose compensation `:undo` was unconfirmed when a restart replaced it with another. It may still be delivered. */
   readonly openUndos?: readonly string[];
+  /** The ids of compensations that were first sent while their request was in doubt, and were unconfirmed at a restart. See {@link isDoubtedUndo}. */
+  readonly doubtedUndos?: readonly string[];
   /** By a reused key or request id: that of an earlier compensation which may have been made, and which the next one repeats. */
   readonly undoKeys?: Readonly<Record<string, string>>;
   /** See {@link reliesOnOperator}. */
@@ -120,6 +122,11 @@ export function ownUndoOf(run: SagaRun | undefined, requestId: string): Undo {
   return repeated ?? (run?.spentUndos?.includes(requestId) ? "undo-late" : "undo");
 }
 
+/** Whether a compensation's id may have been used up before its request took effect, so that its success settles nothing. */
+export function isDoubtedUndo(snapshot: JsonValue, undoId: string): boolean {
+  return runOf(snapshot)?.doubtedUndos?.includes(undoId) === true;
+}
+
 /**
  * Whether a run goes on from an operator's statement that a provider may still contradict. Only such a run reads its ledger
  * before each step. A restart by a release before 0.8 did not record this.
@@ -131,7 +138,14 @@ export function reliesOnOperator(run: SagaRun | undefined): boolean {
 /** What a restart passes on to the new run. */
 export type CarriedKeys = Pick<
   SagaRun,
-  "reused" | "refusedKeys" | "kept" | "spentUndos" | "openUndos" | "undoKeys" | "reliesOnOperator"
+  | "reused"
+  | "refusedKeys"
+  | "kept"
+  | "spentUndos"
+  | "openUndos"
+  | "doubtedUndos"
+  | "undoKeys"
+  | "reliesOnOperator"
 >;
 
 /** The keys that a step's next call must reuse. */

@@ -87,10 +87,14 @@ describe.each([
       expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
     });
 
-    it("does not ask for another refund once the saga's own has succeeded", async () => {
-      const { bank, land, summary } = await refuseRefund();
+    it("needs no further refund once the saga's own has succeeded", async () => {
+      const { bank, land, summary, diagnose, run } = await refuseRefund();
       await land("repeated charge", "own refund");
       expect(bank.books()).toEqual([]);
+      if (!isConfirmed) {
+        expect(diagnose().summary).toContain("may still be in effect");
+        await run("resolve", { answer: "undone" });
+      }
       expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
     });
 
@@ -137,7 +141,8 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
       await land("repeated charge", ...order);
       expect([refundKeys().size, bank.books()]).toEqual([1, []]);
       // The answer to the repeat could have been the stored one of a refund that preceded the charge.
-      if (!isConfirmed && kind !== "request" && order[0] === "own refund") {
+      // A request's reply does not say which copy of the command it answers.
+      if (!isConfirmed && (kind === "request" || order[0] === "own refund")) {
         expect(diagnose().summary).toContain("may still be in effect");
         await run("resolve", { answer: "undone" });
       }
@@ -145,19 +150,23 @@ describe.each(["request", "call", "item"])("the refund of a replayed %s", (kind)
     });
 
     it("lets the saga end if its own refund has timed out too", async () => {
-      const { bank, land, timeOut, refundKeys, run, summary } = await start();
+      const { bank, land, timeOut, refundKeys, run, summary, diagnose } = await start();
       await land("repeated charge");
       await timeOut();
       await land("own refund", "replayed refund");
       await run("resume");
       expect([refundKeys().size, bank.books()]).toEqual([1, []]);
+      if (!isConfirmed && kind === "request") {
+        expect(diagnose().summary).toContain("in an unknown order");
+        await run("resolve", { answer: "undone" });
+      }
       expect(await summary()).toMatchObject({ state: "failed", letters: 0 });
     });
 
     it("raises no alarm after the saga's own refund and a further restart", async () => {
       const { land, run, summary } = await start();
       await land("repeated charge", "own refund");
-      if (!isConfirmed && kind !== "request") await run("resolve", { answer: "undone" });
+      if (!isConfirmed) await run("resolve", { answer: "undone" });
       await run("restart");
       await land("replayed refund");
       expect(await summary()).toMatchObject({ state: { steps: expect.anything() }, letters: 0 });

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createEnvelope } from "../../envelope/create-envelope.ts";
-import type { Envelope } from "../../envelope/envelope.ts";
+import { confirmationOf, refundSilently } from "./confirmations.ts";
 import type { Move } from "./moves.ts";
 import { play } from "./play.ts";
 import type { Shape } from "./shapes.ts";
@@ -52,11 +51,6 @@ async function playOn(shop: Shop, ...moves: Move[]): Promise<string> {
   const { outcome, violations } = await play(shop, (_, at) => moves[at]);
   expect(violations).toEqual([]);
   return outcome;
-}
-
-function confirmationOf(requestid: string): Envelope {
-  const reply = { type: "refunded", subject: "o-1", source: "bank", data: {} };
-  return createEnvelope({ ...reply, extensions: { requestid } });
 }
 
 describe("a request's refund that lands after an answer and a restart", () => {
@@ -166,10 +160,9 @@ describe("a refund that is confirmed after its charge, in an unknown order", () 
 
   it("leaves the charge to a replay if it had run first", async () => {
     const { shop } = await playRequest(SKIPPED);
-    const refund = firstRefundOf(shop);
-    const replies = refund.waiting.splice(0);
-    await playOn(shop, "apply refund", "apply charge", ...RESTART);
-    for (const reply of replies) reply("applied");
+    const confirm = refundSilently(shop);
+    await playOn(shop, "apply charge", ...RESTART);
+    await confirm();
     expect(await playOn(shop, "refunds work", "cancel")).toBe(
       "cancelled, paid 1, refunded 0, shipped 0, unknown_outcome",
     );
@@ -242,5 +235,87 @@ describe("a request's refund that stays in the queue past a replay", () => {
     expect(await playOn(shop, "restart")).toBe("running, paid 0, refunded 1, shipped 0");
     expect(await playOn(shop, "apply refund")).toContain("paid 0, refunded 2");
     expect(shop.diagnose()?.summary).toContain(TWICE);
+  });
+});
+
+describe("a refund that ran before its charge, and is unconfirmed at a restart", () => {
+  const ASKS = "paid 1, refunded 0, shipped 0, unknown_outcome";
+  const REFUNDED = /paid 0, refunded 1, shipped 0$/;
+  const KEEP: Move[] = ["apply charge", "skip refund as kept", ...RESTART, "refunds work"];
+
+  async function expectQuestion(shop: Shop, ...moves: Move[]): Promise<void> {
+    expect(await playOn(shop, ...moves)).toContain(ASKS);
+    const letters = await shop.engine.openLetters();
+    expect(letters.map(({ errors }) => errors.at(-1)?.report)).toEqual(["undo-spent"]);
+    expect(await playOn(shop, "replay")).toMatch(REFUNDED);
+  }
+
+  it.each<Shape>(["call", "request", "child request"])(
+    "settles nothing when the restarted saga of a %s repeats it",
+    async (shape) => {
+      const { shop } = await playRequest(TIMED_OUT, shape);
+      refundSilently(shop);
+      await expectQuestion(shop, ...KEEP, ...FAIL);
+    },
+  );
+
+  it("settles nothing if a replay sent it", async () => {
+    const shop = await openShop("request", { isSlow: true });
+    await playOn(shop, ...TIMED_OUT, "replay");
+    refundSilently(shop);
+    await expectQuestion(shop, "apply charge", ...RESTART, "refunds work", ...FAIL);
+  });
+
+  it("settles nothing if the operator has found the charge since its confirmation", async () => {
+    const { shop } = await playRequest(TIMED_OUT);
+    const confirm = refundSilently(shop);
+    await playOn(shop, ...KEEP);
+    await confirm();
+    await expectQuestion(shop, "answer kept", "cancel");
+  });
+
+  describe("if the charge's own reply is lost", () => {
+    async function restartWithoutReplies() {
+      const { shop } = await playRequest(TIMED_OUT);
+      const confirm = refundSilently(shop);
+      shop.bank.findHeld("charge")?.waiting.splice(0);
+      await playOn(shop, "apply charge", "skip refund as kept", "restart", "approve");
+      return { shop, confirm };
+    }
+
+    it.each<[string, Move[]]>([
+      ["the second run", []],
+      ["the third run", ["lose refunds", ...FAIL, "skip refund as kept", "restart", "approve"]],
+    ])("settles nothing in %s", async (_, moves) => {
+      const { shop } = await restartWithoutReplies();
+      await expectQuestion(shop, ...moves, "refunds work", ...FAIL);
+    });
+
+    it.each<[string, Move[], Move[]]>([
+      ["has timed out", [], ["resume"]],
+      ["was skipped", ["skip refund as kept"], []],
+    ])("settles nothing after its repeat %s", async (_, before, after) => {
+      const { shop, confirm } = await restartWithoutReplies();
+      await playOn(shop, "lose refunds", ...FAIL, ...before, "refunds work");
+      await confirm();
+      expect(await playOn(shop, ...after)).toContain(ASKS);
+      expect(await playOn(shop, "replay", "answer undone")).toContain("paid 0, refunded 1");
+    });
+  });
+
+  it("takes the answer 'undone' if it had only been queued", async () => {
+    const { shop } = await playRequest([...KEPT, ...RESTART]);
+    refundSilently(shop);
+    expect(await playOn(shop, "cancel")).toContain(
+      "paid 0, refunded 1, shipped 0, unknown_outcome",
+    );
+    expect(await playOn(shop, "answer undone")).toMatch(REFUNDED);
+  });
+
+  it("is trusted if the charge was known when it was first sent", async () => {
+    const { shop } = await playRequest(["hold refunds", "approve", ...FAIL]);
+    await playOn(shop, "skip refund as kept", "restart", "approve");
+    refundSilently(shop);
+    expect(await playOn(shop, ...FAIL)).toMatch(REFUNDED);
   });
 });

@@ -5,6 +5,7 @@ import {
   findStepCall,
   firstRevisionOf,
   hasResult,
+  isDoubtedUndo,
   ownUndoOf,
   runOf,
   skipAnswersOf,
@@ -45,7 +46,9 @@ export function requestUndosOf(stored: StoredStep): StoredUndos {
     const wasReported = one.isLate || !own.some(hasKey(one.key));
     if (kept && one.outcome === "confirmed" && one.key !== confirms && wasReported) return "before";
     if (one.key === `${key}:undo-late`) return "after";
-    if (hasSucceededLate) return "overtaken";
+    // The reply to a repeat may be the stored one of a command that preceded the step.
+    const mayBeStored = entry.compensation !== undefined && isDoubtedUndo(snapshot, one.key);
+    if (hasSucceededLate || mayBeStored) return "overtaken";
     return one.key === `${key}:undo` && hasSucceeded ? "after" : "unknown";
   };
   const calledAt = calledAtOf(snapshot, entry.step);

@@ -11,7 +11,7 @@ import {
 } from "../../ledger/step-history/undone-by-hand.ts";
 import { ANSWER_RESOLUTIONS, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
-import { findStepCall, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { findStepCall, isDoubtedUndo, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
 import {
   type RequestLetterKey,
   requestOfLetter,
@@ -45,9 +45,10 @@ export function planAfterCompensation(reply: Reply): Plan {
     source: command,
   };
   const cause = { eventType: event.type, envelopeId: envelope.id, update };
+  const mayHaveRunFirst = hasSucceededLate(reply) || isDoubted(reply);
   const deadLetters = [
     stateLetter(env, runtime, positionOf(instance), cause),
-    ...(hasSucceededLate(reply) ? (planLateCompensation(reply).commit?.deadLetters ?? []) : []),
+    ...(mayHaveRunFirst ? (planLateCompensation(reply).commit?.deadLetters ?? []) : []),
   ];
   return { outcome: "processed", commit: settleOnly(instance, settlements.done, { deadLetters }) };
 }
@@ -68,6 +69,31 @@ export function planReplacedUndo(reply: Reply): Plan {
     (compensation !== undefined && compensation.error?.name !== "Rejected");
   const evidence = { kind: isSecond ? "undone-twice" : "undone-unordered" } as const;
   return planSecondUndo(reply) ?? reported(reply, { ...id, undo: "undo-late" }, { evidence });
+}
+
+/**
+ * The plan of a step that takes the confirmation of the saga's own compensation. If that may be the stored reply to a command
+ * that preceded the step's effect, a dead letter asks an operator to check the step.
+ */
+export function withSpentUndo(plan: Plan, reply: Reply): Plan {
+  const { handling, instance, id, entry } = reply;
+  const { commit } = plan;
+  if (commit === undefined || !isDoubted(reply)) return plan;
+  const isAsking = lettersOf(handling, id).some(({ resolution }) => resolution === null);
+  if (isAsking || (entry && decideStep(confirmedHistoryOf(reply, entry)).isCleared)) return plan;
+  const stepped = { ...reply, instance: { ...instance, ...commit.instance } };
+  const evidence = { kind: "undo-spent" } as const;
+  const report = reported(stepped, { ...id, undo: "undo-late" }, { evidence }).commit?.deadLetters;
+  const deadLetters = [...commit.deadLetters, ...(report ?? [])];
+  const asking = { ...plan, commit: { ...commit, deadLetters } };
+  // The dead letter whose replay first sent this id records that its command is no longer on its way.
+  return id.undo === "undo-unconfirmed"
+    ? withUndoRecord(asking, stepped, { ...id, undo: id.undo })
+    : asking;
+}
+
+function isDoubted({ instance, id }: Reply): boolean {
+  return isDoubtedUndo(instance.snapshot, `${id.ofStep}:${id.undo}`);
 }
 
 function hasSucceededLate({ handling, id }: Reply): boolean {

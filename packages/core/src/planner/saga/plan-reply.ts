@@ -22,6 +22,7 @@ import {
   planReplacedUndo,
   planReplayedUndo,
   withEarlierUndo,
+  withSpentUndo,
 } from "./plan-compensation-reply.ts";
 import {
   isCurrent,
@@ -101,11 +102,29 @@ export function planUnawaitedReply(
  * Whether an event is the success that a request waits for. A restart can repeat a request id, and a service may
  * then send its stored reply again, so this event counts even if it has a receipt from the earlier run.
  */
-export function isAwaitedSuccess(
+export function isAwaitedSuccess(handling: ResolvedHandling, event: MachineEvent): boolean {
+  return findSucceededRequest(handling, event) !== undefined;
+}
+
+/** The plan of an event that the chart has taken, with whatever an awaited confirmation leaves to report. */
+export function withAwaitedReply(
+  plan: Plan,
+  handling: ResolvedHandling,
+  event: MachineEvent,
+): Plan {
+  const { instance, ledger } = handling.work;
+  const id = parseRequestId(handling.envelope.extensions[REQUEST_ID]);
+  const request = id?.undo && findSucceededRequest(handling, event);
+  if (!instance || !id || !request) return plan;
+  const entry = ledger?.find(({ key }) => key === id.ofStep);
+  return withSpentUndo(plan, { handling, instance, request, id, event, entry });
+}
+
+function findSucceededRequest(
   { runtime, envelope, work: { instance } }: ResolvedHandling,
   event: MachineEvent,
-): boolean {
-  return requestsOf(runtime.compiled.chart).some(
+): ChartRequest | undefined {
+  return requestsOf(runtime.compiled.chart).find(
     (request) =>
       request.success === event.type &&
       instance !== undefined &&

@@ -113,14 +113,23 @@ function carriedKeys(
   );
   const spentUndos = spent.flatMap(({ key }) => key ?? []);
   const answered = kept.filter((one) => one.compensation ?? one.deadLetterId ?? one.answer);
-  const repeated = answered.flatMap((entry) => {
+  const unanswered = answered.flatMap((entry) => {
     const { key = "", child } = entry;
     const undo = child
       ? undefined
       : decideStep(stepHistoryOf({ instance, records }, entry)).repeats;
-    // A request's own id is repeated anyway, unless it is spent.
-    return undo && undo.key !== `${key}:undo` ? [[key, undo.key] as const] : [];
+    return undo ? [{ key, undo }] : [];
   });
+  // A request's own id is repeated anyway, unless it is spent.
+  const repeated = unanswered
+    .filter(({ key, undo }) => undo.key !== `${key}:undo`)
+    .map(({ key, undo }) => [key, undo.key] as const);
+  const doubtedUndos = new Set([
+    ...(runOf(snapshot)?.doubtedUndos ?? []),
+    ...unanswered
+      .filter(({ key, undo }) => parseRequestId(key) && undo.order !== "after")
+      .map(({ undo }) => undo.key),
+  ]);
   // The new run no longer recognises the id `:undo` of a request that is compensated, or whose compensation has another id.
   const replaced = ledger.filter(
     (entry) =>
@@ -151,6 +160,7 @@ function carriedKeys(
     ...(inEffect.length > 0 && { kept: inEffect }),
     ...(spentUndos.length > 0 && { spentUndos }),
     ...(openUndos.length > 0 && { openUndos }),
+    ...(doubtedUndos.size > 0 && { doubtedUndos: [...doubtedUndos] }),
     ...(undoKeys.length > 0 && { undoKeys: Object.fromEntries(undoKeys) }),
     reliesOnOperator: answered.length > 0 || kept.some(({ child }) => child),
   };
