@@ -8,6 +8,7 @@ import { fromRoot, ROOT } from "../steps/paths.mjs";
 import { makeBundleable, REQUIRE_SHIM } from "./bundleable.mjs";
 import { cachedOutput } from "./cached-output.mjs";
 import { deferRequires } from "./deferred-requires.mjs";
+import { indentWithTabs } from "./indent-with-tabs.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
@@ -47,7 +48,7 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
       const shimPath = relativeSpecifier(output, shim);
       const code = cachedOutput([source, shared.has(file), shimPath], () =>
         shared.has(file)
-          ? makeBundleable(deferRequires(toCommonjs(source)), shimPath)
+          ? indentWithTabs(makeBundleable(deferRequires(toCommonjs(source)), shimPath))
           : transformSync(source, { loader: "ts", format: "esm" }).code,
       );
       writeFileSync(output, code);
@@ -62,6 +63,8 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
       entryPoints: [name],
       absWorkingDir: ROOT,
       bundle: true,
+      minify: true,
+      keepNames: true,
       format: "cjs",
       platform: "node", // makes esbuild list the exports, so that ESM can import them by name
       outfile: vendored(name),
