@@ -40,6 +40,6 @@ export interface PlanEnvironment {
   readonly retryDelayMs: (attempts: number) => number;
   /** Set for the work of one saga, while a provider contradicts a step that it relies on. */
   readonly contradiction?: Error | undefined;
-  /** Those of its request steps that their service has refused, and that need no compensation. */
-  readonly refusedRequests?: readonly string[];
+  /** Those of its request steps that are contradicted, and whose compensation is not sent. */
+  readonly requestsNotToUndo?: readonly string[];
 }

@@ -53,13 +53,13 @@ export function withContradiction(
     const id = undo === "undo" ? undefined : requestWorkKey({ ofStep: key, undo });
     return letters.some(({ workKey, sentOccurrence }) => workKey === id && sentOccurrence);
   };
-  const refusedRequests = ledger
+  const requestsNotToUndo = ledger
     .filter(({ key, isContradicted }) => isContradicted && parseRequestId(key))
     .filter(
       (one) => !repeatsReplay(one) || decideStep(stepHistoryOf(saga, one)).effect === "refused",
     )
     .map(({ step }) => step);
-  return { ...env, contradiction, refusedRequests };
+  return { ...env, contradiction, requestsNotToUndo };
 }
 
 /** The event, in a saga's history, that passes over the compensation of a contradicted request. */
@@ -71,12 +71,12 @@ export function withoutRefusedUndos(
   runtime: MachineRuntime,
   step: StepResult,
 ): StepResult {
-  const { refusedRequests = [] } = env;
-  if (refusedRequests.length === 0) return step;
+  const { requestsNotToUndo = [] } = env;
+  if (requestsNotToUndo.length === 0) return step;
   const request = requestsOf(runtime.compiled.chart).find(
     ({ step: name, isCompensation, dataField }) =>
       isCompensation &&
-      refusedRequests.includes(name) &&
+      requestsNotToUndo.includes(name) &&
       step.publications.some(({ dataFrom }) => dataFrom === dataField),
   );
   if (request === undefined) return step;
