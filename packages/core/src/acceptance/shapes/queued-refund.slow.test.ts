@@ -47,6 +47,10 @@ function firstRefundOf({ bank }: Shop) {
   return refund;
 }
 
+async function recordsOf({ engine }: Shop) {
+  return [engine.database.letters.rows(), (await engine.client.get("order", "o-1"))?.ledger];
+}
+
 async function playOn(shop: Shop, ...moves: Move[]): Promise<string> {
   const { outcome, violations } = await play(shop, (_, at) => moves[at]);
   expect(violations).toEqual([]);
@@ -194,14 +198,10 @@ describe("the recorded confirmation of a request's skipped refund", () => {
   ])("changes nothing if it is repeated after %s", async (_, moves, books) => {
     const { shop, outcome } = await playRequest(moves);
     expect(outcome).toContain(books);
-    const read = async () => [
-      shop.engine.database.letters.rows(),
-      (await shop.engine.client.get("order", "o-1"))?.ledger,
-    ];
-    const before = await read();
+    const before = await recordsOf(shop);
     await shop.engine.publish("shop.commands", confirmationOf(firstRefundOf(shop).key));
     await shop.pass();
-    expect(await read()).toEqual(before);
+    expect(await recordsOf(shop)).toEqual(before);
   });
 
   it.each<Shape>(["call", "request"])(
@@ -317,5 +317,22 @@ describe("a refund that ran before its charge, and is unconfirmed at a restart",
     await playOn(shop, "skip refund as kept", "restart", "approve");
     refundSilently(shop);
     expect(await playOn(shop, ...FAIL)).toMatch(REFUNDED);
+  });
+});
+
+describe("the repeated confirmation of a replay's refund that ran before its charge", () => {
+  const EARLY: Move[] = [...TIMED_OUT, "replay", "apply refund", "apply charge"];
+
+  it.each<[string, Move[]]>([
+    ["the late charge", []],
+    ["the answer 'kept'", ["answer kept"]],
+    ["a restart", RESTART],
+    ["a restart and a skipped refund", [...RESTART, "cancel", "skip refund as kept"]],
+  ])("changes nothing after %s", async (_, moves) => {
+    const shop = await openShop("request", { isSlow: true });
+    expect(await playOn(shop, ...EARLY, ...moves)).toContain("paid 1, refunded 0");
+    const before = await recordsOf(shop);
+    await confirmAgain(shop);
+    expect(await recordsOf(shop)).toEqual(before);
   });
 });

@@ -207,6 +207,7 @@ export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
     const why = `${request.service} replied '${event.type}' to '${request.command}'`;
     return reported(reply, key, { evidence: { kind: "undo-rejected", why } });
   }
+  if (isReplayConfirmed(reply)) return settled(handling, "ignored");
   if (entry !== undefined && isConfirmed(entry) && key.undo === "undo-unconfirmed")
     return planOvertakenUndo(reply, key, entry);
   if (findReplayBeforeRestart(reply)) return planLateCompensation(reply);
@@ -223,6 +224,13 @@ export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   }
   const done = [...handling.settlements.done, resolveRequestLetter(key, "compensated")];
   return { outcome: "processed", commit: settleOnly(instance, done, { events: undone(reply) }) };
+}
+
+/** Whether the dead letter whose replay sent this command records its confirmation. A further one is a duplicate. */
+function isReplayConfirmed({ handling, id }: Reply): boolean {
+  const letter = lettersOf(handling, id).find((one) => requestOfLetter(one)?.undo === id.undo);
+  if (!letter?.sentOccurrence) return false;
+  return wasUndoneThroughLetter(letter) || reports(letter, "undone-late");
 }
 
 /** Plan the confirmation of a compensation that was sent before the step's success arrived, and so may have done nothing. */
