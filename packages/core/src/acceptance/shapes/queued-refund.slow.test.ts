@@ -336,3 +336,12 @@ describe("the repeated confirmation of a replay's refund that ran before its cha
     expect(await recordsOf(shop)).toEqual(before);
   });
 });
+
+it("reports a second refund if the first run's is confirmed after the second run's", async () => {
+  const { shop } = await playRequest([...QUEUED, ...RESTART, ...FAIL, "skip refund as kept"]);
+  const confirm = refundSilently(shop);
+  await playOn(shop, "restart", "apply refund");
+  await confirm();
+  expect(shop.bank.secondRefunds).toBe(1);
+  expect(shop.diagnose()?.summary).toContain(TWICE);
+});

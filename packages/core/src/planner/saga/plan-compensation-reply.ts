@@ -66,6 +66,7 @@ export function planReplacedUndo(reply: Reply): Plan {
   const isSecond =
     state === "undone" ||
     wasUndoneByHand(entry) ||
+    entry.error?.name === LATE_COMPENSATION ||
     (compensation !== undefined && compensation.error?.name !== "Rejected");
   const evidence = { kind: isSecond ? "undone-twice" : "undone-unordered" } as const;
   return planSecondUndo(reply) ?? reported(reply, { ...id, undo: "undo-late" }, { evidence });
