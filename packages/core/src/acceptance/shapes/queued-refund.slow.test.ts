@@ -121,6 +121,10 @@ describe("a request's refund that lands after an answer and a restart", () => {
     ],
     ["the first run", [...QUEUED, ...RESTART, "apply refund"]],
     [
+      "the first run, and a replay's is then refused",
+      [...QUEUED, "replay", ...RESTART, "apply refund", "refuse refund"],
+    ],
+    [
       "the first run, before the step is repeated",
       [...QUEUED, "answer kept", "restart", "apply refund", "approve"],
     ],

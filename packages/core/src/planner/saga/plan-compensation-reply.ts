@@ -202,6 +202,8 @@ function planLateCompensation(reply: Reply): Plan {
 export function planReplayedUndo(reply: Reply, key: RequestLetterKey): Plan {
   const { handling, instance, request, event, entry } = reply;
   if (event.type !== request.success) {
+    // The refusal must not replace the report that keeps the saga from going on.
+    if (entry?.isContradicted) return settled(handling, "ignored");
     // The refusal agrees with the answer that the restart relied on, and the new run compensates the step itself if it fails.
     if (findReplayBeforeRestart(reply)?.resolution === ANSWER_RESOLUTIONS.kept)
       return settled(handling, "ignored");
