@@ -96,7 +96,7 @@ test("500 causes are one row below an unknown charge, and a read-only role can o
 test("a notification's link opens its row, or says that the incident is gone", async () => {
   await page.goto("/?incident=gone");
   await expect(page.getByText("The linked incident is not listed.")).toBeVisible();
-  await expect(page.getByText("Nobody would be notified of an incident.")).toBeVisible();
+  await expect(page.getByText("No channel would be notified of an incident.")).toBeVisible();
   const id = await rowAt("ticket").locator("[data-row]").getAttribute("data-row");
   await page.goto(`/?incident=${id}`);
   await expect(rowAt("ticket").getByRole("button", { expanded: true })).toBeFocused();

@@ -13,7 +13,11 @@ type LetterOrder = {
 } & (
   | { readonly kind: "replay"; readonly force: boolean; readonly answer?: "no-effect" | undefined }
   | { readonly kind: "lookup" }
-  | { readonly kind: "edit"; readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"] }
+  | {
+      readonly kind: "edit";
+      readonly edit: RouterInputs["deadLetters"]["editAndReplay"]["edit"];
+      readonly force: boolean;
+    }
   | { readonly kind: "resolve"; readonly answer?: Answer | undefined }
   | { readonly kind: "put-back" }
 );
@@ -76,6 +80,7 @@ export function sendOrder(
       return deadLetters[order.original ? "editOriginalAndReplay" : "editAndReplay"].mutate({
         ...target,
         edit: order.edit,
+        force: order.force,
         dryRun,
         reason: how.reason,
       });

@@ -9,6 +9,7 @@ import { labelData, readEdit } from "../edit-masks.ts";
 import { type Edit, editableOf, headerRemoval } from "../edit-patch.ts";
 import { useLetterChart } from "../use-letter-chart.ts";
 import { EditChanges } from "./edit-changes.tsx";
+import { ForceField } from "./force-field.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
 import { LetterSchema } from "./schema-help.tsx";
 
@@ -35,6 +36,7 @@ export function EditDialog(props: {
   const before = useMemo(() => labelData(data ?? null, path, letter.id), [data, path, letter.id]);
   const [text, setText] = useState(() => stringifyTagged(before.data, 2));
   const [removed, setRemoved] = useState<readonly string[]>([]);
+  const [force, setForce] = useState(false);
   const edited = useMemo(() => readEdit(before, text), [before, text]);
   const removals = removed.map(headerRemoval);
   const patch = edited.kind === "patch" ? [...edited.patch, ...removals] : [];
@@ -43,7 +45,7 @@ export function EditDialog(props: {
   const order =
     patch.length === 0
       ? missing
-      : ({ kind: "edit", id: letter.id, edit: patch as Edit, original, seen } as const);
+      : ({ kind: "edit", id: letter.id, edit: patch as Edit, original, force, seen } as const);
   const command = useOperatorCommand(order, { chart: useLetterChart(letter) });
   return (
     <Dialog
@@ -87,6 +89,7 @@ export function EditDialog(props: {
             onChange={({ target }) => setText(target.value)}
           />
         )}
+        <ForceField report={command.dry.answer?.report} value={force} onChange={setForce} />
         {edited.kind === "patch" && (
           <EditChanges
             patch={[...edited.changes, ...removals]}

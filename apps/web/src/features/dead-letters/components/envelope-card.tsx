@@ -18,7 +18,7 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnseal: boolean }) {
   const { letter, mayUnseal } = props;
   const [isUnsealing, setIsUnsealing] = useState(false);
-  const [version, setVersion] = useState<Version>("original");
+  const [version, setVersion] = useState<Version>("edited");
   const { edited, envelopeBytes, snapshot, revision, source } = letter;
   const [envelope, masks] =
     edited && version === "edited"

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import type { CommandAnswer, Report } from "@/components/command/report-format.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { refusal, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
+import { EditDialog } from "./edit-dialog.tsx";
 import { ReplayCard } from "./replay-card.tsx";
 
 const LETTER = {
@@ -55,6 +56,10 @@ const replayButton = () =>
   screen.getByRole<HTMLButtonElement>("button", { name: "Replay 1 dead letter" });
 const reason = () => screen.getByRole("textbox", { name: /Reason/ });
 const wouldBeProcessed = () => answer({ report: report({}) });
+
+HTMLDialogElement.prototype.showModal = function show() {
+  this.open = true; // jsdom does not implement `showModal`
+};
 
 afterEach(cleanup);
 
@@ -204,6 +209,40 @@ describe("ReplayCard", () => {
     ]);
     expect(callsOf("deadLetters.replay")[0]?.input).toMatchObject({ force: true });
     expect(screen.getByRole("button", { name: "Replay 1 dead letter" })).toBeDefined();
+  });
+
+  it("offers to force an edited replay that only a forcible check refuses", async () => {
+    const detail = "structure changed since version 1";
+    const checks = [{ name: "Structure", ok: false, detail, forcible: true }];
+    const refused = report({ outcome: "refused", refusals: [detail], checks });
+    const { callsOf } = renderWithMockServer(
+      <EditDialog
+        letter={{ ...LETTER, envelope: { data: { room: 12 } } }}
+        original={false}
+        alwaysRemoved={[]}
+        onClose={() => {}}
+      />,
+      {
+        "deadLetters.schema": () => null,
+        "deadLetters.editAndReplay": ({ force, dryRun }: { force: boolean; dryRun: boolean }) =>
+          answer({ dryRun, report: force ? report({ dryRun, warnings: [detail] }) : refused }),
+      },
+    );
+    expect(screen.queryByRole("checkbox", { name: /Force/ })).toBeNull();
+    const data = screen.getByRole("textbox", { name: /Data/ });
+    fireEvent.change(data, { target: { value: '{ "room": 99 }' } });
+    fireEvent.click(await screen.findByRole("checkbox", { name: /Force/ }, { timeout: 20_000 }));
+    await screen.findByText("Would be processed");
+    fireEvent.change(reason(), { target: { value: "the new step is optional" } });
+    fireEvent.click(screen.getByRole("button", { name: "Replay 1 edited dead letter" }));
+
+    await waitFor(() =>
+      expect(callsOf("deadLetters.editAndReplay").map(({ input }) => input)).toMatchObject([
+        { dryRun: true, force: false },
+        { dryRun: true, force: true },
+        { dryRun: false, force: true },
+      ]),
+    );
   });
 
   it("shows that it is waiting for a worker, then shows the worker's result", async () => {

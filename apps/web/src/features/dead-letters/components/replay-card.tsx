@@ -5,7 +5,7 @@ import { useState } from "react";
 import { AnswerField } from "@/components/command/answer-field.tsx";
 import { CommandForm } from "@/components/command/command-form.tsx";
 import type { Order } from "@/components/command/order.ts";
-import { type CommandAnswer, isForcible } from "@/components/command/report-format.ts";
+import type { CommandAnswer } from "@/components/command/report-format.ts";
 import { useOperatorCommand } from "@/components/command/use-operator-command.ts";
 import { MissingPermission } from "@/components/missing-permission.tsx";
 import { cx } from "@/lib/cx.ts";
@@ -14,7 +14,7 @@ import { useOnceFor } from "@/lib/use-once-for.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { Checkbox, TextField } from "@/ui/field.tsx";
+import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -23,6 +23,7 @@ import { resolutionWarning } from "../letter-format.ts";
 import { useLetterChart } from "../use-letter-chart.ts";
 import type { LetterFamily } from "../use-letter-family.ts";
 import { EditDialog } from "./edit-dialog.tsx";
+import { ForceField } from "./force-field.tsx";
 import { Resolved } from "./replay-notes.tsx";
 
 /** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
@@ -193,12 +194,8 @@ export function ReplayCard({
                   onChange={({ target }) => setRevisionText(target.value)}
                 />
               )}
-              {action === main && !isState && (force || (report && isForcible(report))) && (
-                <Checkbox
-                  label="Force: replay despite the failed check. The dry run shows the result."
-                  checked={force}
-                  onChange={({ target }) => setForce(target.checked)}
-                />
+              {action === main && !isState && (
+                <ForceField report={report} value={force} onChange={setForce} />
               )}
               {action === "resolve" && main === "undo" && (
                 <AnswerField value={found} onChange={setFound} />

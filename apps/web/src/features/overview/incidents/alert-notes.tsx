@@ -10,7 +10,7 @@ export function CoverageNote({ coverage }: { readonly coverage: Situation["alert
   if (coverage === undefined || coverage === "all") return null;
   return (
     <p className="px-1 text-12 text-ink-2 wrap-anywhere">
-      Nobody would be notified of an incident
+      No channel would be notified of an incident
       {coverage.length > 0 && ` outside ${coverage.join(", ")}`}.
       {mayEdit && (
         <>
