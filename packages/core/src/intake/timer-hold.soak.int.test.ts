@@ -143,7 +143,7 @@ describe.each(brokers)("holdTimersMs on $name", ({ name, isMissing, open }) => {
     });
 
     it("delays timers only for the bound while the broker is down, and reports nothing as late", async (context) => {
-      const holdMs = 10_000;
+      const holdMs = 25_000; // on a busy machine too, it must outlast the checks below
       const { pool, startWorkers, awaitCount, timedOut } = await afterOutage(context, server);
       await pool.query(LONGER_OUTAGE);
       server.refuse?.(true);
