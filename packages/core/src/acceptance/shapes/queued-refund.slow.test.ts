@@ -307,6 +307,21 @@ describe("a refund that ran before its charge, and is unconfirmed at a restart",
     });
   });
 
+  it.each<[string, boolean, Move[]]>([
+    ["the saga", true, ["apply charge", "skip refund as kept"]],
+    ["a replay", false, ["apply charge"]],
+  ])("lets a replay's refund override 'kept', if %s sent the first", async (_, isOwn, moves) => {
+    const shop = await openShop("request", { isSlow: true, compensateOnFailure: isOwn });
+    await playOn(shop, ...TIMED_OUT, ...(isOwn ? [] : (["replay"] as const)));
+    refundSilently(shop);
+    await playOn(shop, ...moves, ...RESTART, ...FAIL, "replay", "answer kept");
+    // The saga's own refund was confirmed too, so a dead letter asks whether both took effect.
+    const answer: Move[] = isOwn ? ["answer undone"] : [];
+    expect(await playOn(shop, "apply refund", ...answer)).toMatch(REFUNDED);
+    const order = await shop.engine.client.get("order", "o-1");
+    expect(order?.ledger?.find(({ step }) => step === "charge")?.state).toBe("undone");
+  });
+
   it("takes the answer 'undone' if it had only been queued", async () => {
     const { shop } = await playRequest([...KEPT, ...RESTART]);
     refundSilently(shop);

@@ -188,9 +188,10 @@ function planLateCompensation(reply: Reply): Plan {
     !isKnown(entry) &&
     judgeLateUndo(confirmedHistoryOf(reply, entry), entry, saga.records.letters);
   if (!entry || !judged) return settled(handling, "ignored");
-  // An entry that is undone no longer counts as confirmed, but the replay's own dead letter must record this reply.
+  // An entry that was compensated no longer counts as confirmed, but the replay's own dead letter must record this reply.
   const isAfterSuccess =
-    isConfirmed(entry) || (id.undo === "undo-late" && findReplayBeforeRestart(reply));
+    isConfirmed(entry) ||
+    (id.undo === "undo-late" && (entry.answer === "kept" || findReplayBeforeRestart(reply)));
   const undo = isAfterSuccess ? "undo-late" : "undo-unconfirmed";
   return reported(reply, { ...id, undo }, judged);
 }
