@@ -28,7 +28,11 @@ beforeAll(async () => {
   database = await createTestDatabase();
   engine = await startTestEngine(database, defineProject({ name: "shop", machines: [order] }));
   const client = createClient({ databaseUrl: database.url });
-  for (let at = 0; at < 56; at += 1) await client.start("order", `o-${at}`, { fails: at >= 6 });
+  for (let at = 0; at < 56; at += 1) {
+    await client.start("order", `o-${at}`, { fails: at >= 6 });
+    // A busy worker starts a backlog in any order, and these must precede the outage.
+    if (at < 6) await client.result("order", `o-${at}`);
+  }
   await client.close();
 }, 120_000);
 afterAll(async () => {
