@@ -213,7 +213,7 @@ describe("ReplayCard", () => {
 
   it("offers to force an edited replay that only a forcible check refuses", async () => {
     const detail = "structure changed since version 1";
-    const checks = [{ name: "Structure", ok: false, detail, forcible: true }];
+    const checks = [{ name: "Structure", ok: false, detail, forcible: true as const }];
     const refused = report({ outcome: "refused", refusals: [detail], checks });
     const { callsOf } = renderWithMockServer(
       <EditDialog
