@@ -90,12 +90,13 @@ afterAll(async () => {
 const failure = (text: string) => ({ code: 1, stderr: expect.stringContaining(text) });
 const SUCCESS = { code: 0, stderr: "" };
 
-const reaches = (revision: number) =>
+const reaches = (revision: number, one = subject) =>
   eventually(
     `revision ${revision}`,
     async () =>
-      (await database.prisma.instance.count({ where: { subject, revision: { gte: revision } } })) >
-      0,
+      (await database.prisma.instance.count({
+        where: { subject: one, revision: { gte: revision } },
+      })) > 0,
   );
 
 async function startUntilLetter(machine: string): Promise<string> {
@@ -145,10 +146,10 @@ describe.each(["database", "console"] as const)("a command that waits on the %s"
     bank.refund = refuse;
     for (const one of [subject, `${subject}-json`]) {
       await client.start("order", one, {});
-      await eventually("the charge", () =>
-        database.prisma.instance.findFirst({ where: { subject: one, revision: { gte: 2 } } }),
-      );
-      expect((await apply("instances", "compensate", one)).stdout).not.toContain("succeeded");
+      await reaches(2, one);
+      const compensated = await apply("instances", "compensate", one);
+      expect(compensated).toMatchObject(failure("the bank is closed"));
+      expect(compensated.stdout).not.toContain("succeeded");
     }
     bank = {};
     const { stdout } = await apply("instances", "resume", subject);
