@@ -32,7 +32,7 @@ import type { PlanEnvironment } from "./plan-environment.ts";
 import { callRefOf, withQueue } from "./queue-call.ts";
 import { childFieldOf, trackInvokedSagas, withParent } from "./saga/child-links.ts";
 import { continueAfterChild } from "./saga/continue-parent.ts";
-import { refuseContradictedRequest, withoutRefusedUndos } from "./saga/contradicted-step.ts";
+import { refuseContradictedRequest, withoutContradictedUndos } from "./saga/contradicted-step.ts";
 import { revivalsOfStep } from "./saga/end-dead-calls.ts";
 import { stepFailedByChild } from "./saga/failed-compensation.ts";
 import { refuseInvalidTime } from "./saga/invalid-time.ts";
@@ -96,7 +96,7 @@ export function buildStepCommit(
   settlements: readonly Settlement[],
   extras: StepExtras = {},
 ): StepCommit {
-  const step = withoutRefusedUndos(env, runtime, taken);
+  const step = withoutContradictedUndos(env, runtime, taken);
   const cause = withSagaCorrelation(runtime, instance, givenCause);
   const { receipt, audit = [], unconfirmed, refusedRef, repeatedKeys } = extras;
   const { carried, parent, answers, endedGroup } = extras;

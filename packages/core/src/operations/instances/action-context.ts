@@ -7,7 +7,7 @@ import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { StepCause } from "../../planner/build-step-commit.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
-import { withoutRefusedUndos } from "../../planner/saga/contradicted-step.ts";
+import { withoutContradictedUndos } from "../../planner/saga/contradicted-step.ts";
 import type {
   CommandRecord,
   InstanceRecord,
@@ -187,7 +187,8 @@ export function withStep(
   report: InstanceReport,
   taken: StepResult,
 ): InstanceReport {
-  const step = lookup.kind === "found" ? withoutRefusedUndos(env, lookup.runtime, taken) : taken;
+  const step =
+    lookup.kind === "found" ? withoutContradictedUndos(env, lookup.runtime, taken) : taken;
   const outcome = "processed";
   return {
     ...report,

@@ -66,7 +66,7 @@ export function withContradiction(
 const NOTHING_TO_UNDO = "sagascope.nothingToUndo";
 
 /** A step that goes on past the compensation of each contradicted request, as the worker does for a call, without its command. */
-export function withoutRefusedUndos(
+export function withoutContradictedUndos(
   env: PlanEnvironment,
   runtime: MachineRuntime,
   step: StepResult,
@@ -82,12 +82,13 @@ export function withoutRefusedUndos(
   if (request === undefined) return step;
   const { dataField, success } = request;
   const publications = step.publications.filter(({ dataFrom }) => dataFrom !== dataField);
-  if (success === undefined) return withoutRefusedUndos(env, runtime, { ...step, publications });
+  if (success === undefined)
+    return withoutContradictedUndos(env, runtime, { ...step, publications });
   const next = stepInstance(runtime.compiled, step.snapshot, { type: success, payload: {} });
   const transitions = next.transitions.map((one) =>
     one.event === success ? { ...one, event: NOTHING_TO_UNDO } : one,
   );
-  return withoutRefusedUndos(
+  return withoutContradictedUndos(
     env,
     runtime,
     joinSteps({ ...step, publications }, { ...next, transitions }),
