@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { sized } from "../../testing/fixtures/soak.ts";
 import { type History, playHistory } from "./request-history.ts";
+import { openShop } from "./shop.ts";
 
 /** Rare histories, in which a confirmation or a refusal follows the report of a refund. */
 const RARE_SEEDS = [72, 86, 298, 313, 782];
@@ -65,5 +66,32 @@ describe("a request whose bank queues its commands, and delays or repeats its co
       moveCount += 1;
     }
     expect(moveCount).toBeGreaterThan(0);
+  });
+});
+
+describe("the judge of those histories", () => {
+  const UNREPORTED = "no dead letter reports a second refund";
+  const UNPAID = "the order has shipped without a payment";
+
+  /** The harm of an order that was refunded twice and shipped unpaid, with nothing reported. */
+  async function harmWith(facts: Partial<History>): Promise<readonly string[]> {
+    const shop = await openShop("request", { isSlow: true });
+    const bank = Object.create(shop.bank, { secondRefunds: { value: 1 } });
+    const world = { ...shop.world, shipments: new Map([["parcel", 0]]) };
+    const history = { moves: [], replayWarnings: [], withheld: [], ...facts };
+    return harmOf({ ...history, shop: { ...shop, bank, world } }, false);
+  }
+
+  it("catches both faults once every confirmation has arrived", async () => {
+    expect(await harmWith({ withheld: [async () => {}] })).toEqual([]);
+    expect(await harmWith({})).toEqual([UNREPORTED, UNPAID]);
+  });
+
+  it("excuses only the second refund, and only after the warning that names it", async () => {
+    expect(await harmWith({ replayWarnings: ["it has been compensated once"] })).toEqual([UNPAID]);
+    expect(await harmWith({ replayWarnings: ["a request is unanswered"] })).toEqual([
+      UNREPORTED,
+      UNPAID,
+    ]);
   });
 });
