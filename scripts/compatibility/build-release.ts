@@ -20,6 +20,7 @@ export const RELEASE_COMMITS = {
   "0.6.0": "b3ebb069",
   "0.7.0": "abd9075b",
   "0.8.0": "8bb8be8f",
+  "0.9.0": "0f32a941a",
 } as const;
 export type Release = keyof typeof RELEASE_COMMITS;
 export const PREVIOUS_RELEASE = Object.keys(RELEASE_COMMITS).at(-1) as Release;
