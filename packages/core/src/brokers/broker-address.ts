@@ -5,7 +5,7 @@ import { InvalidConfigError } from "../kernel/errors.ts";
  *
  * | Broker | Input | Output |
  * |---|---|---|
- * | RabbitMQ | `queue`, or `exchange` and `routingKey` | the same |
+ * | RabbitMQ | `queue`, or `exchange` and `routingKeys` or `routingKey` | `queue`, or `exchange` and `routingKey` |
  * | NATS | `stream`, optionally `subject` | `subject`; also `stream` if the server maps the subject |
  * | Redis | `stream`, optionally `field` | the same |
  * | Kafka | `topic` | the same |
@@ -21,6 +21,8 @@ export interface BrokerAddress {
    * each event's type and subject.
    */
   readonly routingKey?: string;
+  /** The binding keys of an input. They share one queue, which is kept when the list changes. */
+  readonly routingKeys?: readonly string[];
   /** The name of a NATS or Redis stream. */
   readonly stream?: string;
   /**
@@ -51,11 +53,19 @@ export type AddressForm = readonly [required: readonly Key[], optional?: readonl
 const NAMING = ["queue", "exchange", "routingKey", "stream", "subject", "topic"] as const;
 const FLAGS: readonly string[] = ["dedicated", "mandatory"];
 
-/** Format an address for display: `exchange 'shop', routingKey 'order.*'`. */
+/**
+ * Format an address for display: `exchange 'shop', routingKey 'order.*'`. `routingKeys` are left out, because dead letters
+ * find their intake by this name, also after its keys have changed.
+ */
 export function addressName(address: BrokerAddress): string {
   return NAMING.flatMap((key) =>
     address[key] === undefined ? [] : [`${key} '${address[key]}'`],
   ).join(", ");
+}
+
+/** The keys with which an input binds its queue to its exchange. */
+export function bindingKeysOf({ routingKey, routingKeys = [] }: BrokerAddress): readonly string[] {
+  return routingKey === undefined ? [...new Set(routingKeys)] : [routingKey];
 }
 
 /** @throws {InvalidConfigError} unless the address has one of the broker's forms */
@@ -78,6 +88,7 @@ export function checkAddress(
     throw new InvalidConfigError("address", problem);
   }
   for (const [key, value] of entries) {
+    if (key === "routingKeys") continue; // checked by the RabbitMQ driver
     const isFlag = FLAGS.includes(key);
     const isText = typeof value === "string" && (value !== "" || key === "routingKey");
     if (isFlag ? typeof value === "boolean" : isText) continue;

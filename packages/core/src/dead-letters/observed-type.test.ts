@@ -27,6 +27,12 @@ it.each<[BrokerAddress, Partial<JsonMapping>, string | undefined, string]>([
   [SHOP, BY_KEY, "shop", "payment.captured"],
   [SHOP, BY_KEY, "another", ""],
   [{ ...SHOP, routingKey: "order.#" }, BY_KEY, "shop", ""],
+  [
+    { exchange: "shop", routingKeys: ["order.#", "*.captured"] },
+    BY_KEY,
+    "shop",
+    "payment.captured",
+  ],
   [SHOP, { typeFrom: "/kind" }, "shop", "Captured"],
   [SHOP, { typeFrom: () => "computed", type: "fallback" }, "shop", ""],
   [

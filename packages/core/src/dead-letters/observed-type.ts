@@ -1,5 +1,5 @@
 import { isAddressField, matchesAddress } from "../brokers/address-pattern.ts";
-import type { BrokerAddress } from "../brokers/broker-address.ts";
+import { type BrokerAddress, bindingKeysOf } from "../brokers/broker-address.ts";
 import type { FailedMessage } from "../brokers/dead-letter-queue.ts";
 import { jsonFormOf } from "../brokers/json-mapping.ts";
 import { springFailure } from "../brokers/rabbitmq/frameworks/spring.ts";
@@ -29,9 +29,10 @@ export function findObservedType(
 
 /** Where a message was sent before it failed, if an intake reads that address. */
 function findAddress(
-  { exchange, routingKey = "", topic, subject, stream }: BrokerAddress,
+  from: BrokerAddress,
   { message, origin }: FailedMessage,
 ): { readonly protocol: string; readonly address: string } | undefined {
+  const { exchange, topic, subject, stream } = from;
   if (exchange !== undefined) {
     // The oldest entry has the sender's routing. A replay keeps the routing key, but has an exchange of its own.
     const routings: Routing[] = [...deathsOf(message).toReversed(), springFailure(message) ?? {}];
@@ -39,7 +40,7 @@ function findAddress(
       ({ exchange: to = "", routingKey: key }) =>
         (to === exchange || queueOfReplayExchange(to) !== undefined) &&
         key !== undefined &&
-        matchesAddress("amqp", routingKey, key),
+        bindingKeysOf(from).some((bound) => matchesAddress("amqp", bound, key)),
     )?.routingKey;
     return address === undefined ? undefined : { protocol: "amqp", address };
   }

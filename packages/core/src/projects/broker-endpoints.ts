@@ -3,7 +3,7 @@ import { bindingNameOf } from "../asyncapi/bindings.ts";
 import { brokerServer } from "../asyncapi/generated-servers.ts";
 import { unusedName } from "../asyncapi/message-keys.ts";
 import type { Broker, DecodeMessage, EncodeMessage } from "../brokers/broker.ts";
-import type { BrokerAddress } from "../brokers/broker-address.ts";
+import { type BrokerAddress, bindingKeysOf } from "../brokers/broker-address.ts";
 import { jsonFormOf } from "../brokers/json-mapping.ts";
 import { natsLayoutOf, type TopicLayout } from "../brokers/topic-layout.ts";
 import type { Project } from "./define-project.ts";
@@ -50,7 +50,10 @@ function received({ name, intakes = [] }: Project): Used[] {
         ? broker.layoutOf?.(from)
         : existingLayout(broker, from, inputOf(name, { ...intake, from }).layout);
     const topic = intakeTopic(intake);
-    return layout ? [{ broker, action: "receive", topic, ...layout, ...encodingOf(decode) }] : [];
+    if (layout === undefined) return [];
+    const endpoint: Used = { broker, action: "receive", topic, ...layout, ...encodingOf(decode) };
+    if (typeof from === "string" || from.routingKeys === undefined) return [endpoint];
+    return bindingKeysOf(from).map((routingKey) => ({ ...endpoint, routingKey }));
   });
 }
 

@@ -1,4 +1,4 @@
-import type { BrokerAddress } from "../brokers/broker-address.ts";
+import { type BrokerAddress, bindingKeysOf } from "../brokers/broker-address.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { InvalidProjectError } from "./errors.ts";
 import {
@@ -36,10 +36,17 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
     if (!topics.has(topic)) {
       throw new InvalidProjectError(`${field}.topic`, `'${topic}' is not among the topics`);
     }
+    const isList = typeof from === "object" && from.routingKeys !== undefined;
     const isSame = (other: IntakeDefinition) =>
-      other.broker === broker && fromName(other) === fromName(intake);
+      other.broker === broker &&
+      fromName(other) === fromName(intake) &&
+      (!isList || other.topic === topic);
     if (intakes.findIndex(isSame) !== index) {
-      throw new InvalidProjectError(`${field}.from`, `${name} of this broker is consumed twice`);
+      const advice = isList ? ": list all routingKeys of a topic in one intake" : "";
+      throw new InvalidProjectError(
+        `${field}.from`,
+        `${name} of this broker is consumed twice${advice}`,
+      );
     }
     const back = relays.find((relay) => relay.topic === topic && relayReachesIntake(relay, intake));
     if (back === undefined) continue;
@@ -86,6 +93,6 @@ function relayReachesIntake(
   const isSame = (key: keyof BrokerAddress) => to[key] !== undefined && to[key] === from[key];
   return (
     (["queue", "stream", "subject", "topic"] as const).some(isSame) ||
-    (isSame("exchange") && (isSame("routingKey") || from.routingKey === "#"))
+    (isSame("exchange") && bindingKeysOf(from).some((key) => key === to.routingKey || key === "#"))
   );
 }

@@ -1,4 +1,10 @@
-import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
+import { InvalidConfigError } from "../../kernel/errors.ts";
+import {
+  type BrokerAddress,
+  bindingKeysOf,
+  checkAddress,
+  fillTemplate,
+} from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
@@ -36,14 +42,19 @@ export function rabbitExisting(
   return {
     namesakes: (topic) => [{ queue: topic }, { queue: `${prefix}.${topic}` }],
     input(address, group) {
-      checkAddress(NAME, address, [[["queue"], ["dedicated"]], [["exchange", "routingKey"]]]);
-      const { exchange, routingKey = "", queue = `${group}.${exchange}.${routingKey}` } = address;
+      checkAddress(NAME, address, [
+        [["queue"], ["dedicated"]],
+        [["exchange", "routingKey"]],
+        [["exchange", "routingKeys"]],
+      ]);
+      checkRoutingKeys(address);
+      const { exchange, queue = ownQueueOf(group, address) } = address;
       const ensure = async () => {
         await check(address);
         if (exchange === undefined) return;
         await consuming.ask(`exchange '${exchange}'`, async (channel) => {
           await channel.assertQueue(queue, QUEUE);
-          await channel.bindQueue(queue, exchange, routingKey);
+          for (const key of bindingKeysOf(address)) await channel.bindQueue(queue, exchange, key);
         });
       };
       return {
@@ -94,6 +105,23 @@ export function rabbitExisting(
       };
     },
   };
+}
+
+/**
+ * The name does not depend on `routingKeys`, so that changing them orphans no backlog. The colon separates exchange `a.b` with
+ * a list from exchange `a` with the key `b`.
+ */
+function ownQueueOf(group: string, { exchange, routingKey }: BrokerAddress): string {
+  return `${group}.${exchange}${routingKey === undefined ? ":keys" : `.${routingKey}`}`;
+}
+
+function checkRoutingKeys({ routingKeys: keys = [""] }: BrokerAddress): void {
+  const isKey = (key: unknown): boolean => typeof key === "string" && isShort(key);
+  if (Array.isArray(keys) && keys.length > 0 && keys.every(isKey)) return;
+  throw new InvalidConfigError(
+    "routingKeys",
+    "must list at least one key, each of up to 255 bytes",
+  );
 }
 
 function isShort(text: string): boolean {
