@@ -362,6 +362,7 @@ export type {
   MachineDocumentSettings,
   ObserverDefinition,
   ProjectDefinition,
+  ReceiverDefinition,
   RelayDefinition,
   Route,
   ServicePolicy,

@@ -460,6 +460,7 @@ export {
 } from "./stores/postgres/projects/list-versions-in-use.ts";
 export { readDeclaredNames } from "./stores/postgres/projects/read-declared-names.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
+export { listReceivers } from "./stores/postgres/projects/receivers.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
 export { countArrivedSince } from "./stores/postgres/replay-jobs/count-arrived.ts";

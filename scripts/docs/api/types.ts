@@ -36,6 +36,7 @@ export type {
   KeyLimits,
   LetterRetention,
   ObserverDefinition,
+  ReceiverDefinition,
   RelayDefinition,
   ServicePolicy,
   TopicDefinition,

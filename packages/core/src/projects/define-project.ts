@@ -18,7 +18,7 @@ import {
 } from "./machine-settings.ts";
 import { versionsOf } from "./machine-versions.ts";
 import { letterTopic, requireName } from "./names.ts";
-import { requireObservers } from "./observers.ts";
+import { requireObservers, requireReceivers } from "./observers.ts";
 import type { ObserverDefinition, ProjectDefinition, TopicDefinition } from "./project.ts";
 import { type MachineOptions, type ProjectOptions, withDefaults } from "./project-defaults.ts";
 import { requireCommandDelivery } from "./request-delivery.ts";
@@ -58,6 +58,7 @@ export function defineProject(options: ProjectOptions<MachineOptions>): Project 
     "topics",
     topics.map((topic) => topic.name),
   );
+  requireReceivers(definition, new Set(topics.map(({ name }) => name)), new Set(machineIds));
   requireKeySources(definition);
   requireAttemptSettings(definition);
   for (const [index, machine] of definition.machines.entries()) requireMachineCode(machine, index);

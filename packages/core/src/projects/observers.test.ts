@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { defineProject } from "./define-project.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
+import { revisionHashOf } from "./revision-hash.ts";
 import { findSender, observerOf } from "./senders.ts";
 import { ANY_TYPE, subscriptionsOf } from "./subscriptions.ts";
 
@@ -54,6 +55,13 @@ describe("a project with observers", () => {
     ["an empty source", [{ ...carrier, source: " " }], "observers[0].source must not be empty"],
     ["no types at all", [{ ...carrier, types: [] }], "observers[0].types must name a type"],
     ["a wildcard", [{ ...carrier, types: ["*"] }], "must be exact types, got '*'"],
+    ["a wildcard as a final type", [{ ...carrier, finalTypes: ["*"] }], "finalTypes must be exact"],
+    ["final types that are no list", [{ ...carrier, finalTypes: "a" as never }], "must be a list"],
+    [
+      "a final type that it does not send",
+      [{ ...carrier, types: ["a"], finalTypes: ["b"] }],
+      "observers[0].finalTypes 'b' is not among the observer's types",
+    ],
     [
       "one name twice on a topic",
       [carrier, { ...carrier, source: "/other" }],
@@ -79,6 +87,41 @@ describe("a project with observers", () => {
   it("is rejected if an observed topic sets onUnknown to dead_letter", () => {
     const topics = [{ name: "parcels", onUnknown: "dead_letter" as const }, "commands", "events"];
     expect(() => shop([carrier], { topics })).toThrow("remove its onUnknown");
+  });
+});
+
+describe("a project with receivers", () => {
+  const depot = { name: "depot", topic: "parcels", types: ["packed"] };
+
+  it.each<[string, readonly object[], string]>([
+    ["no name", [{ ...depot, name: undefined }], "receivers[0].name must be"],
+    ["a machine's name", [{ ...depot, name: "order" }], "'order' is a machine"],
+    ["an unknown topic", [{ ...depot, topic: "parcel" }], "'parcel' is not among the topics"],
+    ["no types", [{ ...depot, types: undefined }], "receivers[0].types must be a list"],
+    ["an empty list of types", [{ ...depot, types: [] }], "receivers[0].types must name a type"],
+    ["a wildcard", [{ ...depot, types: ["*"] }], "must be exact types, got '*'"],
+    ["one name twice on a topic", [depot, depot], "'depot' receives from 'parcels' twice"],
+  ])("is rejected with %s", (_what, receivers, message) => {
+    expect(() => shop([carrier], { receivers: receivers as never })).toThrow(message);
+  });
+
+  it("subscribes them to nothing", () => {
+    const project = shop([carrier], { receivers: [depot] });
+    expect(subscriptionsOf(project)).toEqual(subscriptionsOf(shop([carrier])));
+  });
+
+  it("gets a new revision for receivers or final types, and otherwise keeps that of release 0.9.0", () => {
+    const released = "47b3e9fa777250baaf539dc37ea0abfd7f6a75f90ba0e409a4535d6b3f4e0e37";
+    expect(revisionHashOf(shop([carrier]))).toBe(released);
+    expect(revisionHashOf(shop([{ ...carrier, finalTypes: [] }], { receivers: [] }))).toBe(
+      released,
+    );
+    const changed = [
+      shop([carrier], { receivers: [depot] }),
+      shop([carrier], { receivers: [{ ...depot, types: ["lost"] }] }),
+      shop([{ ...carrier, finalTypes: ["packed"] }]),
+    ];
+    expect(new Set([released, ...changed.map(revisionHashOf)]).size).toBe(4);
   });
 });
 

@@ -20,6 +20,7 @@ export function requireObservers(
     requireName(`${field}.name`, observer.name);
     requireName(`${field}.topic`, observer.topic);
     requireTypes(`${field}.types`, observer.types);
+    requireFinalTypes(`${field}.finalTypes`, observer);
     if (machineIds.has(observer.name)) {
       throw new InvalidProjectError(`${field}.name`, `'${observer.name}' is a machine`);
     }
@@ -34,11 +35,53 @@ export function requireObservers(
   }
 }
 
+/** @throws {InvalidProjectError} if a receiver is incomplete, is declared twice or names an unknown topic */
+export function requireReceivers(
+  { receivers = [] }: ProjectDefinition,
+  topics: ReadonlySet<string>,
+  machineIds: ReadonlySet<string>,
+): void {
+  for (const [index, { name, topic, types }] of receivers.entries()) {
+    const field = `receivers[${index}]`;
+    requireName(`${field}.name`, name ?? "");
+    if (machineIds.has(name)) {
+      throw new InvalidProjectError(`${field}.name`, `'${name}' is a machine`);
+    }
+    if (!topics.has(topic)) {
+      const problem = `'${topic}' is not among the topics: ${[...topics].join(", ")}`;
+      throw new InvalidProjectError(`${field}.topic`, problem);
+    }
+    requireTypeList(`${field}.types`, types);
+    if (types.length === 0) throw new InvalidProjectError(`${field}.types`, "must name a type");
+    if (receivers.slice(0, index).some((one) => one.name === name && one.topic === topic)) {
+      throw new InvalidProjectError(`${field}.name`, `'${name}' receives from '${topic}' twice`);
+    }
+  }
+}
+
+function requireFinalTypes(field: string, { types, finalTypes = [] }: ObserverDefinition): void {
+  requireTypeList(field, finalTypes);
+  const unlisted = finalTypes.find((type) => types?.includes(type) === false);
+  if (unlisted === undefined) return;
+  throw new InvalidProjectError(field, `'${unlisted}' is not among the observer's types`);
+}
+
+function requireTypeList(field: string, types: readonly string[]): void {
+  if (!Array.isArray(types) || types.some((type) => typeof type !== "string")) {
+    throw new InvalidProjectError(field, "must be a list of event types");
+  }
+  requireExactTypes(field, types);
+}
+
 function requireTypes(field: string, types: readonly string[] | undefined): void {
   if (types?.length === 0) {
     throw new InvalidProjectError(field, "must name a type, or be omitted to match any");
   }
-  for (const type of types ?? []) {
+  requireExactTypes(field, types ?? []);
+}
+
+function requireExactTypes(field: string, types: readonly string[]): void {
+  for (const type of types) {
     if (type !== "" && type !== "*") continue;
     throw new InvalidProjectError(field, `must be exact types, got '${type}'`);
   }

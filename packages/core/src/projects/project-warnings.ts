@@ -39,7 +39,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
 }
 
 function wildcardWarningsOf(project: ProjectDefinition): readonly string[] {
-  const { routes, relays = [], feeds = [], observers = [], schemas = {} } = project;
+  const { routes, relays = [], feeds = [], observers = [], receivers = [], schemas = {} } = project;
   const warn = (
     label: string,
     types: readonly string[] = [],
@@ -63,6 +63,7 @@ function wildcardWarningsOf(project: ProjectDefinition): readonly string[] {
     ),
     ...feeds.flatMap(({ name, types }) => warn(`feed '${name}'`, types)),
     ...observers.flatMap(({ name, types }) => warn(`observer '${name}'`, types)),
+    ...receivers.flatMap(({ name, types }) => warn(`receiver '${name}'`, types, "list each type")),
     ...project.machines.flatMap((machine) =>
       warn(
         `the option 'emits' of '${machineIdOf(machine)}'`,

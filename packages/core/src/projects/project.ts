@@ -29,6 +29,8 @@ export interface ProjectDefinition {
   readonly relays?: readonly RelayDefinition[];
   /** External services whose envelopes are recorded, so that they appear in conversations. Default: none. */
   readonly observers?: readonly ObserverDefinition[];
+  /** The event types that external services consume, which the choreography map draws as lines. Default: none. */
+  readonly receivers?: readonly ReceiverDefinition[];
   /** Deliver a topic's events to a sink in order, from a durable cursor. Default: none. */
   readonly feeds?: readonly FeedDefinition[];
   /** Functions called with published events right after the commit. Best effort: they may miss events. */
@@ -271,4 +273,16 @@ export interface ObserverDefinition {
    * the same `source`, or none, must list different types. Default: any type.
    */
   readonly types?: readonly string[];
+  /** The service's event types that end a process. A subject that has one is never reported as quiet. Default: none. */
+  readonly finalTypes?: readonly string[];
+}
+
+/** An external service that consumes events from its own queue or consumer group. Sagascope delivers nothing to it. */
+export interface ReceiverDefinition {
+  /** The service's name in the console. Use its observer's name, if it has one. */
+  readonly name: string;
+  /** The project's topic on which those events are recorded. */
+  readonly topic: string;
+  /** The exact event types that the service consumes. */
+  readonly types: readonly string[];
 }

@@ -7,7 +7,7 @@ import { scheduleOf } from "./schedule.ts";
 import { subscriptionsOf } from "./subscriptions.ts";
 
 /**
- * Identifies what a project declares to the database: charts, routes, relays, feeds, observers, sources, schedules and redaction rules.
+ * Identifies what a project declares to the database: charts, routes, relays, feeds, observers, receivers, sources, schedules and redaction rules.
  * Code, addresses and the order of declarations are left out, so that all workers of one deploy agree.
  */
 export function revisionHashOf(project: Project): string {
@@ -23,8 +23,17 @@ export function revisionHashOf(project: Project): string {
     (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
   );
   const sources = (project.deadLetterSources ?? []).map(({ name }) => name);
+  const receivers = (project.receivers ?? []).map(({ name, topic, types }) => ({
+    name,
+    topic,
+    types,
+  }));
+  const finalTypes = project.observers.flatMap(({ name, topic, finalTypes = [] }) =>
+    finalTypes.map((type) => [name, topic, type]),
+  );
+  const schedules = (project.schedules ?? []).map(scheduleOf);
   // These lists are left out of the hash when empty, so that projects that do not use them keep their existing hash.
-  const optional = [searchable, sources, (project.schedules ?? []).map(scheduleOf)].filter(
+  const optional = [searchable, sources, schedules, receivers, finalTypes].filter(
     (list) => list.length > 0,
   );
   const sorted = [...lists, ...optional].map((list: readonly unknown[]) =>

@@ -11,6 +11,7 @@ const OF_PROJECT = fieldsOf<ProjectDefinition>({
   keepDefaultRoutes: true,
   relays: true,
   observers: true,
+  receivers: true,
   feeds: true,
   directSinks: true,
   intakes: true,

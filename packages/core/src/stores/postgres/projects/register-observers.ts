@@ -4,11 +4,11 @@ import { toArrayLiteral } from "../statement.ts";
 
 const DELETE_OBSERVERS = "DELETE FROM sagascope.observer WHERE project = $1";
 
-/** $5 holds one array literal per observer, because a multidimensional array cannot have rows of different lengths. */
+/** $5 and $6 hold one array literal per observer, because a multidimensional array cannot have rows of different lengths. */
 const INSERT_OBSERVERS = `
-  INSERT INTO sagascope.observer (project, name, topic, source, types)
-  SELECT $1, o.name, o.topic, o.source, o.types::text[]
-  FROM unnest($2::text[], $3::text[], $4::text[], $5::text[]) AS o (name, topic, source, types)`;
+  INSERT INTO sagascope.observer (project, name, topic, source, types, final_types)
+  SELECT $1, o.name, o.topic, o.source, o.types::text[], o.final_types::text[]
+  FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::text[]) AS o (name, topic, source, types, final_types)`;
 
 /** Replace a project's stored observers, so that the console can name them. */
 export async function registerObservers(
@@ -23,5 +23,6 @@ export async function registerObservers(
     observers.map(({ topic }) => topic),
     observers.map(({ source }) => source ?? null),
     observers.map(({ types = [] }) => toArrayLiteral(types)),
+    observers.map(({ finalTypes = [] }) => toArrayLiteral(finalTypes)),
   ]);
 }

@@ -14,6 +14,7 @@ import { publishEvents } from "../outbox/publish-events.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
 import { findTopic } from "./find-topic.ts";
 import { readDisplayRedaction } from "./read-redaction.ts";
+import { listReceivers } from "./receivers.ts";
 import { registerProject } from "./register-project.ts";
 
 let database: TestDatabase;
@@ -70,6 +71,24 @@ describe("registering a project's observers", () => {
     });
     expect(counts).toEqual({ events: 1, deliveries: 0 });
   });
+});
+
+it("registerProject stores final types and receivers, and a rollback removes them", async () => {
+  const pool = fromPgPool(database.pool);
+  const types = ['say "hi"', "a,b"];
+  const oven = { name: "oven", topic: "trays" };
+  const receivers = [{ name: "counter", topic: "trays", types }];
+  const stored = async () => ({
+    receivers: await listReceivers(pool),
+    ...(await database.pool.query("SELECT final_types FROM sagascope.observer WHERE name = 'oven'"))
+      .rows[0],
+  });
+  await register("bakery", [oven]);
+  const observers = [{ ...oven, finalTypes: types }];
+  await registerProject(pool, defineProject({ name: "bakery", observers, receivers }));
+  expect(await stored()).toEqual({ receivers, final_types: types });
+  await register("bakery", [oven]);
+  expect(await stored()).toEqual({ receivers: [], final_types: [] });
 });
 
 it("registerProject stores the topic that each machine publishes to, and updates it when it changes", async () => {

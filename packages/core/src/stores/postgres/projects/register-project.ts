@@ -16,6 +16,7 @@ import { registerFields } from "../search/register-fields.ts";
 import { findShare } from "../shares/find-share.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerLetterSources } from "./letter-sources.ts";
+import { registerReceivers } from "./receivers.ts";
 import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
 import { registerSubscriptions } from "./register-subscriptions.ts";
@@ -58,7 +59,7 @@ const SET_CURRENT = `
   RETURNING 1`;
 
 /**
- * Register a project: its chart versions, topics, routes, observers, redaction rules, feeds, documents and shards.
+ * Register a project: its chart versions, topics, routes, observers, receivers, redaction rules, feeds, documents and shards.
  * Idempotent. While a worker of a newer revision is running, that revision stays current and only the chart versions
  * are stored. Long-running processes use `keepRegistered`.
  *
@@ -95,6 +96,7 @@ export function registerRevision(
       const own = projectOfShare(project, await findShare(sql));
       await registerSubscriptions(sql, project);
       await registerObservers(sql, project);
+      await registerReceivers(sql, revision, project);
       await registerLetterSources(sql, own);
       await registerRedaction(sql, project);
       await registerFields(sql, project);

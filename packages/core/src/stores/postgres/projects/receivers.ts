@@ -1,0 +1,29 @@
+import type { ProjectDefinition, ReceiverDefinition } from "../../../projects/project.ts";
+import type { Sql } from "../sql.ts";
+import type { Revision } from "./revisions.ts";
+
+const SET_RECEIVERS =
+  "UPDATE sagascope.project_revision SET receivers = $3::json WHERE project = $1 AND hash = $2";
+
+const LIST_RECEIVERS = `
+  SELECT receivers FROM sagascope.project_revision WHERE is_current AND receivers IS NOT NULL ORDER BY project`;
+
+/** Store a project's receivers with its revision, whose hash covers them. */
+export async function registerReceivers(
+  sql: Sql,
+  { project, hash }: Revision,
+  { receivers = [] }: ProjectDefinition,
+): Promise<void> {
+  if (receivers.length === 0) return;
+  const stored = receivers.map(({ name, topic, types }) => ({ name, topic, types }));
+  await sql.query("register receivers", SET_RECEIVERS, [project, hash, JSON.stringify(stored)]);
+}
+
+/** The receivers of every project's current revision. */
+export async function listReceivers(sql: Sql): Promise<readonly ReceiverDefinition[]> {
+  const rows = await sql.query<{ readonly receivers: readonly ReceiverDefinition[] }>(
+    "list receivers",
+    LIST_RECEIVERS,
+  );
+  return rows.flatMap(({ receivers }) => receivers);
+}
