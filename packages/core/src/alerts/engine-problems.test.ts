@@ -113,6 +113,13 @@ it.each<[string, object[], string[]]>([
     [source({ expired: 40, expiredAgoMs: 86_000_000 })],
     ["lost-messages: Source billing has lost 40 messages, which the broker deleted unread"],
   ],
+  [
+    "a possible loss",
+    [source({ mayHaveLost: true, expiredAgoMs: 1_000 })],
+    [
+      "none: Source billing may have lost messages, because its exchange was deleted and declared again",
+    ],
+  ],
   ["yesterday's loss", [source({ expired: 40, expiredAgoMs: 86_400_000 })], []],
   [
     "one failing worker",

@@ -181,17 +181,20 @@ function unreadInputs(facts: EngineFacts): EngineProblem[] {
 
 /** Nothing shows that a loss has been repaired, so it is listed for a fixed time. */
 function lostMessages({ inputs }: EngineFacts): EngineProblem[] {
-  return inputs.flatMap(({ project, kind, name, expired, expiredAgoMs }): EngineProblem[] => {
-    if (!expired || (expiredAgoMs ?? Infinity) >= LOSS_LISTED_MS) return [];
+  return inputs.flatMap((input): EngineProblem[] => {
+    const { project, kind, name, expired, expiredAgoMs, mayHaveLost } = input;
+    if (!(expired || mayHaveLost) || (expiredAgoMs ?? Infinity) >= LOSS_LISTED_MS) return [];
     return [
       {
-        ...{ kind: "loss", key: `loss ${kind} ${project} ${name}`, count: expired },
+        ...{ kind: "loss", key: `loss ${kind} ${project} ${name}`, count: expired ?? 1 },
         ...{ label: kind === "source" ? "Source" : "Intake", name, owners: [project, name] },
         place: `${kind} ${name} › lost`,
-        detail: `has lost ${counted(expired, "message")}, which the broker deleted unread`,
+        detail: expired
+          ? `has lost ${counted(expired, "message")}, which the broker deleted unread`
+          : "may have lost messages, because its exchange was deleted and declared again",
         ageMs: expiredAgoMs,
         link: { label: "Status", path: "/pipes#sources" },
-        harm: "lost-messages",
+        harm: expired ? "lost-messages" : undefined,
       },
     ];
   });

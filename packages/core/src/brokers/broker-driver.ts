@@ -89,6 +89,8 @@ export interface ExpiredMessages {
   readonly where: string;
   /** Set if every reader of the input finds this loss, so that their counts must not be added. */
   readonly isFoundByAll?: boolean;
+  /** Set if the broker cannot tell whether any message was lost. `messages` is then 0. */
+  readonly isPossible?: boolean;
 }
 
 /** One message received from a broker. */
@@ -143,6 +145,8 @@ export interface BrokerSource {
   fetched?(): Promise<void>;
   /** Whether the broker has assigned the whole topic to other consumers, so that this one cannot tell if reading works. */
   isStandby?(): boolean;
+  /** Restore the bindings that the broker deletes without notice. A running intake calls it at each inspection. */
+  rebind?(): Promise<void>;
   /** The topic's backlog for this source's group, in messages. */
   depth?(): Promise<number>;
   /**

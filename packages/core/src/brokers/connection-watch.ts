@@ -143,10 +143,14 @@ export function createConnectionWatch(
         },
       };
     },
-    expired: (topic, loss) =>
-      log().error("messages expired before they were read", { broker, topic, ...loss }),
+    expired: (topic, loss) => logLoss(log(), { broker, topic }, loss),
   };
   return watch;
+}
+
+export function logLoss(logger: Logger, about: object, loss: ExpiredMessages): void {
+  if (loss.isPossible) logger.warn("messages may have been lost", { ...about, where: loss.where });
+  else logger.error("messages expired before they were read", { ...about, ...loss });
 }
 
 function refusalOf(error: unknown): Omit<Refusal, "topic"> {

@@ -47,7 +47,7 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
 /** A subscription with what an intake reports about its source. */
 export interface IntakeSubscription
   extends BrokerSubscription,
-    Pick<BrokerSource, "isStandby" | "depth"> {
+    Pick<BrokerSource, "isStandby" | "depth" | "rebind"> {
   /**
    * Prepare an orderly `close`. If the broker counts a release as a failure, stop fetching and wait until the consumer
    * has settled the buffered messages.
@@ -430,6 +430,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     problem: () => watch.problemOf(topic),
     isStandby: source.isStandby?.bind(source),
     depth: source.depth?.bind(source),
+    rebind: async () => (isClosed ? undefined : source.rebind?.()),
     settle,
     drained,
     end,

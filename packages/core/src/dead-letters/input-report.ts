@@ -28,6 +28,8 @@ export interface InputReport {
   readonly expired?: number;
   /** Time since this worker last found such messages. */
   readonly expiredAgoMs?: number;
+  /** Set if messages may have been lost at the time of `expiredAgoMs`, because the input's exchange had been deleted. */
+  readonly mayHaveLost?: boolean;
   /** Set if the other workers count the same messages in their `expired`. */
   readonly isExpiredFoundByAll?: boolean;
   /** Messages that an intake has stored without a subject since its worker started. Absent if they are few, or it or its topic has had one. */

@@ -30,6 +30,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly expired?: number;
   /** Time since a worker last found such messages. Absent if that worker runs 0.8.0 or older. */
   readonly expiredAgoMs?: number;
+  /** Set if messages may have been lost at that time, because the input's exchange had been deleted. */
+  readonly mayHaveLost?: boolean;
   /** Messages that an intake has stored without a subject. Set only if none of the workers that read it has found one. */
   readonly withoutSubject?: number;
   /** The numbers of live workers that can and cannot read the input. */
@@ -146,7 +148,9 @@ function withoutSubjectOf(reading: readonly Seen[]): Pick<InputStatus, "withoutS
     : { withoutSubject };
 }
 
-function lossOf(seen: readonly Seen[]): Pick<InputStatus, "expired" | "expiredAgoMs"> {
+function lossOf(
+  seen: readonly Seen[],
+): Pick<InputStatus, "expired" | "expiredAgoMs" | "mayHaveLost"> {
   const counts = seen.map((one) => one.expired ?? 0);
   const expired = seen.some((one) => one.isExpiredFoundByAll)
     ? Math.max(...counts)
@@ -157,6 +161,7 @@ function lossOf(seen: readonly Seen[]): Pick<InputStatus, "expired" | "expiredAg
   return {
     ...(expired > 0 && { expired }),
     ...(ages.length > 0 && { expiredAgoMs: Math.min(...ages) }),
+    ...(seen.some((one) => one.mayHaveLost) && { mayHaveLost: true }),
   };
 }
 

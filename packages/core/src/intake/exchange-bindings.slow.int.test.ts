@@ -3,7 +3,10 @@ import { describe, expect, it, type TestContext } from "vitest";
 import type { BrokerAddress } from "../brokers/broker-address.ts";
 import { decodeJson } from "../brokers/json-mapping.ts";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
+import { connectionChecksOf } from "../projects/connection-checks.ts";
 import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
+import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { uniqueName } from "../testing/fixtures/failing-services/bodies.ts";
 import {
@@ -11,6 +14,7 @@ import {
   TEST_RABBITMQ_URL as url,
 } from "../testing/fixtures/network/test-servers.ts";
 
+const isMissing = await isServerMissing(url);
 const decode = decodeJson({ subjectFrom: "/order", typeFrom: { property: "routingKey" } });
 
 async function startExchange(context: TestContext, type = "topic") {
@@ -38,7 +42,7 @@ async function startExchange(context: TestContext, type = "topic") {
       return intake;
     },
     async send(key: string, n: number) {
-      channel.publish(exchange, key, Buffer.from(JSON.stringify({ order: 1, n })));
+      channel.publish(exchange, key, Buffer.from(JSON.stringify({ order: 1, n, data: { n } })));
       await channel.waitForConfirms();
     },
     storedUpTo: (n: number) =>
@@ -46,7 +50,7 @@ async function startExchange(context: TestContext, type = "topic") {
   };
 }
 
-describe.skipIf(await isServerMissing(url))("an intake on a RabbitMQ exchange", () => {
+describe.skipIf(isMissing)("an intake on a RabbitMQ exchange", () => {
   it("stores a message once, in order, however many of its keys match", async (context) => {
     const { start, send, storedUpTo } = await startExchange(context);
     await start({ routingKeys: ["order.*", "*.placed", "stock.picked"] });
@@ -66,3 +70,61 @@ describe.skipIf(await isServerMissing(url))("an intake on a RabbitMQ exchange", 
     expect(queues.size).toBe(1);
   });
 });
+
+describe.skipIf(isMissing).for(["routingKey", "routingKeys", "copy"] as const)(
+  "after its exchange is deleted and declared again, an input with %s",
+  (kind) => {
+    async function startInput(context: TestContext) {
+      const scene = await startExchange(context);
+      const { channel, exchange, queues } = scene;
+      const copy = { exchange };
+      const adapter = rabbitMqDeadLetters({ url, queue: exchange });
+      const startCopy = async () => {
+        queues.add((await channel.assertQueue(exchange)).queue).add(`${exchange}.copy`);
+        return scene.startSource((consumer) => adapter(consumer, { copy }), exchange);
+      };
+      const keys = kind === "routingKey" ? { routingKey: "b" } : { routingKeys: ["a", "b"] };
+      const input = await (kind === "copy" ? startCopy() : scene.start(keys));
+      await input.reports({ state: "reading" });
+      const doctor = connectionChecksOf({
+        name: "shop",
+        intakes: [
+          {
+            broker: closedAfterTest(rabbitMqBroker({ url })),
+            from: { exchange, ...keys },
+            topic: "in",
+          },
+        ],
+      });
+      const inspect = async () => {
+        if (kind !== "copy") return doctor[0]?.run();
+        const queue = adapter(exchange, { copy });
+        return queue.inspect().finally(queue.close);
+      };
+      return { ...scene, input, inspect };
+    }
+
+    it("receives again after its own inspection, but not after doctor's", async (context) => {
+      const { channel, exchange, input, inspect, send, storedUpTo } = await startInput(context);
+      await channel.deleteExchange(exchange);
+      await channel.assertExchange(exchange, "topic");
+      expect(await inspect()).toBeDefined();
+      await send("b", 1);
+      expect(await input.report()).not.toHaveProperty("mayHaveLost");
+      await send("b", 2);
+      expect(await storedUpTo(2)).toEqual([2]);
+    });
+
+    it("reports a possible loss once, if it saw the exchange missing", async (context) => {
+      const { channel, exchange, input, send, storedUpTo, warnings } = await startInput(context);
+      await channel.deleteExchange(exchange);
+      await input.reports({ state: "missing", mayHaveLost: undefined });
+      await channel.assertExchange(exchange, "topic");
+      await input.reports({ state: "reading", mayHaveLost: true });
+      await input.report();
+      await send("b", 1);
+      expect(await storedUpTo(1)).toEqual([1]);
+      expect(warnings.filter(({ where }) => where !== undefined)).toHaveLength(1);
+    });
+  },
+);

@@ -1,4 +1,5 @@
 import type { ExpiredMessages } from "../brokers/broker-driver.ts";
+import { logLoss } from "../brokers/connection-watch.ts";
 import type {
   DeadLetterQueue,
   DeadLetterReader,
@@ -101,7 +102,7 @@ export async function importDeadLetters(
   };
 
   const onExpired = (loss: ExpiredMessages): void => {
-    logger.error("messages expired before they were read", { ...about, ...loss });
+    logLoss(logger, about, loss);
     outcomes.expired(loss);
   };
 

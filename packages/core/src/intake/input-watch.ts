@@ -174,6 +174,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
         error: last && { message: last.message, agoMs: ago(last.atMs) },
         depth,
         ...(lost && { expired: lost.messages, expiredAgoMs: ago(lost.atMs) }),
+        ...(lost?.isPossible && { mayHaveLost: true }),
         ...(lost?.isFoundByAll && { isExpiredFoundByAll: true }),
       };
     },

@@ -76,7 +76,9 @@ function findingOf(found: EngineProblem): Finding {
       return warning(
         "inputs",
         text,
-        "find their positions in the worker's log, have them sent again, and raise the broker's limits",
+        found.harm === undefined
+          ? "find the time in the worker's log, and have that period's messages sent again"
+          : "find their positions in the worker's log, have them sent again, and raise the broker's limits",
       );
     default:
       return warning(`${found.kind} instances`, text, "run 'sagascope diagnose' on one of them");

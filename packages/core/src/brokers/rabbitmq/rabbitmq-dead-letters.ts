@@ -17,6 +17,7 @@ import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitFailure } from "./rabbitmq-failure.ts";
 import { rabbitInspector } from "./rabbitmq-inspector.ts";
 import { missingPermissions } from "./rabbitmq-permissions.ts";
+import { rebinding } from "./rabbitmq-rebind.ts";
 import {
   findRabbitBacklog,
   planRabbitPutBack,
@@ -49,17 +50,25 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
     const inspector = rabbitInspector(consuming);
     const sender = { publishing, consuming, inspector, user, queue, vhost: vhostOf(url) };
     const imported = copy?.queue ?? queue;
+    /** Set by `open`, so that inspecting binds nothing for `doctor` or a paused source. */
+    let rebind: (() => Promise<void>) | undefined;
     return {
       kind: NAME,
       name: queue,
       ownDestination: queue,
-      ...(copy === undefined ? draining(sender, consumer) : copying(sender, copy)),
+      ...(copy === undefined
+        ? draining(sender, consumer)
+        : copying(sender, copy, () => rebind?.())),
       checkPermissions: (destinations) =>
         missingPermissions(inspector, { queue, copy }, destinations),
-      async open() {
+      async open(events) {
         await inspector.getQueue(queue);
         await consuming.use(async (session) => session.requireHeaderBytes?.());
-        if (copy !== undefined) await declareCopy(sender, copy);
+        if (copy !== undefined) {
+          const bind = () => declareCopy(sender, copy);
+          rebind ??= rebinding(copy.exchange, bind, (loss) => events?.onExpired?.(loss));
+          await rebind();
+        }
         return consuming.use(async ({ openChannel }) =>
           openRabbitReader(await openChannel(), {
             queue: imported,
@@ -71,7 +80,10 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
       },
       findOrigin: async (message) => (await confirmedFailure(sender, message)).origin,
       findUnprocessed: (position) => findRabbitBacklog(sender, String(position)),
-      close: async () => void (await Promise.all([publishing.close(), consuming.close()])),
+      async close() {
+        rebind = undefined;
+        await Promise.all([publishing.close(), consuming.close()]);
+      },
     };
   };
 }
@@ -102,7 +114,11 @@ function draining(sender: RabbitSender, consumer: string): Mode {
   };
 }
 
-function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
+function copying(
+  sender: RabbitSender,
+  copy: RabbitCopy,
+  rebind: () => Promise<void> | undefined,
+): Mode {
   return {
     importEffect: `leaves the queue as it is, and copies new failures from exchange '${copy.exchange}' through queue '${copy.queue}'`,
     leavesMessages: true,
@@ -110,7 +126,7 @@ function copying(sender: RabbitSender, copy: RabbitCopy): Mode {
     copyQueue: copy.queue,
     async inspect() {
       const { messageCount: originals } = await sender.inspector.getQueue(sender.queue);
-      await copyBindingKeys(sender, copy);
+      await (rebind() ?? copyBindingKeys(sender, copy));
       const own = await sender.inspector.findQueue(copy.queue);
       return { messages: own?.messageCount ?? 0, originals, consumers: own?.consumerCount ?? 0 };
     },

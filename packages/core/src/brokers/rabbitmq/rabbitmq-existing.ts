@@ -12,6 +12,7 @@ import type { TopicLayout } from "../topic-layout.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
+import { rebinding } from "./rabbitmq-rebind.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
 import { QUEUE } from "./rabbitmq-topic.ts";
 
@@ -66,14 +67,20 @@ export function rabbitExisting(
         layout: layoutOf({ queue }),
         check: () => check(address),
         depth: async () => (await lookUpQueue(consuming, queue)).messageCount,
-        open: (inflow) =>
-          createRabbitSource(inflow, {
+        open(inflow) {
+          const rebind =
+            exchange === undefined
+              ? undefined
+              : rebinding(exchange, ensure, (loss) => inflow.expired?.(loss));
+          const source = createRabbitSource(inflow, {
             queues: [queue],
             prefetch,
-            ensure,
+            ensure: rebind ?? ensure,
             onMissing: () => undefined,
             openChannel: () => consuming.use(({ openChannel }) => openChannel()),
-          }),
+          });
+          return { ...source, rebind };
+        },
       };
     },
     output(address) {
