@@ -50,7 +50,7 @@ export interface ChoreographyFacts {
     /** The event types that the observed service is known to publish; empty means any. */
     readonly types: readonly string[];
   }[];
-  /** The event types that imported services receive. */
+  /** The event types that imported services and declared receivers consume. */
   readonly consumers?: readonly (TopicType & { readonly name: string })[];
   /** Consumers other than machines. The type `*` matches the whole topic. */
   readonly relaysAndFeeds: readonly (TopicType & {

@@ -4,6 +4,7 @@ import {
   findSender,
   findSharedTopics,
   listImportedServices,
+  listReceivers,
   listTopicUses,
   type MachineStart,
   type SharedTopicFinding,
@@ -84,11 +85,15 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       machine: sink,
       ...(event === null ? {} : { event }),
     }));
-  const consumers = imports.flatMap(({ name, passages }) =>
-    passages
-      .filter(({ direction }) => direction === "receives")
-      .map(({ topic, type }) => ({ name, topic, type })),
-  );
+  const receivers = await listReceivers(fromPrisma(prisma));
+  const consumers = [
+    ...imports.flatMap(({ name, passages }) =>
+      passages
+        .filter(({ direction }) => direction === "receives")
+        .map(({ topic, type }) => ({ name, topic, type })),
+    ),
+    ...receivers.flatMap(({ name, topic, types }) => types.map((type) => ({ name, topic, type }))),
+  ];
   const topics = outboundTopics(recent);
   const map = buildChoreographyMap({
     machines: machines
