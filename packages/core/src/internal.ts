@@ -344,6 +344,7 @@ export {
 export { listImportedServices } from "./stores/postgres/documents/list-services.ts";
 export { arePagesPublic, setPagesPublic } from "./stores/postgres/documents/public-pages.ts";
 export { sampleEnvelopes } from "./stores/postgres/documents/sample-envelopes.ts";
+export { withObserved } from "./stores/postgres/documents/with-observed.ts";
 export {
   CALL_AWAITS_LIMIT,
   CALL_IS_IN_FLIGHT,

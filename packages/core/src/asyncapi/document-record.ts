@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { withoutBrokerHosts } from "./generated-servers.ts";
-import { outlineOf } from "./outline.ts";
+import { type Outline, outlineOf } from "./outline.ts";
 
 /** What a document describes. */
 export type DocumentKind = "machine" | "system" | "import";
@@ -35,18 +35,22 @@ export function documentRecord(
   document: JsonObject,
   chartId?: number,
 ): DocumentRecord {
-  const { version, messages } = outlineOf(document);
+  const outline = outlineOf(document);
   const hashed = kind === "import" ? document : withoutBrokerHosts(document);
   const text = canonicalJson({ chartId: chartId ?? null, document: hashed });
   return {
     kind,
     name,
     chartId,
-    version,
+    version: outline.version,
     contentHash: createHash("sha256").update(text).digest("hex"),
     document,
-    passages: messages.flatMap(({ topic, type, direction }) =>
-      topic === null ? [] : [{ topic, type, direction }],
-    ),
+    passages: passagesOf(outline),
   };
+}
+
+export function passagesOf({ messages }: Outline): Passage[] {
+  return messages.flatMap(({ topic, type, direction }) =>
+    topic === null ? [] : [{ topic, type, direction }],
+  );
 }

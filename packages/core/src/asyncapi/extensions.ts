@@ -23,3 +23,6 @@ export const DECLARED_BY = "x-sagascope-declared-by";
 
 /** On the data schema of an event that the engine builds: the saga that publishes it. */
 export const SAGA_EVENT_OF = "x-sagascope-saga";
+
+/** Marks an operation of an observed service. */
+export const OBSERVED = "x-sagascope-observed";

@@ -21,7 +21,7 @@ export function maskedLike(original: JsonValue, redacted: JsonValue): JsonValue 
       ]),
     );
   }
-  if (original === redacted) return original;
+  if (original === redacted || original === null) return original;
   if (typeof original === "number") return 0;
   if (typeof original === "boolean") return false;
   return typeof redacted === "string" ? redacted : MASK;

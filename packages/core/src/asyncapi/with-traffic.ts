@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { inferSchema } from "../schemas/infer-schema.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
-import { SAGA_EVENT_OF } from "./extensions.ts";
+import { OBSERVED, SAGA_EVENT_OF } from "./extensions.ts";
 import { dataOf } from "./generated-messages.ts";
 import { maskedLike } from "./masked-like.ts";
 import { type OutlineMessage, outlineOf } from "./outline.ts";
@@ -19,8 +19,8 @@ const EXAMPLES_MAX = 2;
 
 /**
  * Enrich a generated document with recorded traffic. Undeclared data gets a schema that fits all samples, marked
- * `x-inferred`, and messages get examples. Samples may contain secrets, so schemas reveal only names and types, and
- * examples are masked.
+ * `x-inferred`, and the messages of machines get examples. Both come from masked samples, because even a key can be a
+ * secret. An observed service's messages get no examples.
  *
  * @param samples - newest first for each message
  */
@@ -37,23 +37,33 @@ export function withTraffic(
     );
     const message = partOf(messages[outlined.key]);
     if (seen.length === 0 || Object.keys(message).length === 0) continue;
-    messages[outlined.key] = described(message, outlined, seen, redact, components);
+    const masked = seen.map(({ envelope }) => partOf(maskedLike(envelope, redact(envelope))));
+    const isObserved = outlined.operations.every(
+      (name) => partOf(partOf(document.operations)[name])[OBSERVED] === true,
+    );
+    const typed = withInferredData(message, outlined, masked);
+    messages[outlined.key] = isObserved ? typed : withExamples(typed, masked, components);
   }
   return { ...document, components: { ...components, messages } };
 }
 
-function described(
+function withInferredData(
   message: JsonObject,
   { dataSchema }: OutlineMessage,
-  seen: readonly TrafficSample[],
-  redact: (value: JsonValue) => JsonValue,
-  components: JsonObject,
+  seen: readonly JsonObject[],
 ): JsonObject {
   const isTyped = dataSchema !== undefined || dataOf(message)[SAGA_EVENT_OF] !== undefined;
-  const payload = isTyped ? message.payload : inferred(message, seen);
-  const check = compileSchema({ ...partOf(payload), components });
+  const payload = isTyped ? undefined : inferred(message, seen);
+  return payload === undefined ? message : { ...message, payload };
+}
+
+function withExamples(
+  message: JsonObject,
+  seen: readonly JsonObject[],
+  components: JsonObject,
+): JsonObject {
+  const check = compileSchema({ ...partOf(message.payload), components });
   const examples = seen
-    .map(({ envelope }) => maskedLike(envelope, redact(envelope)))
     .filter((envelope) => check(envelope) === undefined)
     .slice(0, EXAMPLES_MAX)
     .map((envelope, at) => ({
@@ -61,19 +71,15 @@ function described(
       summary: "A recorded envelope, with secrets masked.",
       payload: envelope,
     }));
-  return {
-    ...message,
-    ...(payload === undefined ? {} : { payload }),
-    ...(examples.length === 0 ? {} : { examples }),
-  };
+  return examples.length === 0 ? message : { ...message, examples };
 }
 
 /** The payload with an inferred schema for the data that the chart does not describe. */
-function inferred(message: JsonObject, seen: readonly TrafficSample[]): JsonValue | undefined {
+function inferred(message: JsonObject, seen: readonly JsonObject[]): JsonValue | undefined {
   const payload = partOf(message.payload);
   const [envelope, own, ...further] = listOf(payload.allOf);
   if (envelope === undefined || own === undefined) return message.payload;
-  const schema = inferSchema(seen.map(({ envelope: { data } }) => data ?? {}));
+  const schema = inferSchema(seen.map(({ data }) => data ?? {}));
   const { title } = dataOf(message);
   const data = {
     ...(title !== undefined && { title }),

@@ -49,6 +49,7 @@ async function ofDatabase(
 ): Promise<readonly SiteDocument[]> {
   const {
     completeDocuments,
+    withObserved,
     withTraffic,
     listCurrentDocuments,
     readDisplayRedaction,
@@ -60,7 +61,8 @@ async function ofDatabase(
     if (!hasTraffic) return found;
     const { shared } = await readDisplayRedaction(sql);
     const described: SiteDocument[] = [];
-    for (const { kind, name, document, passages } of found) {
+    for (const stored of found) {
+      const { kind, name, document, passages } = await withObserved(sql, stored);
       const samples = kind === "import" ? [] : await sampleEnvelopes(sql, passages);
       described.push({
         kind,

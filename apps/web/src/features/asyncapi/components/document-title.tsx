@@ -95,7 +95,7 @@ function Origin({ document }: { readonly document: Document }) {
   if (kind === "system") {
     return (
       <>
-        all machines of <span className="mono">{project}</span>
+        the project <span className="mono">{project}</span>
       </>
     );
   }

@@ -39,7 +39,9 @@ export function MessageCard(props: {
         <div className="flex flex-wrap items-center gap-2">
           <h2 className="mono min-w-0 text-14 font-semibold wrap-anywhere">{message.type}</h2>
           <Chip glyph={message.direction === "sends" ? "send" : "enter"}>
-            {ofType ? `${verb} by ${document.name}` : verb}
+            {ofType
+              ? `${verb} by ${document.kind === "system" ? message.parties.join(", ") : document.name}`
+              : verb}
           </Chip>
           {!ofType && (
             <span className="ml-auto flex flex-none items-center gap-1">

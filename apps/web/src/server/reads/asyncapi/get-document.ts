@@ -10,6 +10,7 @@ import {
   sampleEnvelopes,
   toYamlInThread,
   withConsoleUrl,
+  withObserved,
   withOtherProjects,
   withTraffic,
 } from "@sagascope/core/internal";
@@ -142,8 +143,9 @@ async function loadDocument(
   { kind, name, documentId }: DocumentKey,
 ) {
   const sql = fromPg(pool);
-  const stored = await findDocument(sql, kind, name, documentId);
-  if (!stored) throw new DocumentNotFoundError(kind, name, documentId);
+  const found = await findDocument(sql, kind, name, documentId);
+  if (!found) throw new DocumentNotFoundError(kind, name, documentId);
+  const stored = await withObserved(sql, found);
   if (kind === "import") return { stored, document: stored.document };
   const [{ shared }, samples, [current], systems] = await Promise.all([
     readRedaction(prisma),

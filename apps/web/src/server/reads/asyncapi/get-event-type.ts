@@ -13,9 +13,10 @@ import {
   type StoredDocument,
   sampleEnvelopes,
   withConsoleUrl,
+  withObserved,
   withOtherProjects,
 } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import { fromPg, type Sql } from "@sagascope/core/postgres";
 import { checkRecentEvents, type DeclaredMessage } from "./check-recent-events.ts";
 import type { DocumentSource } from "./get-document.ts";
 import { listProjectDocuments } from "./list-project-documents.ts";
@@ -25,7 +26,7 @@ import { listFeeds, listObservers, listSubscribers, type TypeParty } from "./lis
 export interface EventTypeView extends ReturnType<typeof checkRecentEvents> {
   /** The document whose message stands for the type: a producer's, if there is one. Null if none has the type. */
   readonly source: {
-    readonly kind: "machine" | "import";
+    readonly kind: StoredDocument["kind"];
     readonly name: string;
     readonly message: string;
   } | null;
@@ -88,7 +89,8 @@ export async function getEventType(
   ]);
   const ofMachines = mentions.filter(({ stored }) => stored.kind === "machine");
   const ofImports = mentions.filter(({ stored }) => stored.kind === "import");
-  const [source] = [...byAuthority(ofMachines), ...byAuthority(ofImports)];
+  const [documented] = [...byAuthority(ofMachines), ...byAuthority(ofImports)];
+  const source = documented ?? (observers.length > 0 ? await findObserved(sql, type) : undefined);
   const [producer] = byAuthority(ofImports).filter((one) => one.isSent && hasFields(one));
   const senders = [...ofMachines, ...ofImports].filter(({ isSent }) => isSent).map(partyOf);
   const requests = ofMachines.filter(({ isSent }) => isSent);
@@ -98,7 +100,7 @@ export async function getEventType(
   return {
     source: source
       ? {
-          kind: source.stored.kind === "import" ? "import" : "machine",
+          kind: source.stored.kind,
           name: source.name,
           message: source.message.key,
         }
@@ -126,6 +128,15 @@ export async function getEventType(
     openLetters,
     ...checkRecentEvents(byAuthority(mentions), samples),
   };
+}
+
+/** The type's message in the system document of a project that observes it. */
+async function findObserved(sql: Sql, type: string): Promise<Mention | undefined> {
+  for (const system of await listCurrentDocuments(sql, { kind: "system", limit: DOCUMENTS_MAX })) {
+    const [mention] = mentionsIn(await withObserved(sql, system), type);
+    if (mention !== undefined) return mention;
+  }
+  return undefined;
 }
 
 /** @param service - for an imported document: the events that its messages describe, under whichever name and address */

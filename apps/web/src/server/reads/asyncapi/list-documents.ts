@@ -3,6 +3,7 @@ import {
   listCurrentDocuments,
   outlineOf,
   type StoredDocument,
+  withObserved,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -47,7 +48,10 @@ export async function listDocuments({
         kind === "machine" ? consumer === name : kind === "system" && project === name,
       )
       .reduce((sum, { _count }) => sum + _count._all, 0);
-  const rows = documents.slice(0, DOCUMENTS_MAX).map((stored) => {
+  const shown = await Promise.all(
+    documents.slice(0, DOCUMENTS_MAX).map((one) => withObserved(fromPg(pool), one)),
+  );
+  const rows = shown.map((stored) => {
     const { kind, name, project, version, registeredAt, document } = stored;
     const { title, messages } = outlineOf(document);
     const sends = messages.filter(({ direction }) => direction === "sends").length;

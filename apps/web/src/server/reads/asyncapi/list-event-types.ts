@@ -16,5 +16,11 @@ export async function listEventTypes(prisma: PrismaClient): Promise<readonly str
   const types = [...rows, ...(await listImportedServices(fromPrisma(prisma)))].flatMap(
     ({ passages }) => (passages as unknown as readonly Passage[]).map(({ type }) => type),
   );
-  return [...new Set(types)].sort((one, other) => one.localeCompare(other, "en"));
+  // Only a system document describes an observer's types, and a limited role sees none.
+  const systems = await prisma.asyncapiDocument.count({ where: { kind: "system" } });
+  const observers =
+    systems === 0 ? [] : await prisma.observer.findMany({ select: { types: true } });
+  return [...new Set([...types, ...observers.flatMap((one) => one.types)])].sort((one, other) =>
+    one.localeCompare(other, "en"),
+  );
 }

@@ -1,5 +1,10 @@
 import type { DocumentKind, Passage } from "@sagascope/core/internal";
-import { directTopicOf, findDocument, listImportedServices } from "@sagascope/core/internal";
+import {
+  directTopicOf,
+  findDocument,
+  listImportedServices,
+  withObserved,
+} from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -54,7 +59,9 @@ export async function listTraffic(
   const document =
     kind === "import"
       ? (await listImportedServices(fromPg(pool))).find((one) => one.name === name)
-      : await findDocument(fromPg(pool), kind, name);
+      : await findDocument(fromPg(pool), kind, name).then(
+          (found) => found && withObserved(fromPg(pool), found),
+        );
   const owner = kind === "system" ? { project: name } : { consumer: name };
   const [span, letters] = await Promise.all([
     findSpan(prisma),

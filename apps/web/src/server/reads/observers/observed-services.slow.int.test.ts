@@ -1,0 +1,98 @@
+import { createEnvelope, defineProject, type JsonObject } from "@sagascope/core";
+import { findDocument } from "@sagascope/core/internal";
+import { fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
+import { callerAs } from "../../trpc/testing/caller-as.ts";
+
+const SYSTEM = { kind: "system", name: "shop" } as const;
+const CARD = "4111 1111 1111 1111";
+
+let database: WebTestDatabase;
+const api = () => callerAs("admin", database);
+
+async function observe(subject: string, type: string, data: JsonObject = {}): Promise<void> {
+  const envelopes = [createEnvelope({ type, source: "/external", subject, data })];
+  await publishEvents(fromPgPool(database.pool), {
+    topic: "bus",
+    envelopes,
+    direction: "received",
+  });
+}
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  process.env.DATABASE_URL = database.url;
+  process.env.BETTER_AUTH_SECRET = "a secret of a test that is long enough";
+  await registerProject(
+    fromPgPool(database.pool),
+    defineProject({
+      name: "shop",
+      observers: [
+        { name: "cashier", topic: "bus", types: ["payment.taken"] },
+        { name: "depot", topic: "bus", types: ["parcel.packed"] },
+      ],
+      receivers: [
+        { name: "depot", topic: "bus", types: ["payment.taken"] },
+        { name: "mailer", topic: "bus", types: ["payment.taken", "parcel.packed"] },
+      ],
+    }),
+  );
+  const data = {
+    total: 12,
+    password: 918273645546,
+    secret: null,
+    refunds: { [CARD]: 7 },
+    till: "north till",
+  };
+  await observe("order-41", "payment.taken", data);
+  await observe("order-41", "parcel.packed");
+});
+afterAll(() => database.drop());
+
+it("the map links each receiver to the senders of its types", async () => {
+  const { nodes, links } = await api().choreography.get();
+  expect(nodes.map(({ name }) => name)).toEqual(["cashier", "depot", "mailer"]);
+  expect(links.map(({ from, type, to, count }) => [from, type, to, count])).toEqual([
+    ["service:cashier", "payment.taken", "service:depot", 1],
+    ["service:cashier", "payment.taken", "service:mailer", 1],
+    ["service:depot", "parcel.packed", "service:mailer", 1],
+  ]);
+});
+
+describe("the AsyncAPI page of observed services", () => {
+  it("has each service's types, with schemas inferred from masked samples and no examples", async () => {
+    const { messages, json } = await api().asyncapi.get(SYSTEM);
+    expect(
+      messages.map(({ type, parties, data, examples }) => [type, parties, data.origin, examples]),
+    ).toEqual([
+      ["payment.taken", ["cashier"], "inferred", []],
+      ["parcel.packed", ["depot"], "inferred", []],
+    ]);
+    const fields = messages[0]?.data.fields.map(({ path, type }) => `${path}: ${type}`);
+    expect(fields).toEqual(
+      expect.arrayContaining([
+        "data.total: integer",
+        "data.password: integer",
+        "data.secret: null",
+      ]),
+    );
+    expect(json).not.toMatch(/4111 1111|918273645546|north till/);
+    expect(await api().asyncapi.validity(SYSTEM)).toEqual({ isValid: true });
+  });
+
+  it("counts their traffic, and is the source of a type's own page", async () => {
+    const { types } = await api().asyncapi.traffic(SYSTEM);
+    expect(types.map(({ type, count }) => [type, count])).toEqual([
+      ["parcel.packed", 1],
+      ["payment.taken", 1],
+    ]);
+    const { source } = await api().asyncapi.eventType({ type: "parcel.packed" });
+    expect(source).toEqual({ ...SYSTEM, message: "parcel.packed" });
+    expect(await api().asyncapi.types()).toEqual(["parcel.packed", "payment.taken"]);
+  });
+
+  it("leaves the stored document without their operations, so that release 0.9 samples none of their events", async () => {
+    expect((await findDocument(fromPgPool(database.pool), "system", "shop"))?.passages).toEqual([]);
+  });
+});
