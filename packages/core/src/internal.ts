@@ -169,7 +169,12 @@ export {
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
 export { withRejections } from "./operations/story/rejected-hops.ts";
-export { letterIdsOf, mainSubjectsOf, type Story } from "./operations/story/story.ts";
+export {
+  letterIdsOf,
+  mainSubjectsOf,
+  type Story,
+  shownEnvelopesOf,
+} from "./operations/story/story.ts";
 export { isNamesake } from "./operations/story/story-members.ts";
 export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";

@@ -1,8 +1,9 @@
 import type { BrokerDelivery } from "../brokers/broker.ts";
 import { readArrival, stampAttempt } from "../brokers/read-arrival.ts";
+import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { ReceivedEvent } from "../ports/intake-store.ts";
 
-type Received = Pick<BrokerDelivery, "envelope" | "body" | "isStructured">;
+type Received = Pick<BrokerDelivery, "envelope" | "body" | "isStructured" | "raw">;
 
 /** `TextDecoder` drops a leading byte order mark, which the store's JSON type would reject. */
 const UTF8 = new TextDecoder();
@@ -10,9 +11,17 @@ const UTF8 = new TextDecoder();
 /** The event to store for a message. A structured message is kept byte for byte, even when it is redelivered. */
 export function receivedEventOf(topic: string, message: Received): ReceivedEvent {
   const envelope = stampAttempt(message.envelope, 0);
+  const sentAtMs = message.raw && findRecordTime(message.raw());
+  const event = { topic, envelope, ...(sentAtMs !== undefined && { sentAtMs }) };
   return (message.isStructured ?? isWholeEnvelope(message))
-    ? { topic, envelope, text: UTF8.decode(message.body) }
-    : { topic, envelope };
+    ? { ...event, text: UTF8.decode(message.body) }
+    : event;
+}
+
+/** A Kafka record's timestamp. Its producer may have set none, which reads as -1, or any number. */
+function findRecordTime({ properties: { offset, timestamp } }: RawMessage): number | undefined {
+  if (offset === undefined || typeof timestamp !== "number") return undefined;
+  return new Date(timestamp).getTime() > 0 ? timestamp : undefined;
 }
 
 /**

@@ -6,6 +6,8 @@ export interface ReceivedEvent {
   readonly envelope: Envelope;
   /** The envelope's original JSON text, if it arrived as JSON. Stored byte for byte. */
   readonly text?: string;
+  /** The broker's time of the message, in epoch milliseconds. It affects neither delivery nor retention. */
+  readonly sentAtMs?: number;
 }
 
 /** The numbers of rows that were stored. An envelope without subscribers is stored as an event without deliveries. */

@@ -16,6 +16,7 @@ interface Observer {
   readonly topic: string;
   readonly source?: string | null | undefined;
   readonly types?: readonly string[] | undefined;
+  readonly finalTypes?: readonly string[] | undefined;
 }
 
 /** What the projects' observers and the imported documents say about external services. */
@@ -39,6 +40,17 @@ export function findSender(
   if (named !== undefined) return named.name;
   const documented = documentsSending(known, envelope);
   return documented.length === 1 ? documented[0] : others?.name;
+}
+
+/** Whether an observer declares that an order needs no further event after this one. */
+export function isFinalType(
+  { observers }: KnownServices,
+  { topic, source, type }: ObservedEnvelope & TopicType,
+): boolean {
+  return observers.some(
+    (one) =>
+      one.topic === topic && (one.source ?? source) === source && one.finalTypes?.includes(type),
+  );
 }
 
 /** The services that may send an event that has not arrived, and so has no source yet. */

@@ -193,11 +193,14 @@ function appearanceOf({ status, causes }: Diagnosis): {
     causes.every(({ problem }) =>
       ["stopped", "stuck", "held", "awaits-child"].includes(problem.kind),
     );
-  // Without a chart, the last event may well be the end, so it is no warning.
+  // Without a chart, the last event may well be the end, so it is a warning only if similar orders went on.
   if (
     causes.every(
       ({ problem, silent, otherFailures }) =>
-        problem.kind === "last-seen" && !silent && !otherFailures,
+        problem.kind === "last-seen" &&
+        problem.usually?.verdict !== "quiet" &&
+        !silent &&
+        !otherFailures,
     )
   )
     return LAST_SEEN;

@@ -127,6 +127,7 @@ const INVOICING = "invoicing has an open dead letter for payment.captured.";
 const DELIVERED = "Last seen: shipment.delivered from shipping.";
 const DISPATCHED = "Last seen: shipment.dispatched from shipping.";
 const INVOICED = "Also seen, but in no document: invoice.issued.";
+const TOO_FEW = / order-\d+ has had no event for .* what usually follows\. So far, .*?\.(?= |$)/;
 
 describe("without a chart", () => {
   it.each([
@@ -144,7 +145,9 @@ describe("without a chart", () => {
     [47, `${FAILED} ${INVOICING}`],
     [48, `${DISPATCHED} ${INVOICING}`],
   ])("describes order %i", async (order, summary) => {
-    expect(await summaryOf(order)).toBe(summary);
+    const said = await summaryOf(order);
+    expect(said?.replace(TOO_FEW, "")).toBe(summary);
+    expect(TOO_FEW.test(said ?? "")).toBe(summary?.includes("Last seen") === true);
   });
 
   it("says the same in the CLI, and why an order may have no record", async () => {

@@ -25,6 +25,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
+import { intakeBehindText, usuallySentences } from "./usually-text.ts";
 
 type Worded = Explanation & { readonly status?: string };
 type ChildLink = Extract<Link, { readonly kind: "child" }>;
@@ -133,11 +134,13 @@ function eventsText(events: readonly SentEvent[]): string {
   return all.length === 1 ? all.join("") : `${all.slice(0, -1).join(", ")}, and ${all.at(-1)}`;
 }
 
-function lastSeenSentences(problem: ProblemOf<"last-seen">): string[] {
-  const { rivals, undocumented } = problem;
+function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen">): string[] {
+  const { rivals, undocumented, usually, intakeBehind } = problem;
   return [
     `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText([problem, ...rivals])}.`,
     undocumented.length === 0 ? "" : `Also seen, but in no document: ${undocumented.join(", ")}.`,
+    ...(usually ? usuallySentences(subject, usually) : []),
+    intakeBehind === undefined ? "" : intakeBehindText(intakeBehind),
   ];
 }
 
@@ -202,7 +205,8 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const name = nameAt(cause, links.length);
   const last = links.at(-1);
   if (isLeftInChild(cause) && !isBrief) return leftInChild(cause);
-  if (problem.kind === "last-seen") return [silenceSentence(cause), ...lastSeenSentences(problem)];
+  if (problem.kind === "last-seen")
+    return [silenceSentence(cause), ...lastSeenSentences(at, problem)];
   if (problem.kind === "dead-letter" && problem.source === "external")
     return [`${at.machineId} failed on ${problem.work || "a message"}${because(problem.error)}.`];
   if (isAside && !(isBrief && problem.kind !== "dead-letter"))

@@ -205,13 +205,13 @@ export type Problem = ProblemBase &
      * The subject has only events. `event` is the last, unless `rivals` lists others that may as well be. `undocumented`: the
      * unanswered types that neither a document nor an observer names.
      */
-    | {
+    | (Comparison & {
         readonly kind: "last-seen";
         readonly event: string;
         readonly service: string | undefined;
         readonly rivals: readonly SentEvent[];
         readonly undocumented: readonly string[];
-      }
+      })
     /** The instance can no longer publish the event that the last link waits for. */
     | { readonly kind: "dead-end" }
     /** A call is in flight, waits for `limits` or for a worker (`isUnsent`), or is retried after `error`. */
@@ -315,6 +315,43 @@ export interface Doubt {
 export interface SentEvent {
   readonly event: string;
   readonly service: string | undefined;
+}
+
+export interface TopicEvent extends SentEvent {
+  readonly topic: string;
+}
+
+/** A type that `count` similar orders had next. */
+export interface NextEvent extends TopicEvent {
+  readonly count: number;
+}
+
+/** What similar orders did after the same events. The fields after `verdict` are its evidence. */
+export interface Usually {
+  readonly verdict: "quiet" | "on-its-way" | "usual-end" | "unclear" | "too-few" | "final";
+  /** The subject's newest type of event, which it first had `waitedMs` ago. */
+  readonly after: TopicEvent;
+  readonly waitedMs: number;
+  /** Set if an event has been repeated during that wait. */
+  readonly hasRepeats?: true;
+  /** How many similar orders are counted. */
+  readonly of: number;
+  /** The most frequent first. */
+  readonly next: readonly NextEvent[];
+  /** With `quiet` and `on-its-way`: the time within which the orders in `next` went on. */
+  readonly withinMs?: number;
+  /** With `quiet` and `on-its-way`: the similar orders that are not counted, such as those of an outage. */
+  readonly others?: { readonly areNewer: boolean; readonly of: number; readonly goneOn: number };
+  /** With `usual-end` and `unclear`: how long ago the oldest of the counted orders was at this point. */
+  readonly oldestMs?: number;
+  /** With `final`: the subject's event that an observer lists in `finalTypes`. */
+  readonly final?: TopicEvent;
+}
+
+/** How a subject compares with similar ones, or the intake that prevents a comparison. */
+export interface Comparison {
+  readonly usually?: Usually | undefined;
+  readonly intakeBehind?: string;
 }
 
 /** An external service, and the type of an event that it receives. The type of a dead letter may be empty. */

@@ -104,7 +104,7 @@ export function observedCauses(facts: SubjectFacts, letters: readonly LetterFact
       root: `events ${facts.subject}`,
       links: [],
       at: notStarted({ machineId: last.service ?? "", subject: facts.subject }),
-      problem: { kind: "last-seen", ...last, rivals, undocumented },
+      problem: { kind: "last-seen", ...last, rivals, undocumented, ...facts.comparison },
       ...(silent.length > 0 && { silent }),
     },
   ];

@@ -11,6 +11,7 @@ import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
+import type { Comparison } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
 
@@ -252,6 +253,7 @@ export interface SubjectFacts {
     readonly topic: string;
     readonly source?: string | null;
     readonly types: readonly string[];
+    readonly finalTypes?: readonly string[];
   }[];
   /** The services whose documents were imported. */
   readonly services?: readonly MatchedService[];
@@ -269,6 +271,8 @@ export interface SubjectFacts {
     readonly relay: string;
     readonly type: string | null;
   }[];
+  /** Loaded only if the diagnosis would otherwise say no more than where the subject was last seen. */
+  readonly comparison?: Comparison;
   /** The descendants that were read, which are those most likely to need an operator. */
   readonly children?: readonly ChildFacts[];
   /**

@@ -26,6 +26,8 @@ export interface StoryEnvelope {
   readonly correlationId: string;
   readonly causationId: string | null;
   readonly atMs: number;
+  /** The time of its Kafka record, or else `atMs`. */
+  readonly sentAtMs?: number;
   readonly consumers: readonly StoryConsumer[];
 }
 
@@ -82,6 +84,18 @@ export const STORY_LIMITS = { envelopes: 1_000, subjects: 200, rounds: 16 } as c
 /** The story's subjects other than child sagas, its own first. */
 export function mainSubjectsOf({ subjects }: Story): string[] {
   return [...subjects].flatMap(([subject, relation]) => (relation === "child" ? [] : subject));
+}
+
+/**
+ * The story's envelopes as they are shown. Kafka's topics are stored in any order, so observed events take their records'
+ * times. A story with an instance keeps the order in which its machines received them.
+ */
+export function shownEnvelopesOf({ envelopes, instances }: Story): readonly StoryEnvelope[] {
+  const isObserved = instances.length === 0 && envelopes.every((one) => one.machineId === null);
+  if (!isObserved) return envelopes;
+  return envelopes
+    .map((one) => ({ ...one, atMs: one.sentAtMs ?? one.atMs }))
+    .sort((one, other) => one.atMs - other.atMs);
 }
 
 /** The open dead letters of the story's envelopes, which include those in shared instances. */

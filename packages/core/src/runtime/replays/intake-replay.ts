@@ -73,5 +73,6 @@ function decodeAgain(project: Project, letter: LetterRecord, packed: Uint8Array)
   return receivedEventOf(intake ? intakeTopic(intake) : (letter.topic ?? ""), {
     ...read,
     body: message.body,
+    raw: () => message,
   });
 }

@@ -1,4 +1,10 @@
-import { diagnoseSubject, readStory, type Story, withRejections } from "@sagascope/core/internal";
+import {
+  diagnoseSubject,
+  readStory,
+  type Story,
+  shownEnvelopesOf,
+  withRejections,
+} from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
@@ -43,7 +49,7 @@ export async function getSubjectPath(
     ...(report.unrecorded && { unrecorded: report.unrecorded }),
     instances: report.story?.instances ?? [],
     letters: report.story?.letters ?? [],
-    envelopes: withRejections(story.envelopes, report.story?.letters ?? [])
+    envelopes: withRejections(shownEnvelopesOf(story), report.story?.letters ?? [])
       .map(withParent)
       .map((one) => ({ ...one, service: nameSender(one) })),
   };

@@ -8,6 +8,7 @@ import {
   mainSubjectsOf,
   readStory,
   type Story,
+  shownEnvelopesOf,
 } from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
 import { fromPrisma } from "@sagascope/core/postgres";
@@ -212,7 +213,7 @@ async function listActions(
 }
 
 async function listEvents(prisma: PrismaClient, story: Story): Promise<TimelineEntry[]> {
-  const rows = story.envelopes
+  const rows = shownEnvelopesOf(story)
     .filter(({ subject }) => story.subjects.get(subject) !== "child")
     .slice(-take)
     .reverse();

@@ -1,31 +1,32 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { STATE_RELEASE } from "../connections/release-check.ts";
-import type { Row } from "../over-rows.ts";
+import { overRows, type Row } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
 import { receivedEventsNotification } from "./conversation-notification.ts";
 import type { Direction } from "./direction.ts";
-import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
+import { arrivalOf, EVENT_COLUMNS, type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { isKnownSubject } from "./known-subject.ts";
 
 /**
  * Notifies workers, feeds and consoles. The server deduplicates identical notifications within a transaction.
  * `pg_notify` returns void, which is not NULL, so `count` counts every call.
  */
-const WAKE = `
+const wake = (notification: string): string => `
   SELECT count(pg_notify('${WORK_CHANNEL}', project))::int AS deliveries,
          (SELECT count(pg_notify('${FEED_CHANNEL}', topic)) FROM fed)::int AS fed,
-         CASE WHEN $13::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', $13) END IS NULL AS silent,
+         CASE WHEN ${notification}::text IS NOT NULL THEN pg_notify('${CHANGE_CHANNEL}', ${notification}) END IS NULL AS silent,
          ${STATE_RELEASE} AS release`;
-const publish = storingEvents("publish events", `${WAKE} FROM waiting`);
-const publishBackdated = storingEvents(
+const publish = storingEvents("publish events", `${wake("$13")} FROM waiting`);
+const publishWithTimes = overRows(
   "publish events",
-  `${WAKE} FROM waiting`,
-  "to_timestamp($14::float8 / 1000)",
+  { ...EVENT_COLUMNS, sent_ms: "double precision" },
+  (rows) =>
+    `WITH ${arrivalOf(`${rows} a`, "to_timestamp($15::float8 / 1000)", true)}${wake("$14")} FROM waiting`,
 );
 const publishStart = storingEvents(
   "publish events",
-  `${WAKE}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
+  `${wake("$13")}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
 );
 
 /** The number of rows that publishing wrote. An envelope without subscribers adds an event but no deliveries. */
@@ -55,6 +56,14 @@ export interface Published extends PublishedCounts {
   readonly wasKnown?: boolean;
 }
 
+/** Whether an intake has given times that only {@link publishAndWake} stores. */
+export function hasTimes({
+  events,
+  storedAtMs,
+}: Pick<Publication, "events" | "storedAtMs">): boolean {
+  return storedAtMs !== undefined || events.some(({ sentAtMs }) => sentAtMs !== undefined);
+}
+
 /** Publish in one statement, whose commit notifies workers, feeds and consoles. */
 export async function publishAndWake({
   sql,
@@ -68,9 +77,13 @@ export async function publishAndWake({
   const { operation, text, values } =
     lookUp !== undefined
       ? publishStart(rows, notification, lookUp.machineId, lookUp.subject)
-      : storedAtMs === undefined
-        ? publish(rows, notification)
-        : publishBackdated(rows, notification, storedAtMs);
+      : hasTimes({ events, storedAtMs })
+        ? publishWithTimes(
+            rows.map((row, at) => [...row, events[at]?.sentAtMs ?? null]),
+            notification,
+            storedAtMs ?? null,
+          )
+        : publish(rows, notification);
   const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
   // Convert the count, because the application's connection may have its own type parser for integers.
   const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };

@@ -5,7 +5,12 @@ import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
 import { type Direction, requireDirection } from "./direction.ts";
 import { eventRows, type OutgoingEvent } from "./event-rows.ts";
-import { type Published, type PublishedCounts, publishAndWake } from "./publish-and-wake.ts";
+import {
+  hasTimes,
+  type Published,
+  type PublishedCounts,
+  publishAndWake,
+} from "./publish-and-wake.ts";
 import { publishOnPool } from "./publish-on-pool.ts";
 
 /**
@@ -54,7 +59,7 @@ export async function lookUpAndInsert(
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // encoded here, so that an oversized envelope fails only its own publisher
   const publication = { sql, direction, events, rows, lookUp, storedAtMs };
-  return sql.notifier === undefined || storedAtMs !== undefined
+  return sql.notifier === undefined || hasTimes(publication)
     ? publishAndWake(publication)
     : publishOnPool(sql.notifier, publication);
 }

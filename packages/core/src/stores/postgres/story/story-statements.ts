@@ -6,6 +6,7 @@ import { childOfCall, parentOfRow } from "../instances/family-sql.ts";
 import { isOwnEvent, lifeStart, lifeStartOf } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { isRepeat } from "../outbox/event-identity.ts";
+import { sentAtOf } from "../outbox/event-rows.ts";
 
 const ENVELOPES = STORY_LIMITS.envelopes + 1;
 const SUBJECTS = STORY_LIMITS.subjects + 1;
@@ -33,6 +34,7 @@ const columnsOf = (event: string): string =>
   [
     "seq",
     "recorded_at",
+    "sent_at",
     "id",
     "type",
     "topic",
@@ -202,7 +204,8 @@ export const ADVANCE = `
     WHERE seq <> ALL ($4::bigint[]) ${hiddenLimit(ROWS_MAX)})
   SELECT ${list(`
     SELECT e.seq::text, e.id, e.type, e.topic, e.source, e.subject, e.machine_id AS "machineId", e.correlation_id AS "correlationId",
-           e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs", ${list(CONSUMERS)} AS consumers
+           e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs",
+           floor(extract(epoch FROM ${sentAtOf("e")}) * 1000) AS "sentAtMs", ${list(CONSUMERS)} AS consumers
     FROM (SELECT *, ${hasUniqueId("e")} AS is_unique
           FROM (SELECT DISTINCT ON (seq) * FROM met ORDER BY seq DESC LIMIT ${ENVELOPES}) e OFFSET 0) e`)} AS envelopes,
     ${list(CHILDREN)} AS children,

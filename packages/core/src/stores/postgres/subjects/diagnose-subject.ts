@@ -20,6 +20,7 @@ import { listLetterSources } from "../projects/letter-sources.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
+import { compareSubject } from "../traffic/read-usually.ts";
 import { hasExpired } from "./has-expired.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
@@ -153,7 +154,11 @@ async function diagnoseInStory(
   const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
-  const found = diagnose({ ...facts, ...commands, isPartial, readAt: new Date() });
+  const read = { ...facts, ...commands, isPartial, readAt: new Date() };
+  const plain = diagnose(read);
+  const found = plain.diagnosis?.causes.some(({ problem }) => problem.kind === "last-seen")
+    ? diagnose({ ...read, comparison: await compareSubject(sql, facts, subject) })
+    : plain;
   const instances = await withDisplayStatus(sql, found.instances);
   const own = {
     ...found,

@@ -122,6 +122,9 @@ const EVENTS = `
       SELECT * FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e
     WHERE ${IS_EARLIER_EVENT} IS NOT TRUE) e`;
 
+export const LIST_OBSERVERS = `
+  SELECT name, topic, source, types, final_types AS "finalTypes" FROM sagascope.observer ORDER BY project, name`;
+
 const MACHINES = `
   SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic, m.keys,
          m.project IN (SELECT project FROM sagascope.worker w WHERE ${workerIsAlive("now()")}) AS "hasWorker"
@@ -161,4 +164,4 @@ export const READ_SUBJECT = `
   ), subjects AS MATERIALIZED (${underestimated(SUBJECTS)})
   SELECT ${list(INSTANCES)} AS instances, ${list(LETTERS)} AS letters, ${list(DELIVERIES)} AS deliveries,
          ${list(EVENTS)} AS events, ${list("SELECT * FROM routes")} AS routes, ${list(MACHINES)} AS machines,
-         ${list("SELECT name, topic, source, types FROM sagascope.observer ORDER BY project, name")} AS observers, ${list(VERSIONS)} AS versions`;
+         ${list(LIST_OBSERVERS)} AS observers, ${list(VERSIONS)} AS versions`;

@@ -1,0 +1,132 @@
+// Observed orders without documents or a chart, as the console and the CLI compare them.
+import { createEnvelope, defineProject } from "@sagascope/core";
+import { fromPgPool } from "@sagascope/core/postgres";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { postgresIntakeStore } from "../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
+import { registerProject } from "../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
+import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
+import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
+import { seedWorker } from "../testing/seed-rows.ts";
+import { actorAs, callerAs } from "./testing/caller-as.ts";
+
+const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
+const NOW_MS = Date.now();
+const STEPS = [
+  ["sales", "order.placed", 0],
+  ["payments", "payment.captured", 2],
+  ["stock", "stock.picked", 39],
+  ["sales", "order.shipped", 60],
+] as const;
+/** How many steps an order has taken, if not all. */
+const STALLED: Readonly<Record<number, number>> = { 0: 2, 41: 1, 42: 2, 43: 2, 44: 2 };
+/** Order 42 began a little over three hours ago. */
+const startOf = (order: number): number => NOW_MS - 3 * HOUR - (43 - order) * MINUTE;
+
+let database: WebTestDatabase;
+const viewer = () => callerAs("viewer", database);
+const limited = () =>
+  callerAs("viewer", { ...database, actor: { ...actorAs("viewer"), machines: ["order"] } });
+const diagnosisOf = async (order: number, caller = viewer()) =>
+  (await caller.subjects.diagnosis({ subject: `order-${order}` })).diagnosis;
+
+const eventOf = (order: number, topic: string, type: string, sentAtMs: number) => ({
+  topic,
+  // PostgreSQL's JSON operators fail on a NUL.
+  envelope: createEnvelope({ type, source: `/${topic}`, subject: `order-${order}`, data: "\0" }),
+  sentAtMs,
+});
+
+beforeAll(async () => {
+  database = await openTestDatabase();
+  const sql = fromPgPool(database.pool);
+  const observers = [
+    { name: "shop", topic: "sales", finalTypes: ["order.cancelled"] },
+    { name: "cashier", topic: "payments" },
+    { name: "warehouse", topic: "stock" },
+  ];
+  await registerProject(sql, defineProject({ name: "shop", observers }));
+  const events = Array.from({ length: 45 }, (_, order) =>
+    STEPS.slice(0, STALLED[order]).map(([topic, type, seconds]) =>
+      eventOf(order, topic, type, startOf(order) + seconds * SECOND),
+    ),
+  ).flat();
+  events.push(eventOf(44, "sales", "order.cancelled", startOf(44) + MINUTE));
+  // As from Kafka's history: topic by topic, and here with the newest orders first.
+  for (const name of ["stock", "payments", "sales"])
+    await postgresIntakeStore(sql).receive(events.filter(({ topic }) => topic === name).reverse());
+});
+afterEach(() => database.prisma.worker.deleteMany());
+afterAll(() => database.drop());
+
+const QUIET =
+  "order-42 has been quiet for 3 h, since payment.captured. stock.picked usually follows: 40 of 41 similar orders went on within 37 s.";
+
+const reportIntake = (report: object) =>
+  seedWorker(database.prisma, {
+    inputs: [{ kind: "intake", name: "kafka stock", broker: "kafka", queue: "stock", ...report }],
+    inputsAt: new Date(),
+  });
+
+describe("the diagnosis", () => {
+  it("says what usually follows, with the status and exit code of any observed order", async () => {
+    expect(await diagnosisOf(42)).toMatchObject({
+      status: "unknown",
+      summary: `Seen: order.placed from shop, and payment.captured from cashier. ${QUIET}`,
+      causes: [{ problem: { kind: "last-seen", usually: { verdict: "quiet" } } }],
+    });
+    const path = await viewer().choreography.path({ subject: "order-42" });
+    expect(path.diagnosis?.summary).toContain(QUIET);
+    expect(await runHere({ DATABASE_URL: database.url }, ["diagnose", "order-42"])).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining(QUIET),
+    });
+  });
+
+  it.each([
+    [40, "Usually nothing follows: none of 39 similar orders went on in up to 3 h."],
+    [0, "So far, 41 of 43 similar orders went on, to stock.picked (40) or order.cancelled (1)."],
+    [44, "No further event is expected, because order.cancelled is listed in finalTypes."],
+  ])("does not call order %i quiet", async (order, text) => {
+    const { summary } = (await diagnosisOf(order)) ?? {};
+    expect(summary).toContain(text);
+    expect(summary).not.toMatch(/quiet|finished/);
+  });
+
+  it.each([{ state: "failing" }, { state: "unknown" }, { state: "reading", depth: 501 }])(
+    "compares nothing while an intake reports %o",
+    async (report) => {
+      await reportIntake(report);
+      expect((await diagnosisOf(42))?.summary).toMatch(
+        /from cashier\. Orders are not compared while the intake 'kafka stock' is not reading or has a backlog\.$/,
+      );
+    },
+  );
+
+  it("compares while a busy intake has a few messages in flight", async () => {
+    await reportIntake({ state: "reading", depth: 12 });
+    expect((await diagnosisOf(42))?.summary).toContain(QUIET);
+  });
+
+  it("shows a limited role nothing of other services' orders", async () => {
+    expect(await diagnosisOf(42, limited())).toBeUndefined();
+  });
+});
+
+describe("an order's history", () => {
+  it("has the order and times of the records, on the path and the timeline", async () => {
+    const sent = STEPS.map(([, type, seconds]) => [type, startOf(7) + seconds * SECOND]);
+    const { envelopes } = await viewer().choreography.path({ subject: "order-7" });
+    expect(envelopes.map(({ type, atMs }) => [type, atMs])).toEqual(sent);
+    const { entries } = await viewer().subjects.timeline({ subject: "order-7" });
+    expect(entries.map(({ title, at }) => [title, at.getTime()])).toEqual(sent);
+  });
+
+  it("shows no event later than it was stored, and retains it from then", async () => {
+    const event = eventOf(99, "other", "clock.ahead", NOW_MS + 9 * HOUR);
+    await postgresIntakeStore(fromPgPool(database.pool)).receive([event]);
+    const { envelopes } = await viewer().choreography.path({ subject: "order-99" });
+    expect(envelopes[0]?.atMs).toBeLessThan(NOW_MS + HOUR);
+    const where = { recordedAt: { lt: new Date(NOW_MS - HOUR) } };
+    expect(await database.prisma.event.count({ where })).toBe(0);
+  });
+});

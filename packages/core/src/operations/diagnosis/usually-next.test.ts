@@ -1,0 +1,224 @@
+// Each situation generates a shop's traffic, and knows by construction whether one further order has stalled.
+import { describe, expect, it } from "vitest";
+import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
+import { sized } from "../../testing/fixtures/soak.ts";
+import type { Usually } from "./explanation.ts";
+import { type Order, peersOf, usuallyNext } from "./usually-next.ts";
+import { usuallySentences } from "./usually-text.ts";
+
+const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
+const ORDERS_PER_DAY = 144;
+const RUNS = sized(20, 200);
+
+/** A type with its delay from the order's start, or nothing. */
+type Step = readonly [type: string, delayMs: number] | false;
+/** The steps of an order that begins on a day. */
+type Shop = (day: number) => readonly Step[];
+
+let random = seededRandom(1);
+const between = (low: number, high: number): number => low + random() * (high - low);
+
+function orderOf(startMs: number, steps: readonly Step[], untilMs = Infinity, final = ""): Order {
+  const events = steps
+    .filter((step) => step !== false)
+    .map(([type, delayMs]) => ({ type, atMs: startMs + delayMs }))
+    .filter(({ atMs }) => atMs <= untilMs)
+    .sort((one, other) => one.atMs - other.atMs);
+  return [...new Set(events.map(({ type }) => type))].map((key) => {
+    const times = events.filter(({ type }) => type === key).map(({ atMs }) => atMs);
+    const kind = { event: key, service: undefined, topic: "bus" };
+    const [firstMs, lastMs] = [Math.min(...times), Math.max(...times)];
+    return { key, kind, firstMs, lastMs, isFinal: key === final };
+  });
+}
+
+const PLACED: Step = ["placed", 0];
+const paid = (): Step => ["paid", between(1, 3) * SECOND];
+const picked = (lateMs = 0): Step => ["picked", lateMs + between(5, 40) * SECOND];
+const shipped = (lateMs = 0): Step => ["shipped", lateMs + between(1, 2) * MINUTE];
+const healthy = (lateMs = 0): Step[] => [PLACED, paid(), picked(lateMs), shipped(lateMs)];
+const plain: Shop = () => healthy();
+const plus =
+  (step: (day: number) => Step): Shop =>
+  (day) => [...healthy(), step(day)];
+const stalling =
+  (isStalled: (day: number) => boolean): Shop =>
+  (day) =>
+    isStalled(day) ? [PLACED, paid()] : healthy();
+const reviewing = (share: number) =>
+  plus(() => random() < share && ["reviewed", between(1, 3) * DAY]);
+const delivering = plus(() => ["delivered", between(2, 5) * DAY]);
+const repeating = plus(() => random() < 0.3 && ["paid", HOUR]);
+const checking = plus((day) => day > 27 && ["checked", 4 * SECOND]);
+const billingFrom = (from: number) => plus((day) => day > from && ["billed", HOUR]);
+const parallel: Shop = () => [
+  PLACED,
+  ["paid", between(1, 9) * SECOND],
+  ["picked", between(1, 9) * SECOND],
+];
+const weekdays: Shop = (day) => healthy(day % 7 >= 5 ? (7 - (day % 7)) * DAY : 0);
+const backlog: Shop = (day) => healthy(day > 20 && day < 23 ? (23 - day) * DAY : 0);
+const unpaidLately: Shop = (day) => (day > 27 ? [PLACED, picked()] : healthy());
+const withoutPicking: Shop = (day) => [PLACED, paid(), day < 27 && picked(), shipped()];
+const withoutShipping: Shop = (day) => [PLACED, paid(), picked(), day < 27 && shipped()];
+const cancelling =
+  (unpaidShare: number): Shop =>
+  () => {
+    if (random() < 0.5) return healthy();
+    if (random() < unpaidShare) return [PLACED, ["cancelled", MINUTE]];
+    return [PLACED, paid(), ["cancelled", MINUTE], ["refunded", 2 * MINUTE]];
+  };
+
+const PAID = "placed paid";
+const SHIPPED = "placed paid picked shipped";
+
+/** The shop, the order's events and its wait. The order begins after `days` of traffic, by default 30. */
+type Situation = readonly [shop: Shop, events: string, waitMs: number, days?: number];
+
+/** Judges the order among about 500 others, which include those that began up to a day after it. */
+function judge([shop, events, waitMs, days = 30]: Situation, seed: number, final = "") {
+  random = seededRandom(seed * 7_919);
+  const steps = events.split(" ").map((type, at): Step => [type, at * 20 * SECOND]);
+  const own = orderOf(days * DAY, steps, Infinity, final);
+  const nowMs = (own.at(-1)?.firstMs ?? 0) + waitMs;
+  const share = 500 / (Math.min(days, 30) * ORDERS_PER_DAY);
+  const orders = Array.from({ length: Math.round((days + 1) * ORDERS_PER_DAY) }, (_, at) => at)
+    .map((at) => (at + 0.1) / ORDERS_PER_DAY)
+    .filter((day) => day > days - 30 && random() < share)
+    .map((day) => orderOf(day * DAY, shop(day), nowMs));
+  return usuallyNext(own, peersOf(own, orders), nowMs) as Usually;
+}
+
+function shareOf(situation: Situation, test: (usually: Usually) => boolean, final = ""): number {
+  const results = Array.from({ length: RUNS }, (_, run) => judge(situation, run + 1, final));
+  return results.filter(test).length / RUNS;
+}
+
+const isQuiet = ({ verdict }: Usually): boolean => verdict === "quiet";
+
+describe("a stalled order is quiet, and lacks the right event", () => {
+  it.each<[string, string, ...Situation]>([
+    ["a plain stall", "picked", plain, PAID, HOUR],
+    ["one of two parallel steps", "paid", parallel, "placed picked", HOUR],
+    ["the faster parallel step, down for 3 days", "paid", unpaidLately, "placed picked", HOUR],
+    ["repeated events", "picked", repeating, "placed paid paid paid", HOUR],
+    ["an outage of 20 days", "picked", stalling((day) => day >= 10), PAID, HOUR],
+    ["a partial outage", "picked", stalling((day) => day >= 10 && random() < 0.6), PAID, HOUR],
+    ["12 of the first 18 hours", "picked", stalling((day) => day >= 0.25), PAID, HOUR, 0.75],
+    ["after a backlog was worked off", "picked", backlog, PAID, HOUR],
+    ["an outage in the first two days", "picked", stalling((day) => day < 2), PAID, HOUR],
+    ["where 2% always stall", "picked", stalling(() => random() < 0.02), PAID, HOUR],
+    ["at a new middle step", "picked", checking, "placed paid checked", HOUR],
+    ["before a last step that is 9 days old", "billed", billingFrom(21), SHIPPED, DAY],
+    ["16 days into a step of days", "delivered", delivering, SHIPPED, 16 * DAY],
+    ["a fast step beside one of days", "picked", delivering, PAID, 5 * MINUTE],
+    ["after 25 orders", "picked", plain, PAID, DAY, 25 / ORDERS_PER_DAY],
+  ])("%s", (_, lacking, ...situation) => {
+    const isFound = (one: Usually) => isQuiet(one) && one.next[0]?.event === lacking;
+    expect(shareOf(situation, isFound)).toBeGreaterThanOrEqual(0.95);
+  });
+});
+
+describe("a healthy order is not quiet", () => {
+  it.each<[string, ...Situation]>([
+    ["at its end", plain, SHIPPED, 9 * DAY],
+    ["in flight", plain, PAID, 50 * SECOND],
+    ["after parallel steps", parallel, "placed picked paid", DAY],
+    ["without a step that 30% have", reviewing(0.3), SHIPPED, 30 * DAY],
+    ["without a step that 60% have", reviewing(0.6), SHIPPED, 30 * DAY],
+    ["without a step that 80% have", reviewing(0.8), SHIPPED, 30 * DAY],
+    ["without the repeats of others", plus(() => ["paid", HOUR]), SHIPPED, DAY],
+    ["with a new middle step", checking, "placed paid checked picked shipped", DAY],
+    ["from before a last step was added", billingFrom(30), SHIPPED, 9 * DAY],
+    ["after a middle step was removed", withoutPicking, "placed paid shipped", DAY],
+    ["4 days into a step of days", delivering, SHIPPED, 4 * DAY],
+    ["in a step of days, after one day of traffic", delivering, SHIPPED, HOUR, 1],
+    ["over a weekend", weekdays, PAID, 40 * HOUR, 33.1],
+    ["cancelled unpaid, like 30% of cancellations", cancelling(0.3), "placed cancelled", DAY],
+    ["that began before it was observed", plain, "picked shipped", DAY],
+  ])("%s", (_, ...situation) => {
+    expect(shareOf(situation, isQuiet)).toBeLessThanOrEqual(0.05);
+  });
+});
+
+describe("the documented limits", () => {
+  it.each<[string, ...Situation]>([
+    ["without a step that 90% have", reviewing(0.9), SHIPPED, 30 * DAY],
+    ["without a step that 97% have", reviewing(0.97), SHIPPED, 30 * DAY],
+    ["after the last step was removed", withoutShipping, "placed paid picked", DAY],
+    ["cancelled unpaid, like 2% of cancellations", cancelling(0.02), "placed cancelled", DAY],
+  ])("finalTypes keeps a healthy order from being quiet %s", (_, ...situation) => {
+    const isFinal = ({ verdict }: Usually) => verdict === "final";
+    expect(shareOf(situation, isFinal, situation[1].split(" ").at(-1))).toBe(1);
+  });
+
+  it("takes the first weekend for a stall", () => {
+    expect(shareOf([weekdays, PAID, 40 * HOUR, 5.1], isQuiet)).toBe(1);
+  });
+
+  it.each<[string, ...Situation]>([
+    ["in an outage of 25 days", stalling((day) => day >= 5), PAID, HOUR],
+    ["where 10% always stall", stalling(() => random() < 0.1), PAID, HOUR],
+    ["before a last step that is 3 days old", billingFrom(27), SHIPPED, DAY],
+    ["after 15 orders", plain, PAID, DAY, 15 / ORDERS_PER_DAY],
+  ])("may miss a stall %s, but still names what others had next", (_, ...situation) => {
+    expect(shareOf(situation, isQuiet)).toBeLessThan(0.5);
+    expect(shareOf(situation, ({ next }) => next.length === 1)).toBe(1);
+  });
+});
+
+describe("the sentences", () => {
+  const NOW_MS = 10 * DAY;
+  const BEGUN: Step[] = [PLACED, ["paid", SECOND]];
+  const on = (type: string, seconds = 37): Step[] => [...BEGUN, [type, (seconds + 1) * SECOND]];
+  const times = (count: number, steps: Step[]): Step[][] => Array(count).fill(steps);
+  /** The other orders began an hour apart, from the first day on. */
+  const textOf = (others: Step[][], own = orderOf(NOW_MS - 3 * HOUR - SECOND, BEGUN)) => {
+    const orders = others.map((steps, at) => orderOf(at * HOUR, steps));
+    const usually = usuallyNext(own, peersOf(own, orders), NOW_MS) as Usually;
+    return usuallySentences("order-42", usually).join(" ");
+  };
+  const QUIET = "order-42 has been quiet for 3 h, since paid.";
+  const WAITING = "order-42 has had no event for 3 h, since paid.";
+  const FEW = `${WAITING} It takes 20 earlier orders with the same events to tell what usually follows. So far,`;
+
+  it.each<[Step[][], string]>([
+    [
+      [...times(10, on("picked")), on("picked", 900), ...times(29, on("picked"))],
+      `${QUIET} picked usually follows: 39 of 40 similar orders went on within 37 s.`,
+    ],
+    [
+      [...times(10, on("refused")), ...times(20, on("picked")), ...times(50, BEGUN)],
+      `${QUIET} picked (20) or refused (10) usually follows: 30 of 30 similar orders went on within 37 s. Of 50 newer ones, none went on.`,
+    ],
+    [
+      times(20, on("picked", 7_300)),
+      `${WAITING} picked usually follows: 20 of 20 similar orders went on within 3 h.`,
+    ],
+    [
+      times(20, BEGUN),
+      `${WAITING} Usually nothing follows: none of 20 similar orders went on in up to 9 days.`,
+    ],
+    [
+      [...times(15, BEGUN), ...times(15, on("picked"))],
+      `${WAITING} It is unclear whether anything should follow: 15 of 30 similar orders went on, to picked.`,
+    ],
+    [times(19, on("picked")), `${FEW} 19 of 19 similar orders went on, to picked.`],
+    [[on("picked")], `${FEW} the only similar order went on, to picked.`],
+    [[BEGUN], `${FEW} the only similar order has not gone on.`],
+    [[[PLACED]], `${FEW} no similar order has been found.`],
+  ])("state the evidence (%#)", (others, text) => {
+    expect(textOf(others)).toBe(text);
+  });
+
+  it("compare the very first order with later ones, without a verdict", () => {
+    expect(textOf(times(30, on("picked")), orderOf(-HOUR, BEGUN))).toMatch(
+      /has had no event for 10 days.*So far, 30 of 30 similar orders went on, to picked\.$/,
+    );
+  });
+
+  it("do not deny an event that is still being repeated", () => {
+    const own = orderOf(NOW_MS - 3 * HOUR - SECOND, [...BEGUN, ["paid", 3 * HOUR]]);
+    expect(textOf(times(20, on("picked")), own)).toContain("has had only repeated events for 3 h");
+  });
+});
