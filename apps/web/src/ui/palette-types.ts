@@ -31,6 +31,8 @@ export interface PaletteResults {
   /** The total number of matches, which may exceed those shown. */
   readonly found: number;
   readonly tookMs?: number;
+  /** Why there may be no matches. */
+  readonly emptyHint?: string | undefined;
 }
 
 /** The user's pinned items, shown while the search field is empty. */

@@ -147,6 +147,8 @@ export interface BrokerSource {
   isStandby?(): boolean;
   /** Restore the bindings that the broker deletes without notice. A running intake calls it at each inspection. */
   rebind?(): Promise<void>;
+  /** Remove a binding key that the input no longer lists. */
+  unbind?(key: string): Promise<void>;
   /** The topic's backlog for this source's group, in messages. */
   depth?(): Promise<number>;
   /**

@@ -22,6 +22,7 @@ export interface Held {
   readonly isSkipped: boolean;
   /** The decoding error, if the message is not an envelope. */
   readonly problem: unknown;
+  arrivalNo: number;
   redeliveries: number;
   renewedAtMs: number;
   isLost: boolean;
@@ -52,6 +53,7 @@ export function toHeld(
     problem: read.kind === "undecodable" ? read.error : undefined,
     lane: isEnvelope ? `subject ${read.envelope.subject ?? ""}` : `unreadable ${newId()}`,
     redeliveries: arrival.redeliveries ?? 0,
+    arrivalNo: 0,
     renewedAtMs: nowMs,
     isLost: false,
     isUnstored: false,

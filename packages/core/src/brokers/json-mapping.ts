@@ -24,7 +24,10 @@ export interface JsonMapping {
   readonly type?: string;
   /** The field that holds the event type. */
   readonly typeFrom?: MessageField;
-  /** The field that holds the subject, such as the JSON Pointer `/order/id`. */
+  /**
+   * The field that holds the subject, such as the JSON Pointer `/order/id`. It is also read from the data of a CloudEvent
+   * without a subject, unless a route, relay or feed consumes its type.
+   */
   readonly subjectFrom: MessageField;
   /** A prefix for the subject: `order-` turns the id 42 into `order-42`. */
   readonly subjectPrefix?: string;
@@ -58,6 +61,8 @@ const JSON_FORM = Symbol.for("sagascope.jsonForm");
 const FIND_SUBJECT = Symbol.for("sagascope.findSubject");
 /** Set on a message for which `decodeJson` may return an event without a subject. */
 const NEEDS_NO_SUBJECT = Symbol.for("sagascope.needsNoSubject");
+/** Set on a message that `decodeJson` must refuse, so that its error carries the mapping. */
+const NEEDS_ONLY_SUBJECT = Symbol.for("sagascope.needsOnlySubject");
 
 type FindSubject = (message: RawMessage) => string | undefined;
 
@@ -105,6 +110,7 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     return subject && `${subjectPrefix}${subject}`;
   };
   const read: DecodeMessage = (message) => {
+    if (NEEDS_ONLY_SUBJECT in message) missing("subjectFrom", mapping.subjectFrom);
     if (message.properties.isTombstone === true) return undefined;
     const content = contentOf(message, mapping);
     const { body, json } = content;
@@ -207,6 +213,14 @@ export function findUndecodableSubject(
   } catch {
     return undefined; // a `subjectFrom` function may need the body that could not be parsed
   }
+}
+
+/** The subject that `subjectFrom` finds, if `decode` is or calls {@link decodeJson}. Never throws. */
+export function findMappedSubject(
+  message: RawMessage,
+  decode: DecodeMessage<"skip">,
+): string | undefined {
+  return findUndecodableSubject(Object.assign({ [NEEDS_ONLY_SUBJECT]: true }, message), decode);
 }
 
 /**

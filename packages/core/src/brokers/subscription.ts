@@ -41,13 +41,20 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
   readonly windowBytesMax?: number;
   /** Called with the messages that the broker deleted before they were read. */
   readonly onExpired?: (loss: ExpiredMessages) => void;
+  /** Called when messages arrive, including those that are skipped or undecodable. */
+  readonly onArrived?: () => void;
   readonly onUndecodable?: StoreUndecodable;
+}
+
+export interface IntakeDelivery extends BrokerDelivery {
+  /** Increases with each message that the subscription receives. */
+  readonly arrivalNo?: number;
 }
 
 /** A subscription with what an intake reports about its source. */
 export interface IntakeSubscription
   extends BrokerSubscription,
-    Pick<BrokerSource, "isStandby" | "depth" | "rebind"> {
+    Pick<BrokerSource, "isStandby" | "depth" | "rebind" | "unbind"> {
   /**
    * Prepare an orderly `close`. If the broker counts a release as a failure, stop fetching and wait until the consumer
    * has settled the buffered messages.
@@ -102,6 +109,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const releasing = new Set<Promise<void>>();
   /** Acknowledgements that no subject waits for. Beyond one window of them, they take up the buffer's room. */
   let acking = 0;
+  let arrived = 0;
   let isClosed = false;
   let ending: Promise<void> | undefined;
   let cancelRenewal: (() => void) | undefined;
@@ -124,10 +132,12 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
         : Math.max(0, Math.min(windowMax - used(), byteWindow.room())),
     roomBytes: byteWindow.roomBytes,
     push(arrivals) {
+      if (arrivals.length > 0) settings.onArrived?.();
       const bytesBefore = lanes.bytes();
       for (const arrival of arrivals) {
         const hasRoom = byteWindow.roomBytes() > 0;
         const held = toHeld(arrival, { maxBytes, decode: settings.decode }, clock.nowMs(), hasRoom);
+        held.arrivalNo = ++arrived;
         if (isClosed) late.push(ignoring(held.arrival.release(false)));
         else lanes.add(held.lane, held);
       }
@@ -237,8 +247,9 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
 
   const dispatch = (held: Held, envelope: () => Envelope): BrokerDelivery => {
     const attempt = held.redeliveries;
-    const delivery: BrokerDelivery = {
+    const delivery: IntakeDelivery = {
       topic,
+      arrivalNo: held.arrivalNo,
       envelope: stampAttempt(envelope(), attempt),
       body: held.arrival.body,
       isStructured: held.isStructured,
@@ -431,6 +442,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     isStandby: source.isStandby?.bind(source),
     depth: source.depth?.bind(source),
     rebind: async () => (isClosed ? undefined : source.rebind?.()),
+    unbind: source.unbind?.bind(source),
     settle,
     drained,
     end,

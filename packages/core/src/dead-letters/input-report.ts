@@ -34,6 +34,8 @@ export interface InputReport {
   readonly isExpiredFoundByAll?: boolean;
   /** Messages that an intake has stored without a subject since its worker started. Absent if they are few, or it or its topic has had one. */
   readonly withoutSubject?: number;
+  /** Set if an intake has never received a message: when that was first recorded, in epoch milliseconds by the store's clock. */
+  readonly silentSinceMs?: number;
   /** Set once an observed intake's `decode` has found a subject. */
   readonly hasFoundSubject?: boolean;
 }

@@ -30,6 +30,11 @@ it.each<[string, WorkerInputs[], object]>([
     [3, 4].map((expired) => worker({ expired, isExpiredFoundByAll: true })),
     { expired: 4 },
   ],
+  [
+    "a stopped worker's possible loss",
+    [worker({}), worker({ expired: 0, expiredAgoMs: 5, mayHaveLost: true }, false)],
+    { mayHaveLost: true, expiredAgoMs: 5 },
+  ],
   ["a worker that does not report", [worker(null)], { state: "unknown", failingMs: null }],
   [
     "a paused and a failing worker",
@@ -58,6 +63,13 @@ it.each<[string, WorkerInputs[], object]>([
   ],
 ])("inputStatusesOf derives a dead-letter source's status from %s", (_, workers, expected) => {
   expect(statusOf(...workers)).toMatchObject(expected);
+});
+
+it("inputStatusesOf calls an intake silent only if all of its live workers do", () => {
+  const silent = worker({ silentSinceMs: 5 });
+  expect(statusOf(silent, silent, worker({}, false))?.silentSinceMs).toBe(5);
+  expect(statusOf(silent, worker({}))).not.toHaveProperty("silentSinceMs");
+  expect(statusOf({ ...silent, isAlive: false })).not.toHaveProperty("silentSinceMs");
 });
 
 it("inputStatusesOf lists an intake reported only by a stopped worker, unless a live worker runs without that intake", () => {

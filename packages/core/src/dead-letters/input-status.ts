@@ -34,6 +34,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly mayHaveLost?: boolean;
   /** Messages that an intake has stored without a subject. Set only if none of the workers that read it has found one. */
   readonly withoutSubject?: number;
+  /** Set if every live worker reports that an intake has never received a message. See `InputReport`. */
+  readonly silentSinceMs?: number;
   /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
@@ -121,6 +123,7 @@ function statusOf(
   });
   const isAwaited = described?.isOptional === true && lastSuccessAt === null;
   const isBroken = state === "failing" || (state === "missing" && !isAwaited);
+  const isSilent = live.length > 0 && live.every((one) => one.silentSinceMs !== undefined);
   const depth = best?.depth ?? null;
   return {
     project,
@@ -137,6 +140,7 @@ function statusOf(
     backlog: state === "paused" || described?.countsImported ? null : depth,
     ...lossOf(seen),
     ...withoutSubjectOf(inState("reading")),
+    ...(isSilent && { silentSinceMs: best?.silentSinceMs }),
     workers: { reading: inState("reading").length, failing: failing.length },
   };
 }

@@ -69,6 +69,50 @@ describe.skipIf(isMissing)("an intake on a RabbitMQ exchange", () => {
     expect(await storedUpTo(3)).toEqual([1, 2, 3]);
     expect(queues.size).toBe(1);
   });
+
+  it("unbinds a removed key, which makes its messages unroutable again", async (context) => {
+    const { start, send, storedUpTo, channel, exchange } = await startExchange(context);
+    await (await start({ routingKeys: ["#"] })).stop();
+    const intake = await start({ routingKeys: ["a"] });
+    let isReturned = false;
+    channel.on("return", () => {
+      isReturned = true;
+    });
+    await eventually("a returned message", async () => {
+      await intake.report();
+      channel.publish(exchange, "b", Buffer.from('{"order":1,"n":0}'), { mandatory: true });
+      return isReturned;
+    });
+    await send("b", 1);
+    await send("a", 2);
+    expect((await storedUpTo(2)).filter((n) => n > 0)).toEqual([2]);
+  });
+
+  it.for([
+    ["topic", { routingKey: "#" }, /alternate exchange.*'mandatory'.*delete_queue/],
+    ["topic", { routingKeys: ["a", "#"] }, /alternate exchange.*own queues"}]$/],
+    [
+      "direct",
+      { routingKey: "#" },
+      /^\[{"found":"on a direct exchange, the key '#' is no wildcard/,
+    ],
+    ["topic", { routingKeys: ["order.#"] }, /^\[]$/],
+    ["fanout", { routingKey: "#" }, /^\[]$/],
+    ["headers", { routingKey: "#" }, /^\[]$/],
+  ] as const)("of type %s with %j gets the warnings %s", async ([type, keys, text], context) => {
+    const { exchange } = await startExchange(context, type);
+    const input = closedAfterTest(rabbitMqBroker({ url })).input?.({ exchange, ...keys }, "g");
+    expect(JSON.stringify(await input?.findWarnings?.())).toMatch(text);
+  });
+
+  it("creates no exchange when it asks for the type of a deleted one", async () => {
+    const input = closedAfterTest(rabbitMqBroker({ url })).input?.(
+      { exchange: uniqueName(), routingKey: "#" },
+      "g",
+    );
+    await input?.findWarnings?.();
+    await expect(input?.check()).rejects.toThrow("does not exist");
+  });
 });
 
 describe.skipIf(isMissing).for(["routingKey", "routingKeys", "copy"] as const)(

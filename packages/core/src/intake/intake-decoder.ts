@@ -6,6 +6,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { IntakeStore } from "../ports/intake-store.ts";
 import { type IntakeDefinition, intakeTopic } from "../projects/intake.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
+import { fillSubjects } from "./fill-subjects.ts";
 
 /** Fewer messages without a subject are no sign of a wrong `subjectFrom`. */
 const WITHOUT_SUBJECT_MIN = 5;
@@ -24,6 +25,8 @@ export interface IntakeDecoder {
    * @throws what the intake's own `decode` throws for a message without a subject, if its type has had subjects or any project consumes it
    */
   requireSubjects(batch: readonly Decoded[]): Promise<void>;
+  /** The batch to store, in which CloudEvents have the subjects that they lacked. */
+  fillSubjects(batch: readonly BrokerDelivery[]): Promise<readonly BrokerDelivery[]>;
   report(): Pick<InputReport, "withoutSubject" | "hasFoundSubject">;
 }
 
@@ -40,14 +43,19 @@ export function createIntakeDecoder(
   const { observers = [], routes, relays = [], feeds = [] } = project;
   const { decode: declared, broker } = intake;
   const topic = intakeTopic(intake);
-  if (declared === undefined || !observers.some((one) => one.topic === topic))
-    return { decode: declared, requireSubjects: async () => undefined, report: () => ({}) };
   const isConsumed = (type: string): boolean =>
     routes.some((one) => one.topic === topic && one.type === type) ||
     [...relays, ...feeds].some(
       ({ types = ["*"], ...one }) =>
         one.topic === topic && (types.includes(type) || types.includes("*")),
     );
+  const listConsumedTypes = async () => (await store.listConsumedTypes?.(topic, true)) ?? [];
+  const fill: IntakeDecoder["fillSubjects"] = async (batch) =>
+    declared === undefined
+      ? batch
+      : fillSubjects(batch, { decode: declared, maxBytes: broker.maxBytes, isConsumed, listConsumedTypes });
+  if (declared === undefined || !observers.some((one) => one.topic === topic))
+    return { decode: declared, requireSubjects: async () => undefined, fillSubjects: fill, report: () => ({}) };
   const typesWithSubject = new Set<string>();
   let storedTypesAtMs: number | undefined;
   let [withoutSubject, hasFound, hasWarned] = [0, false, false];
@@ -114,5 +122,5 @@ export function createIntakeDecoder(
       topic,
     });
   };
-  return { decode, requireSubjects, report };
+  return { decode, requireSubjects, fillSubjects: fill, report };
 }

@@ -14,6 +14,14 @@ const EVENTS = "SELECT type, subject FROM sagascope.event ORDER BY seq";
 const LETTERS = `
   SELECT source, reason, errors -> -1 ->> 'message' FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
 const NO_SUBJECT = expect.stringMatching(/^intake corrupt .*subjectFrom found no text or number/);
+const LOANS = {
+  name: "loans",
+  topics: ["bus", "events"],
+  machines: [
+    { chart: { id: "loan", initial: "new", states: { new: { on: { asked: "open" } }, open: {} } } },
+  ],
+  routes: [{ topic: "bus", type: "asked", machine: "loan" }],
+};
 
 async function observe() {
   const database = await createTestDatabase();
@@ -75,16 +83,7 @@ it(
   TIMEOUT,
   async () => {
     const { sql, restart, send, read, expectRows } = await observe();
-    const chart = {
-      id: "loan",
-      initial: "new",
-      states: { new: { on: { asked: "open" } }, open: {} },
-    };
-    const routes = [{ topic: "bus", type: "asked", machine: "loan" }];
-    await registerProject(
-      sql,
-      defineProject({ name: "loans", topics: ["bus", "events"], machines: [{ chart }], routes }),
-    );
+    await registerProject(sql, defineProject(LOANS));
     await restart();
     send({ kind: "asked", loanNo: 7 });
     await expectRows(LETTERS).toEqual([NO_SUBJECT]);
@@ -105,5 +104,26 @@ it(
     await replay();
     await expectRows("SELECT sink, subject FROM sagascope.delivery").toEqual(["loan 7"]);
     await expectRows(LETTERS).toEqual([]);
+  },
+);
+
+it(
+  "fills a CloudEvent's subject in the order of arrival, unless another project consumes its type",
+  TIMEOUT,
+  async () => {
+    const { sql, restart, send, expectRows } = await observe();
+    const sink = async () => undefined;
+    const feeds = [{ name: "audit", topic: "bus", types: ["fed"], sink }];
+    await registerProject(sql, defineProject({ ...LOANS, feeds }));
+    const event = (type: string, subject?: string) =>
+      send({ specversion: "1.0", id: type, source: "/bank", type, subject, data: { no: 7 } });
+    event("first");
+    event("second", "7");
+    for (const type of ["third", "asked", "fed"]) event(type);
+    await restart();
+    await expectRows(EVENTS).toEqual(["first 7", "second 7", "third 7", "asked", "fed"]);
+    await expectRows(
+      "SELECT envelope::json ->> 'subject' FROM sagascope.event WHERE type = 'first'",
+    ).toEqual(["7"]);
   },
 );

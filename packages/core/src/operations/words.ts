@@ -2,6 +2,7 @@
 
 import type { MatchedMessage } from "../asyncapi/match-documents.ts";
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
+import { type SilentIntake, silentIntakesText } from "../dead-letters/silent-intakes.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { plural } from "../kernel/plural.ts";
 import { isKnownInEffect, isNotSent } from "../ledger/ledger-standing.ts";
@@ -11,6 +12,12 @@ import type { SelectionPurpose } from "../ports/replay-jobs.ts";
 import type { InstanceAction } from "./instances/instance-action.ts";
 import type { ReplayOutcome } from "./letters/replay-report.ts";
 
+export {
+  findSilentIntakes,
+  type SilentIntake,
+  silenceText,
+  silentIntakesText,
+} from "../dead-letters/silent-intakes.ts";
 export {
   cancellationNote,
   causesText,
@@ -30,8 +37,16 @@ export function absenceText(unrecorded: { readonly isPartial: boolean } | undefi
   return `Nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for this subject.`;
 }
 
-/** Why a subject that has failed in a service may have no record. */
-export const EARLIER_FAILURES_TEXT =
+/** Why a subject that a service has handled may have no record; empty if no reason is known. */
+export function unrecordedHint(unrecorded?: {
+  readonly hasSources: boolean;
+  readonly silentIntakes?: readonly SilentIntake[];
+}): string {
+  const { hasSources, silentIntakes } = unrecorded ?? {};
+  return [silentIntakesText(silentIntakes), hasSources && EARLIER_FAILURES_TEXT].filter(Boolean).join(" ");
+}
+
+const EARLIER_FAILURES_TEXT =
   "A dead-letter source with 'copy' lacks the messages that failed before it first started, so also look in the service's own dead-letter queue.";
 
 /** How many of an imported document's messages reach a project's topic, followed by a line for each that does not. */

@@ -38,6 +38,15 @@ export interface HoldState {
   };
 }
 
+/** What the workers share about every intake. Times are epoch milliseconds by the store's clock. */
+export interface IntakeRecord {
+  /** When the record was created. */
+  readonly sinceMs: number;
+  readonly hasReceived: boolean;
+  /** The `routingKeys` that may be bound, and when a worker last listed each. */
+  readonly keys: readonly (readonly [key: string, listedMs: number])[];
+}
+
 /** Stores external envelopes, both from brokers and from `handle`. */
 export interface IntakeStore {
   /**
@@ -47,8 +56,8 @@ export interface IntakeStore {
    * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
   receive(events: readonly ReceivedEvent[], storedAtMs?: number): Promise<ReceivedCounts>;
-  /** The types that any project routes or relays from a topic, with `*` if a relay takes all. */
-  listConsumedTypes?(topic: string): Promise<readonly string[]>;
+  /** The types that any project routes, relays or optionally feeds from a topic, with `*` if one takes all. */
+  listConsumedTypes?(topic: string, includesFeeds?: boolean): Promise<readonly string[]>;
   /** The types of a topic's recent events that have a subject. */
   listTypesWithSubject?(topic: string): Promise<readonly string[]>;
   /** Store a Kafka topic's number of partitions, unless one is stored and `replaces` is false. @returns the stored number */
@@ -58,4 +67,9 @@ export interface IntakeStore {
     intake: string,
     change: (stored: HoldState | undefined, nowMs: number) => HoldState,
   ): Promise<HoldState>;
+  /** Like `updateHold`, for an intake's record. */
+  updateRecord?(
+    intake: string,
+    change: (stored: IntakeRecord | undefined, nowMs: number) => IntakeRecord,
+  ): Promise<IntakeRecord>;
 }

@@ -63,6 +63,7 @@ export function createEngineIntakes(options: {
       store: stores.intake,
       hold: holds.get(intake),
       decoder: createIntakeDecoder(project, intake, stores.intake, logger),
+      onFirstMessage: () => reporter?.runIn(0),
     }),
   );
   const dueTimers: LaneStore["dueTimers"] = async (shards, limit, after) =>

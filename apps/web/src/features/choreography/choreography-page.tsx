@@ -1,6 +1,6 @@
 "use client";
 
-import { EARLIER_FAILURES_TEXT, EXPIRED_STORY_TEXT } from "@sagascope/core/internal/words";
+import { EXPIRED_STORY_TEXT, unrecordedHint } from "@sagascope/core/internal/words";
 import { skipToken } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
@@ -143,8 +143,7 @@ function PathSummary(props: {
         </ButtonLink>
       }
     >
-      Its path appears here when its first event arrives.
-      {path.unrecorded?.hasSources && ` ${EARLIER_FAILURES_TEXT}`}
+      Its path appears here when its first event arrives. {unrecordedHint(path.unrecorded)}
       <MeantSubjects text={path.subject} />
     </Note>
   );

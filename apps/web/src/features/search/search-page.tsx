@@ -1,5 +1,6 @@
 "use client";
 
+import { silentIntakesText } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -36,6 +37,9 @@ export function SearchPage({ text }: { readonly text: string }) {
         <Note kind="info" title={`Still indexing ${query.data.indexing.join(", ")}.`}>
           Older instances may be missing from the results.
         </Note>
+      )}
+      {query.data?.silentIntakes && (
+        <Note kind="info">{silentIntakesText(query.data.silentIntakes)}</Note>
       )}
       {leading.map((group) => (
         <Hits key={group.title} group={group} />

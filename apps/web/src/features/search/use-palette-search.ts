@@ -1,3 +1,4 @@
+import { silentIntakesText } from "@sagascope/core/internal/words";
 import { useQueryClient } from "@tanstack/react-query";
 import { useCallback } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -14,10 +15,12 @@ export function usePaletteSearch(): (text: string, signal: AbortSignal) => Promi
     async (text) => {
       const startedAt = performance.now();
       const options = trpc.search.all.queryOptions({ text }, { staleTime: FRESH_MS });
-      const groups = toGroups(await queryClient.fetchQuery(options));
+      const answer = await queryClient.fetchQuery(options);
+      const groups = toGroups(answer);
       return {
         groups,
         found: groups.reduce((sum, group) => sum + group.items.length, 0),
+        emptyHint: silentIntakesText(answer.silentIntakes),
         tookMs: performance.now() - startedAt,
       };
     },

@@ -1,6 +1,6 @@
 "use client";
 
-import { absenceText, EARLIER_FAILURES_TEXT } from "@sagascope/core/internal/words";
+import { absenceText, unrecordedHint } from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { OverallStatus } from "@/components/overall-status.tsx";
@@ -75,7 +75,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
                   </ButtonLink>
                 }
               >
-                {unrecorded?.hasSources && EARLIER_FAILURES_TEXT}
+                {unrecordedHint(unrecorded)}
               </Note>
             ) : (
               !shown && <DiagnosisPanel diagnosis={diagnosis} />

@@ -4,10 +4,10 @@ import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { mostUrgentStatus, type StatusFacts, shownStatusOf } from "@sagascope/core/internal/status";
 import {
   choicesText,
-  EARLIER_FAILURES_TEXT,
   EXPIRED_STORY_TEXT,
   isSerial,
   ownActionsOf,
+  unrecordedHint,
 } from "@sagascope/core/internal/words";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
@@ -57,7 +57,7 @@ function missingText(
   return [
     lead,
     isSerial(subject) && `If the subject has a prefix, include it, as in 'order-${subject}'`,
-    unrecorded.hasSources && EARLIER_FAILURES_TEXT,
+    unrecordedHint(unrecorded),
   ]
     .filter(Boolean)
     .join(". ");

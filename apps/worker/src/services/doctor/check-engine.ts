@@ -5,6 +5,7 @@ import {
   listEngineProblems,
   readEngineFacts,
 } from "@sagascope/core/internal";
+import { findSilentIntakes, silenceText } from "@sagascope/core/internal/words";
 import type { Sql } from "@sagascope/core/postgres";
 import { plural } from "../plural.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
@@ -29,7 +30,13 @@ const ADVICE: Readonly<Record<DueWork["kind"], string>> = {
 /** The engine's problems, including those that another one explains. Only stalled work and held instances fail the check. */
 export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
   const facts = await readEngineFacts(sql);
-  const found = listEngineProblems(facts).map(findingOf);
+  const { silentIntakes = [] } = findSilentIntakes(facts.inputs);
+  const found = [
+    ...listEngineProblems(facts).map(findingOf),
+    ...silentIntakes.map(({ name, sinceMs }) =>
+      warning("inputs", `Intake ${name} has ${silenceText(sinceMs)}`, "if messages have been sent, check its address, and on RabbitMQ its routing keys"),
+    ),
+  ];
   const alive = facts.projects.reduce((total, project) => total + project.alive, 0);
   const healthy = [
     ok("workers", `${alive} alive`),

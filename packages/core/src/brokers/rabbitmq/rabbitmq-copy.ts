@@ -2,9 +2,9 @@ import { InvalidConfigError } from "../../kernel/errors.ts";
 import { plural } from "../../kernel/plural.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import type { CopySetting } from "../dead-letter-queue.ts";
-import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { isAmqpName } from "./rabbitmq-connection.ts";
 import { shortString } from "./rabbitmq-deaths.ts";
+import { findExchangeType } from "./rabbitmq-look-up.ts";
 import type { RabbitClient } from "./rabbitmq-routes.ts";
 
 /** Exchange types for which a binding with the key `#` and no arguments matches every message. */
@@ -72,7 +72,7 @@ export async function copyBindingKeys(
 ): Promise<readonly string[]> {
   await client.inspector.requireExchange(exchange);
   if (routingKeys !== undefined) return routingKeys;
-  const type = await exchangeType(client, exchange);
+  const type = await findExchangeType(client.consuming, exchange);
   if (type !== undefined && MATCHES_ALL.includes(type)) return ["#"];
   throw new InvalidConfigError(
     "copy.routingKeys",
@@ -93,23 +93,4 @@ export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promi
     if (!exists) await channel.assertQueue(queue, { durable: true });
     for (const key of keys) await channel.bindQueue(queue, exchange, key);
   });
-}
-
-/**
- * An existing exchange's type; undefined if the account may not declare the exchange. AMQP reveals the type only by
- * rejecting a declaration with a different type.
- */
-function exchangeType({ consuming }: RabbitClient, exchange: string): Promise<string | undefined> {
-  return consuming
-    .ask(`exchange '${exchange}'`, (channel) => channel.assertExchange(exchange, "direct"))
-    .then(
-      () => "direct",
-      (error: unknown) => {
-        if (error instanceof BrokerDeniedError) return undefined;
-        if (!(error instanceof BrokerNotReadyError)) throw error;
-        // RabbitMQ compares the type first, so an error about any other argument means that the type matched.
-        if (!error.message.includes("inequivalent arg 'type'")) return "direct";
-        return /current is '+([\w-]+)'/.exec(error.message)?.[1];
-      },
-    );
 }

@@ -9,6 +9,7 @@ import type { ExistingDriver } from "../broker-driver.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import type { TopicLayout } from "../topic-layout.ts";
+import { findCatchAllWarnings } from "./rabbitmq-catch-all.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
@@ -50,6 +51,7 @@ export function rabbitExisting(
       ]);
       checkRoutingKeys(address);
       const { exchange, queue = ownQueueOf(group, address) } = address;
+      const created = exchange === undefined ? undefined : createdRabbitQueue(vhost, queue);
       const ensure = async () => {
         await check(address);
         if (exchange === undefined) return;
@@ -63,9 +65,14 @@ export function rabbitExisting(
           exchange === undefined
             ? "takes messages from the queue, competing with any other consumer"
             : `gets copies through its own queue '${queue}'`,
-        created: exchange === undefined ? undefined : createdRabbitQueue(vhost, queue),
+        created,
         layout: layoutOf({ queue }),
         check: () => check(address),
+        async findWarnings() {
+          if (exchange === undefined || !bindingKeysOf(address).includes("#")) return [];
+          const cleanup = address.routingKeys ? undefined : created?.deleteCommand;
+          return findCatchAllWarnings(consuming, exchange, cleanup);
+        },
         depth: async () => (await lookUpQueue(consuming, queue)).messageCount,
         open(inflow) {
           const rebind =
@@ -79,7 +86,10 @@ export function rabbitExisting(
             onMissing: () => undefined,
             openChannel: () => consuming.use(({ openChannel }) => openChannel()),
           });
-          return { ...source, rebind };
+          if (exchange === undefined) return source;
+          const unbind = async (key: string) =>
+            void (await consuming.ask(`exchange '${exchange}'`, (channel) => channel.unbindQueue(queue, exchange, key)));
+          return { ...source, rebind, unbind };
         },
       };
     },

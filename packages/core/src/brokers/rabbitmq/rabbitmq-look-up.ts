@@ -1,5 +1,5 @@
 import type { Channel, Replies } from "amqplib";
-import { BrokerDeniedError } from "../errors.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { codeOf, NAME } from "./rabbitmq-errors.ts";
 
@@ -21,6 +21,27 @@ export function lookUpQueue(
 /** @throws {BrokerAddressMissingError} or {@link BrokerDeniedError} */
 export async function lookUpExchange(connection: RabbitConnection, name: string): Promise<void> {
   await lookUp(connection, "exchange", name, (channel) => channel.checkExchange(name));
+}
+
+/**
+ * An existing exchange's type; undefined if the account may not declare the exchange. AMQP reveals the type only by
+ * rejecting a declaration with a different type.
+ */
+export function findExchangeType(connection: RabbitConnection, exchange: string): Promise<string | undefined> {
+  // The invalid argument keeps RabbitMQ from creating an exchange that has just been deleted.
+  const invalid = { arguments: { "alternate-exchange": 0 } };
+  return connection
+    .ask(`exchange '${exchange}'`, (channel) => channel.assertExchange(exchange, "direct", invalid))
+    .then(
+      () => "direct",
+      (error: unknown) => {
+        if (error instanceof BrokerDeniedError) return undefined;
+        if (!(error instanceof BrokerNotReadyError)) throw error;
+        // RabbitMQ compares the type first, so an error about any other argument means that the type matched.
+        if (!error.message.includes("inequivalent arg 'type'")) return "direct";
+        return /current is '+([\w-]+)'/.exec(error.message)?.[1];
+      },
+    );
 }
 
 function lookUp<Reply>(

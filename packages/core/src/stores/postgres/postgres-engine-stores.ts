@@ -16,7 +16,8 @@ import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { keepPartitions } from "./shares/topic-partitions.ts";
 import { fromPgPool } from "./sql.ts";
-import { updateHold } from "./timers/timer-holds.ts";
+import { HOLD_KEY_PREFIX } from "./timers/timer-holds.ts";
+import { updateSetting } from "./update-setting.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
 import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
@@ -93,7 +94,9 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     intake: {
       ...postgresIntakeStore(sql),
       keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
-      updateHold: (intake, change) => updateHold(sql, project, intake, change),
+      updateHold: (intake, change) =>
+        updateSetting(sql, `${HOLD_KEY_PREFIX}${project} ${intake}`, change),
+      updateRecord: (intake, change) => updateSetting(sql, `intake.${project} ${intake}`, change),
     },
     upkeep: postgresUpkeepStore(sql, project),
     wakeUps: postgresWakeUps(

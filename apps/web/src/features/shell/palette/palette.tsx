@@ -256,7 +256,8 @@ function emptyMessage(
 ): string | undefined {
   if (state.failed) return `The search failed: ${state.failed}. There may be matches.`;
   if (query.trim() === "" || state.busy) return undefined;
-  return `No results for “${query.trim()}”${siblings.notes.length > 0 ? " on this console" : ""}.`;
+  const where = siblings.notes.length > 0 ? " on this console" : "";
+  return `No results for “${query.trim()}”${where}. ${state.results.emptyHint ?? ""}`.trimEnd();
 }
 
 function SearchNote(props: { readonly query: string; readonly state: PaletteSearchState }) {

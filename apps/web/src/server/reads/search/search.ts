@@ -1,3 +1,6 @@
+import { listInputs } from "@sagascope/core/internal";
+import { findSilentIntakes, type SilentIntake } from "@sagascope/core/internal/words";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { listSearchableFields } from "../instances/searchable-fields.ts";
 import { findByField } from "./find-by-field.ts";
@@ -32,6 +35,8 @@ export interface SearchAnswer {
   readonly groups: readonly SearchGroup[];
   /** Searchable fields whose backfill has not finished, so that matches may be missing. */
   readonly indexing?: readonly string[];
+  /** Set if nothing was found, unless the role is limited. */
+  readonly silentIntakes?: readonly SilentIntake[];
 }
 
 /** The maximum hits per kind. */
@@ -89,7 +94,9 @@ export async function search(
       .map(async (kind) => toGroup(kind, await searches[kind]())),
   );
   const indexing = fields.filter(({ isIndexing }) => isIndexing).map(({ field }) => field);
+  const isEmpty = groups.every(({ hits }) => hits.length === 0);
   return {
+    ...(isEmpty && !isLimited && findSilentIntakes(await listInputs(fromPrisma(prisma)))),
     // Sort groups with an exact hit first. Enter opens the first hit, so an exact hit of any kind must precede subjects
     // that only begin with the text.
     groups: groups

@@ -1,15 +1,22 @@
-import type { HoldState, IntakeStore } from "../../../ports/intake-store.ts";
+import type { HoldState, IntakeRecord, IntakeStore } from "../../../ports/intake-store.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 import { insertEvents } from "./publish-events.ts";
 
 /** Not a table, because `MemoryDatabase` is a released interface. */
 const holdsOf = new WeakMap<MemoryDatabase, Map<string, HoldState>>();
+const recordsOf = new WeakMap<MemoryDatabase, Map<string, IntakeRecord>>();
 
 /** {@link IntakeStore} in process memory. */
 export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeStore {
-  const holds = holdsOf.get(db) ?? new Map<string, HoldState>();
-  holdsOf.set(db, holds);
+  const updating =
+    <Value>(valuesOf: WeakMap<MemoryDatabase, Map<string, Value>>) =>
+    async (intake: string, change: (stored: Value | undefined, nowMs: number) => Value) => {
+      const values = valuesOf.get(db) ?? new Map<string, Value>();
+      const value = change(values.get(keyOf(project, intake)), db.nowMs());
+      valuesOf.set(db, values.set(keyOf(project, intake), value));
+      return value;
+    };
   return {
     receive: async (events, storedAtMs) => insertEvents(db, events, "received", storedAtMs),
     listConsumedTypes: async (topic) =>
@@ -22,10 +29,7 @@ export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeSt
         .rows()
         .filter((one) => one.topic === topic && one.subject !== "")
         .map(({ type }) => type),
-    async updateHold(intake, change) {
-      const state = change(holds.get(keyOf(project, intake)), db.nowMs());
-      holds.set(keyOf(project, intake), state);
-      return state;
-    },
+    updateHold: updating(holdsOf),
+    updateRecord: updating(recordsOf),
   };
 }

@@ -1,3 +1,4 @@
+import { findSilentIntakes, type SilentIntake } from "../../../dead-letters/silent-intakes.ts";
 import {
   type DisplayStatus,
   mostUrgentStatus,
@@ -21,6 +22,7 @@ import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
 import { compareSubject } from "../traffic/read-usually.ts";
+import { listInputs } from "../workers/list-inputs.ts";
 import { hasExpired } from "./has-expired.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
@@ -54,7 +56,11 @@ export interface SubjectReport extends SubjectDiagnosis {
    */
   readonly choices?: readonly SubjectChoice[];
   /** Set if the reader sees neither a diagnosis nor an event: whether its role is limited, and a project has dead-letter sources. */
-  readonly unrecorded?: { readonly isPartial: boolean; readonly hasSources: boolean };
+  readonly unrecorded?: {
+    readonly isPartial: boolean;
+    readonly hasSources: boolean;
+    readonly silentIntakes?: readonly SilentIntake[];
+  };
 }
 
 /** One of the things that have the same number. */
@@ -168,7 +174,11 @@ async function diagnoseInStory(
   if (found.diagnosis === undefined && story.envelopes.length === 0)
     return {
       ...own,
-      unrecorded: { isPartial, hasSources: (await listLetterSources(sql)).length > 0 },
+      unrecorded: {
+        isPartial,
+        hasSources: (await listLetterSources(sql)).length > 0,
+        ...findSilentIntakes(isPartial ? [] : await listInputs(sql)),
+      },
     };
   const report = await reportStory(sql, story, facts, instances);
   const members = facts.instances.filter((one) =>

@@ -1,37 +1,5 @@
-import type { HoldState } from "../../../ports/intake-store.ts";
-import type { Sql } from "../sql.ts";
-
 /** The prefix of the settings that each store a `HoldState`. */
 export const HOLD_KEY_PREFIX = "timer-hold.";
-
-const READ = `
-  SELECT (SELECT value::text FROM sagascope.setting WHERE key = $1) AS stored,
-         floor(extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "nowMs"`;
-
-/** Compares instead of locking, so that a worker that freezes blocks no other. */
-const REPLACE = `
-  INSERT INTO sagascope.setting AS s (key, value) VALUES ($1, $2::json)
-  ON CONFLICT (key) DO UPDATE SET value = excluded.value, updated_at = excluded.updated_at WHERE s.value::text = $3
-  RETURNING 1`;
-
-/** See `IntakeStore.updateHold`. */
-export async function updateHold(
-  sql: Sql,
-  project: string,
-  intake: string,
-  change: (stored: HoldState | undefined, nowMs: number) => HoldState,
-): Promise<HoldState> {
-  const key = `${HOLD_KEY_PREFIX}${project} ${intake}`;
-  for (;;) {
-    const [{ stored = null, nowMs = 0 } = {}] = await sql.query<{
-      stored?: string | null;
-      nowMs?: number;
-    }>("read timer hold", READ, [key]);
-    const state = change(stored === null ? undefined : JSON.parse(stored), nowMs);
-    const values = [key, JSON.stringify(state), stored];
-    if ((await sql.query("write timer hold", REPLACE, values)).length > 0) return state;
-  }
-}
 
 const excusedAt = (field: string): string =>
   `to_timestamp((s.value #>> '{excused,${field}}')::float8 / 1000)`;
