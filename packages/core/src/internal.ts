@@ -122,7 +122,7 @@ export {
 } from "./operations/diagnosis/advice.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
-export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
+export type { Link, Problem, ProblemOf, Usually } from "./operations/diagnosis/explanation.ts";
 export type { RemainingEffect } from "./operations/diagnosis/in-effect.ts";
 export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
 export type { PathLevel } from "./operations/diagnosis/place.ts";
@@ -541,6 +541,7 @@ export {
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";
+export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
 export { listHeldInstances } from "./stores/postgres/workers/list-held-instances.ts";

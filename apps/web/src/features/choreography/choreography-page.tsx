@@ -5,6 +5,7 @@ import { skipToken } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { prepareElk } from "@/lib/elk/elk-engine.ts";
+import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -12,6 +13,7 @@ import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
+import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { ChoreographyView, SubjectPath } from "./choreography.ts";
@@ -19,6 +21,7 @@ import { MapContent } from "./components/map-content.tsx";
 import { MapTitle } from "./components/map-title.tsx";
 import { MeantSubjects } from "./components/meant-subjects.tsx";
 import { PathChoices } from "./components/path-choices.tsx";
+import { countQuiet, QuietCard } from "./components/quiet-card.tsx";
 import { isOverdue } from "./path/path-marks.ts";
 import { useMapUrl } from "./use-map-url.ts";
 
@@ -27,7 +30,7 @@ const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 /** A map of event producers and consumers, derived from the running charts and routes, and one subject's path on it. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
-  const { subject, machineId } = useMapUrl();
+  const { subject, machineId, showsQuiet, setShowsQuiet } = useMapUrl();
   useEffect(prepareElk, []);
   const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
@@ -42,10 +45,24 @@ export function ChoreographyPage() {
     SUBJECT_CHANGES,
     { ...SUBJECT_PACE, pollWhile: isInFlight },
   );
+  const quiet = useLiveQuery(
+    trpc.choreography.quiet.queryOptions(map.data ? undefined : skipToken),
+    { workers: true },
+    { intervalMs: REFRESH_MS, pollWhile: () => true },
+  );
+  const quietCount = quiet.data ? countQuiet(quiet.data) : 0;
+  const isQuietOpen = showsQuiet ?? (quietCount > 0 && subject === undefined);
+  const hasOrders = quiet.isError || quiet.data?.judged || quiet.data?.intakeBehind;
   return (
     // As high as the window, so that a path's steps and their lines are in sight together.
     <div className="flex flex-col gap-3.5 drawer:h-[calc(100dvh-84px)] drawer:min-h-140">
-      <MapTitle data={map.data} />
+      <MapTitle data={map.data}>
+        {Boolean(hasOrders) && (
+          <Button aria-expanded={isQuietOpen} onClick={() => setShowsQuiet(!isQuietOpen)}>
+            Quiet orders {quietCount > 0 && <Chip tone="amber">{formatCount(quietCount)}</Chip>}
+          </Button>
+        )}
+      </MapTitle>
       <QueryView
         query={map}
         what="the choreography"
@@ -74,6 +91,18 @@ export function ChoreographyPage() {
               )}
               <MapContent
                 data={data}
+                panel={
+                  isQuietOpen && (
+                    <QueryView
+                      query={quiet}
+                      what="the quiet orders"
+                      consequence="Orders may still have stalled."
+                      rows={3}
+                    >
+                      {(found) => <QuietCard quiet={found} onClose={() => setShowsQuiet(false)} />}
+                    </QueryView>
+                  )
+                }
                 path={
                   path.data && !isEmpty(path.data) && !path.data.choices ? path.data : undefined
                 }

@@ -12,6 +12,9 @@ interface MapUrl {
   /** Says which `subject` is meant, if several things have the same number. */
   readonly machineId: string | undefined;
   readonly showsFindings: boolean;
+  /** Whether the user has opened or closed the quiet orders. */
+  readonly showsQuiet: boolean | undefined;
+  readonly setShowsQuiet: (isShown: boolean) => void;
   readonly setView: (view: MapUrl["view"]) => void;
   /** Replaces the focus. The subject and its machine stay unless the target has one; an empty one removes it. */
   readonly look: (target: MapMatch["target"]) => void;
@@ -29,12 +32,15 @@ export function useMapUrl(): MapUrl {
     "machine",
   ].map((name) => url.get(name) || undefined);
   const showsFindings = url.get("findings") !== undefined;
+  const quiet = url.get("quiet");
   return {
     view: url.get("view") === "table" ? "table" : "map",
     focus: useMemo(() => ({ at, type, project }), [at, type, project]),
     subject,
     machineId,
     showsFindings,
+    showsQuiet: quiet === undefined ? undefined : quiet !== "0",
+    setShowsQuiet: (isShown) => url.set({ quiet: Number(isShown) }),
     setView: (view) => url.set({ view: view === "map" ? undefined : view }),
     look: (target) =>
       url.set(

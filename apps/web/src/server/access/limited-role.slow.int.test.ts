@@ -227,7 +227,13 @@ describe("a role that is limited to one machine", () => {
   });
 
   it("is refused, with an explanation, queries that cannot be filtered by machine, such as the audit log", async () => {
-    for (const path of ["audit.list", "choreography.get", "pipes.get", "alerts.list"]) {
+    for (const path of [
+      "audit.list",
+      "choreography.get",
+      "choreography.quiet",
+      "pipes.get",
+      "alerts.list",
+    ]) {
       expect(
         await outcomeOf(
           { ...CLERK, permissions: actorAs("admin").permissions },

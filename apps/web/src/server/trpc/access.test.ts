@@ -61,6 +61,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "audit.verification": "readAudit",
   "choreography.get": "view",
   "choreography.path": "view",
+  "choreography.quiet": "view",
   "commandLine.answers": "view",
   "commandLine.charts": "view",
   "commandLine.feedHolders": "view",

@@ -1,15 +1,16 @@
 // Observed orders without documents or a chart, as the console and the CLI compare them.
 import { createEnvelope, defineProject } from "@sagascope/core";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { postgresIntakeStore } from "../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { registerProject } from "../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
-import { seedWorker } from "../testing/seed-rows.ts";
+import { seedInstance, seedWorker } from "../testing/seed-rows.ts";
 import { actorAs, callerAs } from "./testing/caller-as.ts";
 
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
+const CARD = "4111 1111 1111 1111";
 const NOW_MS = Date.now();
 const STEPS = [
   ["sales", "order.placed", 0],
@@ -32,7 +33,12 @@ const diagnosisOf = async (order: number, caller = viewer()) =>
 const eventOf = (order: number, topic: string, type: string, sentAtMs: number) => ({
   topic,
   // PostgreSQL's JSON operators fail on a NUL.
-  envelope: createEnvelope({ type, source: `/${topic}`, subject: `order-${order}`, data: "\0" }),
+  envelope: createEnvelope({
+    type,
+    source: `/${topic}`,
+    subject: `order-${order}`,
+    data: { [CARD]: `\0${CARD}` },
+  }),
   sentAtMs,
 });
 
@@ -109,6 +115,43 @@ describe("the diagnosis", () => {
 
   it("shows a limited role nothing of other services' orders", async () => {
     expect(await diagnosisOf(42, limited())).toBeUndefined();
+  });
+});
+
+describe("the list of quiet orders", () => {
+  const listed = async () =>
+    (await viewer().choreography.quiet()).groups.map(({ usually, count, orders }) => [
+      `${usually.after.event}, then ${usually.next[0]?.event}`,
+      count,
+      ...orders.map(({ subject }) => subject),
+    ]);
+
+  it("has a group for each last event, and counts the orders that it cannot judge", async () => {
+    expect(await listed()).toEqual([
+      ["payment.captured, then stock.picked", 2, "order-42", "order-43"],
+      ["order.placed, then payment.captured", 1, "order-41"],
+    ]);
+    // Order 0, and the first 20 that were shipped.
+    expect(await viewer().choreography.quiet()).toMatchObject({ judged: 45, tooFew: 21 });
+  });
+
+  it("leaves an order that has an instance to its chart", async () => {
+    await seedInstance(database.prisma, { machineId: "order", subject: "order-43" });
+    onTestFinished(async () => void (await database.prisma.instance.deleteMany()));
+    expect((await listed()).flat()).not.toContain("order-43");
+  });
+
+  it("names the intake that is behind, instead of orders", async () => {
+    await reportIntake({ state: "failing" });
+    expect(await viewer().choreography.quiet()).toMatchObject({
+      groups: [],
+      intakeBehind: "kafka stock",
+    });
+  });
+
+  it("contains none of the events' data, and is refused to a limited role", async () => {
+    expect(JSON.stringify(await viewer().choreography.quiet())).not.toContain(CARD);
+    await expect(limited().choreography.quiet()).rejects.toMatchObject({ code: "FORBIDDEN" });
   });
 });
 

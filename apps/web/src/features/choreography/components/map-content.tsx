@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { Card } from "@/ui/card.tsx";
 import type { ChoreographyView, SubjectPath } from "../choreography.ts";
@@ -16,9 +16,12 @@ import { PathCard } from "./path-card.tsx";
 export function MapContent({
   data,
   path,
+  panel,
 }: {
   readonly data: ChoreographyView;
   readonly path: SubjectPath | undefined;
+  /** A further card beside the map. */
+  readonly panel?: ReactNode;
 }) {
   const url = useMapUrl();
   const [pointed, setPointed] = useState<Pointed>();
@@ -40,7 +43,7 @@ export function MapContent({
   const selected = graph.nodes.find(({ id }) => id === focus.at);
   const select = (at: string | undefined): void => url.look({ project: focus.project, at });
   const hasFindings = url.showsFindings && countFindings(data) > 0;
-  const hasPanel = selected !== undefined || hasFindings;
+  const hasPanel = selected !== undefined || hasFindings || Boolean(panel);
   const isMap = url.view === "map";
   return (
     <div
@@ -98,6 +101,7 @@ export function MapContent({
               onSelect={select}
             />
           )}
+          {panel}
         </div>
       )}
     </div>

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
 import { Button } from "@/ui/button.tsx";
 import { Chip } from "@/ui/chip.tsx";
@@ -16,7 +17,13 @@ const VIEWS = [
 ] as const;
 
 /** The title, what the map is limited to, and the controls. */
-export function MapTitle({ data }: { readonly data: ChoreographyView | undefined }) {
+export function MapTitle({
+  data,
+  children,
+}: {
+  readonly data: ChoreographyView | undefined;
+  readonly children?: ReactNode;
+}) {
   const url = useMapUrl();
   const { at, type, project } = data ? knownFocus(data, url.focus) : url.focus;
   const filters = Object.entries({
@@ -33,6 +40,7 @@ export function MapTitle({ data }: { readonly data: ChoreographyView | undefined
       actions={
         <>
           {data && <MapSearch graph={data} onChoose={url.look} />}
+          {children}
           {findings > 0 && (
             <Button aria-expanded={url.showsFindings} onClick={url.toggleFindings}>
               Findings <Chip>{findings}</Chip>

@@ -22,7 +22,7 @@ interface PathCardProps {
   readonly isStrip: boolean;
   readonly pointed: Pointed | undefined;
   readonly onPoint: (pointed: Pointed | undefined) => void;
-  readonly onSelect: (nodeId: string) => void;
+  readonly onSelect: (nodeId: string | undefined) => void;
 }
 
 /** A subject's path as text: its steps in order, and then the events that it expects. */
@@ -80,23 +80,28 @@ export function PathCard(props: PathCardProps) {
         {steps.map((step, at) => (
           <Step key={step.envelope.seq} {...props} step={step} before={steps[at - 1]} />
         ))}
-        {expected.map(({ type, from, to, isNext }) => (
+        {expected.map(({ type, from, to, isNext, isUsual }) => (
           <Item
             key={`${from} ${to} ${type} ${isNext}`}
             {...props}
-            arrowIds={from === undefined ? [] : [arrowId({ from, to })]}
+            arrowIds={from === undefined || to === undefined ? [] : [arrowId({ from, to })]}
             mark={isNext ? "next" : "later"}
-            when={<span className="font-strong text-teal">{isNext ? "Next:" : "Later:"}</span>}
+            when={
+              <span className="font-strong text-teal">
+                {isUsual ? "Usually next:" : isNext ? "Next:" : "Later:"}
+              </span>
+            }
           >
             <button
               type="button"
               className="mono text-left font-strong hover:underline"
-              onClick={() => onSelect(to)}
+              onClick={() => onSelect(to ?? from)}
             >
               {type}
             </button>{" "}
             <div className="text-ink-2">
-              {from === undefined ? "an unknown producer" : mapNodeName(from)} to {mapNodeName(to)}
+              {from === undefined ? "an unknown producer" : mapNodeName(from)}
+              {to !== undefined && ` to ${mapNodeName(to)}`}
             </div>
           </Item>
         ))}

@@ -104,12 +104,12 @@ function nodeMarks(
       text: `${instance.subject}: ${SHOWN_STATUS_TEXTS[status].label}`,
     });
   }
-  for (const { from, type, isNext } of expected.toReversed()) {
+  for (const { from, type, isNext, isUsual } of expected.toReversed()) {
     if (from && isNext)
       marks.set(from, {
         outline: "expected",
         tone: "teal",
-        text: `next: ${shortType(type)}`,
+        text: `${isUsual ? "usually next" : "next"}: ${shortType(type)}`,
         isCallout: true,
       });
   }
@@ -153,6 +153,6 @@ function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
   } as const;
   for (const { from, receivers } of steps)
     for (const { to, outcome } of receivers) mark(arrowId({ from, to }), styles[outcome]);
-  for (const { from, to } of expected) if (from) mark(arrowId({ from, to }), "expected");
+  for (const { from, to } of expected) if (from && to) mark(arrowId({ from, to }), "expected");
   return marks;
 }

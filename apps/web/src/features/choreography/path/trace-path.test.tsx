@@ -1,4 +1,4 @@
-import type { DiagnosedCause } from "@sagascope/core/internal";
+import type { DiagnosedCause, Usually } from "@sagascope/core/internal";
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { SubjectPath } from "../choreography.ts";
@@ -108,6 +108,39 @@ describe("a subject's path", () => {
       expect.stringContaining("checkout.accepted"),
       expect.stringContaining("order.paid"),
     ]);
+  });
+
+  describe("of an observed order", () => {
+    const lastSeen = (verdict: Usually["verdict"], event: string): DiagnosedCause => {
+      const after = { event: "label.printed", service: "printer", topic: "events" };
+      const next = [{ event, service: "carrier", topic: "events", count: 30 }];
+      const usually = { verdict, after, waitedMs: 0, of: 30, next };
+      const problem = {
+        kind: "last-seen",
+        ...after,
+        rivals: [],
+        undocumented: [],
+        usually,
+      } as const;
+      return { ...AWAITS_CARRIER, status: "unknown", machineId: undefined, links: [], problem };
+    };
+
+    it("marks what usually comes next as inferred", () => {
+      const { text, nodes, arrows } = follow([], lastSeen("quiet", "carrier.pickedUp"));
+      expect(text).toEqual(["Usually next: carrier.pickedUp carrier to shipment"]);
+      expect(nodes.get("service:carrier")?.text).toBe("usually next: carrier.pickedUp");
+      expect([...arrows.values()]).toEqual(["expected"]);
+    });
+
+    it("marks only the sender if no receiver is known", () => {
+      const { text, nodes, arrows } = follow([], lastSeen("on-its-way", "carrier.left"));
+      expect(text).toEqual(["Usually next: carrier.left carrier"]);
+      expect([[...nodes.keys()], arrows.size]).toEqual([["service:carrier"], 0]);
+    });
+
+    it.each(["usual-end", "unclear", "too-few"] as const)("expects nothing if %s", (verdict) => {
+      expect(follow([PAID], lastSeen(verdict, "carrier.pickedUp")).text).toHaveLength(1);
+    });
   });
 
   it("has its steps in order, where it waits, and what it expects from whom", () => {

@@ -1,4 +1,4 @@
-import type { DiagnosedCause } from "@sagascope/core/internal";
+import type { DiagnosedCause, Usually } from "@sagascope/core/internal";
 import type { MapLink, MapNode, SubjectPath } from "../choreography.ts";
 import { mapNodeName } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
@@ -30,7 +30,10 @@ export interface ExpectedEvent {
   readonly type: string;
   /** Undefined if no producer is known. */
   readonly from: string | undefined;
-  readonly to: string;
+  /** Undefined if no receiver is known. */
+  readonly to: string | undefined;
+  /** Set if it is only inferred from similar orders. */
+  readonly isUsual?: true;
   /** False if its producer must first receive another event, or be repaired. */
   readonly isNext: boolean;
 }
@@ -60,7 +63,7 @@ export function withPath(graph: MapGraph, { steps, expected }: TracedPath): MapG
         .map(({ to }) => ({ from, to, topic, type })),
     ),
     ...expected.flatMap(({ from, to, type }) =>
-      from === undefined ? [] : { from, to, topic: "", type },
+      from === undefined || to === undefined ? [] : { from, to, topic: "", type },
     ),
   ];
   const links = distinct(hops)
@@ -164,6 +167,7 @@ function receiversOf(
 function expectedBy(graph: MapGraph, cause: DiagnosedCause): readonly ExpectedEvent[] {
   const { links, at, problem, status } = cause;
   if (status === "finished" || problem.kind === "dead-end") return [];
+  if (problem.kind === "last-seen") return usuallyNextOf(graph, problem.usually);
   const next = awaitedAt(graph, cause).map((one) => ({
     ...one,
     to: `machine:${at.machineId}`,
@@ -183,6 +187,24 @@ function expectedBy(graph: MapGraph, cause: DiagnosedCause): readonly ExpectedEv
       : [],
   );
   return [...next, ...later.toReversed()];
+}
+
+/** The most frequent next event of an order that nearly all similar ones went on from. */
+function usuallyNextOf(graph: MapGraph, usually: Usually | undefined): readonly ExpectedEvent[] {
+  const [next] = usually?.next ?? [];
+  if (next === undefined || (usually?.verdict !== "quiet" && usually?.verdict !== "on-its-way"))
+    return [];
+  const from = next.service === undefined ? undefined : `service:${next.service}`;
+  const receivers = graph.links
+    .filter((one) => one.topic === next.topic && one.type === next.event && !one.isWholeTopic)
+    .flatMap((one) => (one.from === (from ?? one.from) ? one.to : []));
+  return (receivers.length > 0 ? receivers : [undefined]).map((to) => ({
+    type: next.event,
+    from,
+    to,
+    isNext: true,
+    isUsual: true,
+  }));
 }
 
 function awaitedAt(
