@@ -6,7 +6,7 @@ import { postgresIntakeStore } from "../../../../../packages/core/src/stores/pos
 import { registerProject } from "../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
-import { seedInstance, seedWorker } from "../testing/seed-rows.ts";
+import { seedChart, seedInstance, seedWorker } from "../testing/seed-rows.ts";
 import { actorAs, callerAs } from "./testing/caller-as.ts";
 
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000];
@@ -136,7 +136,9 @@ describe("the list of quiet orders", () => {
   });
 
   it("leaves an order that has an instance to its chart", async () => {
-    await seedInstance(database.prisma, { machineId: "order", subject: "order-43" });
+    const chart = { id: "order", initial: "idle", states: { idle: {} } };
+    const chartId = await seedChart(database.prisma, { machineId: "order", chart });
+    await seedInstance(database.prisma, { machineId: "order", subject: "order-43", chartId });
     onTestFinished(async () => void (await database.prisma.instance.deleteMany()));
     expect((await listed()).flat()).not.toContain("order-43");
   });
@@ -156,12 +158,16 @@ describe("the list of quiet orders", () => {
 });
 
 describe("an order's history", () => {
-  it("has the order and times of the records, on the path and the timeline", async () => {
+  it("has the order and times of the records, on the path, the timeline and the conversation", async () => {
     const sent = STEPS.map(([, type, seconds]) => [type, startOf(7) + seconds * SECOND]);
     const { envelopes } = await viewer().choreography.path({ subject: "order-7" });
     expect(envelopes.map(({ type, atMs }) => [type, atMs])).toEqual(sent);
     const { entries } = await viewer().subjects.timeline({ subject: "order-7" });
     expect(entries.map(({ title, at }) => [title, at.getTime()])).toEqual(sent);
+    const key = { correlationId: envelopes[0]?.correlationId ?? "", story: { subject: "order-7" } };
+    const { firstAtMs, atMs } = await viewer().conversations.skeleton({ ...key, after: "0" });
+    expect(atMs.map((ms) => firstAtMs + ms).sort()).toEqual(sent.map(([, ms]) => ms));
+    expect((await viewer().conversations.get(key)).startedAt).toEqual(new Date(startOf(7)));
   });
 
   it("shows no event later than it was stored, and retains it from then", async () => {

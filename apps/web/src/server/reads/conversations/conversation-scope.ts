@@ -1,4 +1,4 @@
-import { readStory, type Story } from "@sagascope/core/internal";
+import { readStory, type Story, shownEnvelopesOf } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 
@@ -27,6 +27,15 @@ export function scopeValues({
   story,
 }: ConversationScope): [string | null, string[]] {
   return [correlationId, story?.envelopes.map(({ seq }) => seq) ?? []];
+}
+
+/** The times to show by position, for a story that is read whole. They differ from the stored times only for Kafka's records. */
+export function shownTimesOf({
+  correlationId,
+  story,
+}: ConversationScope): ReadonlyMap<string, number> {
+  const shown = story && correlationId === null ? shownEnvelopesOf(story) : [];
+  return new Map(shown.map(({ seq, atMs }) => [seq, atMs]));
 }
 
 const SUBJECTS_SAMPLED = 1_000;

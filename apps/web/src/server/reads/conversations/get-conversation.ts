@@ -21,6 +21,7 @@ import {
   isInScope,
   readScope,
   scopeValues,
+  shownTimesOf,
 } from "./conversation-scope.ts";
 
 /** A pending delivery to a machine or relay. */
@@ -116,11 +117,16 @@ export async function getConversation(
   if (totals.recorded === 0 && participants.participantCount === 0) {
     throw new EnvelopeNotFoundError("correlation id", correlationId);
   }
+  const times = [...shownTimesOf(scope).values()];
   const listed = participants.participants;
   const isWhole = listed.length === participants.participantCount;
   return {
     correlationId,
     ...totals,
+    ...(times.length > 0 && {
+      startedAt: new Date(Math.min(...times)),
+      lastAt: new Date(Math.max(...times)),
+    }),
     subject: story?.subject ?? totals.subject,
     ...(story
       ? { isStory: true, machineId: story.machineId }

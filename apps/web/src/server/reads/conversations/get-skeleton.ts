@@ -11,6 +11,7 @@ import {
   isInScope,
   readScope,
   scopeValues,
+  shownTimesOf,
 } from "./conversation-scope.ts";
 import { IS_REPLY, linkReplies } from "./link-replies.ts";
 
@@ -56,9 +57,14 @@ export async function getSkeleton(
     prisma,
     linked.map(({ topic }) => topic),
   );
+  const times = shownTimesOf(scope);
   const named = linked
     .map(withParent)
-    .map(({ isReply: _isReply, ...row }) => ({ ...row, service: nameOf(row) }));
+    .map(({ isReply: _isReply, ...row }) => ({
+      ...row,
+      atMs: times.get(row.seq) ?? row.atMs,
+      service: nameOf(row),
+    }));
   return {
     ...encodeSkeleton(named.slice(outside.length), rows.length > PAGE),
     ...(outside.length > 0 && { outsideCauses: named.slice(0, outside.length) }),
