@@ -4,25 +4,42 @@ import { expect, it, onTestFinished } from "vitest";
 import { MIGRATIONS_DIR, readMigrations } from "./migrate.ts";
 import { checkSchema } from "./schema/check-schema.ts";
 
-const INDEX = "'sagascope.effect_retrying_idx'::regclass";
+const MIGRATIONS = [
+  {
+    migration: "retrying_calls",
+    index: "effect_retrying_idx",
+    undo: "ALTER INDEX sagascope.effect_retrying_idx RENAME TO effect_retry_idx",
+  },
+  {
+    migration: "call_turns",
+    index: "effect_turn_idx",
+    undo: "DROP INDEX sagascope.effect_turn_idx",
+  },
+];
 
-it.each([
-  ["keeps the index that the changelog's statement has built", true],
-  ["replaces that index if its build was interrupted", false],
-])("the migration for retrying calls %s", async (_title, isValid) => {
+it.each(
+  MIGRATIONS.flatMap(
+    (one) =>
+      [
+        [one.migration, "keeps the index that the changelog's statement has built", true, one],
+        [one.migration, "replaces that index if its build was interrupted", false, one],
+      ] as const,
+  ),
+)("the migration %s %s", async (migration, _title, isValid, { index, undo }) => {
+  const id = `'sagascope.${index}'::regclass`;
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const run = async (text = "") => (await database.pool.query(text)).rows;
   const readIndex = () =>
-    run(`SELECT indexrelid, indisvalid FROM pg_index WHERE indexrelid = ${INDEX}`);
+    run(`SELECT indexrelid, indisvalid FROM pg_index WHERE indexrelid = ${id}`);
   const changelog = await readFile(new URL("../../CHANGELOG.md", import.meta.url), "utf8");
   const migrations = await readMigrations(MIGRATIONS_DIR);
-  await run("ALTER INDEX sagascope.effect_retrying_idx RENAME TO effect_retry_idx");
-  await run(/^CREATE INDEX CONCURRENTLY effect_retrying_idx[^;]+/m.exec(changelog)?.[0]);
-  await run(`UPDATE pg_index SET indisvalid = ${isValid} WHERE indexrelid = ${INDEX}`);
+  await run(undo);
+  await run(new RegExp(`^CREATE INDEX CONCURRENTLY ${index}[^;]+`, "m").exec(changelog)?.[0]);
+  await run(`UPDATE pg_index SET indisvalid = ${isValid} WHERE indexrelid = ${id}`);
   const [before] = await readIndex();
 
-  await run(migrations.find(({ name }) => name.endsWith("_retrying_calls"))?.sql);
+  await run(migrations.find(({ name }) => name.endsWith(`_${migration}`))?.sql);
 
   const [after] = await readIndex();
   expect([after.indisvalid, after.indexrelid === before.indexrelid]).toEqual([true, isValid]);

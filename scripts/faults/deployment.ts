@@ -93,6 +93,8 @@ export async function createDeployment(
         ...settings,
         // So that every event is loaded separately. An application would hand over no start with so little memory.
         ...(!embeds && { SAGASCOPE_IN_FLIGHT_MB: "2" }),
+        // So that retries reach their bound during an outage.
+        ...(embeds && { SAGASCOPE_CALLS_MAX: "24" }),
         TEST_FAULT_PROJECT: JSON.stringify({
           seed,
           faults,

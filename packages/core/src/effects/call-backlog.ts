@@ -22,8 +22,12 @@ export interface ClaimResult {
  * Pausing deliveries instead would let one slow service delay every machine.
  */
 export interface CallBacklog {
-  /** Give up the lease of a call that has not started, with the next {@link CallBacklog.flush}. */
-  add(effect: EffectRecord, isLarge: boolean): void;
+  /**
+   * Give up the lease of a call that has not started, with the next {@link CallBacklog.flush}.
+   *
+   * @param options - `mayBePassed` if the call waits for other calls of its service, and not for just any slot
+   */
+  add(effect: EffectRecord, isLarge: boolean, options?: { readonly mayBePassed: boolean }): void;
   flush(): void;
   /** The calls whose leases are still being given up. */
   heldIds(): readonly string[];
@@ -53,11 +57,11 @@ export function createCallBacklog(
     store.deferCalls?.(calls) ?? store.releaseEffects(calls.map(({ id }) => id));
 
   return {
-    add({ id, token, queue, permitId }, isLarge) {
+    add({ id, token, queue, permitId }, isLarge, options) {
       added.push({ id, token, isLarge });
       const own = isLarge || queue === LARGE_QUEUE ? large : small;
       own.hasMore = true;
-      own.isAhead ||= permitId === undefined;
+      own.isAhead ||= permitId === undefined && !options?.mayBePassed;
     },
     flush() {
       if (added.length === 0) return;

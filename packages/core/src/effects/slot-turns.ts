@@ -15,8 +15,8 @@ export interface SourceClaims {
 
 /**
  * Shares a worker's free slots among the sources of waiting calls, so that no backlog starves another. Each limit is a
- * source. All other calls are one source, whether they wait in memory or in the store. The source that was served least
- * recently goes first.
+ * source. All other calls are one source, within which `MachineTurns` decides. The source that was served least recently
+ * goes first.
  */
 export interface SlotTurns {
   /**

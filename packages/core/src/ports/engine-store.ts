@@ -5,6 +5,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { DeferredCall, PermitReport, QueuedCall } from "./call-limits.ts";
+import type { DueCalls } from "./due-calls.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -222,6 +223,7 @@ export interface EffectStore extends Partial<ItemStore> {
    * @param except - services whose queues are left to `claimLimited`
    * @param bytesMax - once the JSON of the claimed calls reaches this size, the store may claim no more
    * @param largeLimit - how many of them may be calls that were deferred as large; default `limit`
+   * @param only - which of the calls of `listDueCalls` to claim, the earliest of each kind; default the earliest of all
    */
   claimEffects(
     shards: readonly number[],
@@ -229,7 +231,13 @@ export interface EffectStore extends Partial<ItemStore> {
     except?: readonly ServiceLimit[],
     bytesMax?: number,
     largeLimit?: number,
+    only?: readonly DueCalls[],
   ): Promise<readonly EffectRecord[]>;
+  /**
+   * Count the claimable calls that have no declared limit, up to `countMax` of each kind. Without this method, machines
+   * do not take turns for slots, and one service's retries can hold them all.
+   */
+  listDueCalls?(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
   /**
    * Undo the leases of calls that could not start. They keep their due times, and the timeouts of their saga steps pause
    * until they are claimed. Without this method, a saga's calls wait in the worker's memory, and their timeouts run.

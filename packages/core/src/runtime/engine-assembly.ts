@@ -1,11 +1,10 @@
 import { claimLimitedFrom } from "../effects/claim-limited.ts";
+import { claimUnlimited } from "../effects/claim-unlimited.ts";
 import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
 import type { EffectRunnerDependencies } from "../effects/runner-dependencies.ts";
-import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Work } from "../planner/work/work.ts";
-import { LARGE_QUEUE } from "../ports/call-limits.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import { divideLimit, findIndivisible } from "../projects/divide-limits.ts";
 import { type ServiceLimit, serviceLimitsOf } from "../projects/service-limits.ts";
@@ -98,26 +97,12 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
         effects.start(claimed);
         return claimed.length;
       },
-      async unlimited(slots) {
-        const started = effects.startWaiting(slots);
-        const room = Math.min(slots - started, effects.room());
-        if (room === 0) return started;
-        const largeRoom = Math.min(room, effects.room(LARGE_QUEUE));
-        const claimed = await stores.effects.claimEffects(
+      unlimited: (slots) =>
+        claimUnlimited(
+          { store: stores.effects, effects, limits, bytesMax, noteClaim },
           shards,
-          room,
-          limits,
-          bytesMax,
-          largeRoom,
-        );
-        noteClaim({
-          isFull:
-            claimed.length === room || estimateBytes(claimed.map(({ call }) => call)) >= bytesMax,
-          isLargeFull: claimed.filter(({ queue }) => queue === LARGE_QUEUE).length >= largeRoom,
-        });
-        effects.start(claimed);
-        return started + claimed.length;
-      },
+          slots,
+        ),
     });
   };
 

@@ -23,7 +23,9 @@ interface Kind {
 
 const KINDS = {
   order: { isSaga: true },
+  report: { isSaga: true },
   mail: { isSaga: false },
+  audit: { isSaga: false },
   bill: { isSaga: true, limit: { perKey: { key: ({ subject }) => subject, concurrency: 1 } } },
   payout: { isSaga: true, limit: { concurrency: 100 } },
   sync: { isSaga: false, limit: { concurrency: 100 } },
@@ -33,7 +35,8 @@ const KINDS = {
 
 type Name = keyof typeof KINDS;
 const kindOf = (name: Name): Kind => KINDS[name];
-const sourceOf = (name: Name): string => (kindOf(name).limit === undefined ? UNLIMITED : name);
+const isUnlimited = (name: string): boolean => kindOf(name as Name).limit === undefined;
+const sourceOf = (name: string): string => (isUnlimited(name) ? UNLIMITED : name);
 
 export interface Mix {
   readonly slots: number;
@@ -54,7 +57,7 @@ export function drawMix(seed: number): Mix {
       .sort((first, second) => first.rank - second.rank)
       .map(({ name }) => name);
   const slots = upTo(6);
-  const declared = shuffled(Object.keys(KINDS) as Name[]).slice(0, 1 + upTo(4));
+  const declared = shuffled(Object.keys(KINDS) as Name[]).slice(0, 1 + upTo(6));
   const burstMax = random() < 0.4 ? 1 : slots;
   return {
     slots,
@@ -150,8 +153,7 @@ interface Refill {
 export async function findUnfairSlot(mix: Mix, open: OpenScheduler): Promise<string | undefined> {
   const left = new Map<string, number>();
   for (const [name, count] of mix.arrivals) {
-    const admissible = Math.min(count, kindOf(name).startsMax ?? count);
-    left.set(sourceOf(name), (left.get(sourceOf(name)) ?? 0) + admissible);
+    left.set(name, Math.min(count, kindOf(name).startsMax ?? count));
   }
   const waiting = (): string[] => [...left].filter(([, count]) => count > 0).map(([one]) => one);
   const running: (() => void)[] = [];
@@ -164,7 +166,7 @@ export async function findUnfairSlot(mix: Mix, open: OpenScheduler): Promise<str
       left.set(source, (left.get(source) ?? 0) - 1);
       running.push(() => resolve(null));
     });
-  const machines = mix.declared.map((name) => [name, machineOf(name, callOf(sourceOf(name)))]);
+  const machines = mix.declared.map((name) => [name, machineOf(name, callOf(name))]);
   const scheduler = await open(projectOf(Object.fromEntries(machines)), mix.slots);
   const isFilled = (): boolean =>
     running.length === mix.slots || (running.length < mix.slots && waiting().length === 0);
@@ -181,12 +183,27 @@ export async function findUnfairSlot(mix: Mix, open: OpenScheduler): Promise<str
     }
     const unfilled = `${running.length} calls run on ${mix.slots} slots while [${waiting()}] wait`;
     const sourceCount = new Set([UNLIMITED, ...mix.declared.map(sourceOf)]).size;
-    return findUnfairRefill(refills, sourceCount) ?? (isFilled() ? undefined : unfilled);
+    return (
+      findUnfairRefill(refills.map(bySource), sourceCount) ??
+      findUnfairRefill(refills.map(amongUnlimited), mix.declared.filter(isUnlimited).length) ??
+      (isFilled() ? undefined : unfilled)
+    );
   } finally {
     isClosing = true;
     for (const end of running) end();
     await scheduler.close();
   }
+}
+
+/** Each limit is a source, and all other machines together are one. */
+function bySource({ freed, served, waiting }: Refill): Refill {
+  return { freed, served: served.map(sourceOf), waiting: [...new Set(waiting.map(sourceOf))] };
+}
+
+/** Each machine without a limit is a source, for the slots that those machines got. */
+function amongUnlimited({ served, waiting }: Refill): Refill {
+  const own = served.filter(isUnlimited);
+  return { freed: own.length, served: own, waiting: waiting.filter(isUnlimited) };
 }
 
 /** A waiting source gets a slot before another gets two, and its equal share of slots that are freed together. */

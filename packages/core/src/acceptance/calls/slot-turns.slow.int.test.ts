@@ -11,13 +11,10 @@ beforeAll(async () => {
 });
 afterAll(() => contracts.close());
 
-it.each(SEEDS)(
-  "free slots go to each limit and to the other calls in turn, in mix %i",
-  async (seed) => {
-    const mix = drawMix(seed);
-    const open = singleRun(contracts, (isMet) =>
-      expect.poll(isMet, { interval: 2, timeout: 30_000 }).toBe(true),
-    );
-    expect(await findUnfairSlot(mix, open), JSON.stringify(mix)).toBeUndefined();
-  },
-);
+it.each(SEEDS)("free slots go to each limit and each machine in turn, in mix %i", async (seed) => {
+  const mix = drawMix(seed);
+  const open = singleRun(contracts, (isMet) =>
+    expect.poll(isMet, { interval: 2, timeout: 30_000 }).toBe(true),
+  );
+  expect(await findUnfairSlot(mix, open), JSON.stringify(mix)).toBeUndefined();
+});

@@ -60,7 +60,7 @@ describe.each([
   ["a worker", openWorker],
   ["a single run", singleRun({ makeStores: makeMemoryStores }, flush)],
 ])("the free slots of %s", (_name, open) => {
-  it.each(SEEDS)("go to each limit and to the other calls in turn, in mix %i", async (seed) => {
+  it.each(SEEDS)("go to each limit and each machine in turn, in mix %i", async (seed) => {
     const mix = drawMix(seed);
     expect(await findUnfairSlot(mix, open), JSON.stringify(mix)).toBeUndefined();
   });
@@ -125,7 +125,7 @@ describe("a worker whose slots are taken", () => {
     await worker.begin([startsOf("mail", 2), startsOf("sync", 1)]);
     await endOldest(worker, 3);
     await worker.close();
-    expect(started).toEqual(["mail", "mail", "audit", "call"]);
+    expect(started).toEqual(["mail", "audit", "mail", "call"]);
   });
 
   it.each([

@@ -272,6 +272,83 @@ export function callLimitsContract(options: EngineContractOptions): void {
     });
   });
 
+  describe("the due calls without a limit", () => {
+    const { bench, effects, queue } = setUp();
+    beforeEach(({ skip }) => {
+      if (effects().listDueCalls === undefined) skip();
+    });
+    const create = async (subject: string, src = "charge", earlierAttempts?: number) => {
+      const write = effectWrite(src);
+      const own = { ...write, src, call: { ...write.call, earlierAttempts } };
+      const { effects } = await bench().stores.lanes.commit([
+        commitOf(subject, [], { effects: [own] }),
+      ]);
+      return effects[0] as EffectRecord;
+    };
+    const defer = ({ id, token }: EffectRecord, isLarge = false) =>
+      effects().deferCalls?.([{ id, token, isLarge }]);
+    const list = async (countMax = 9, shards = bench().shards) =>
+      (await effects().listDueCalls?.(shards, countMax)) ?? [];
+    const due = (count: number, retryOf?: string, isLarge = false) => ({
+      machineId: "order",
+      retryOf,
+      isLarge,
+      count,
+    });
+
+    it("are counted and claimed apart, as first attempts and as each service's retries", async () => {
+      for (const subject of ["a-1", "a-2", "a-3"])
+        await effects().rescheduleEffect(await create(subject, "mail"), 0, []);
+      await defer(await create("b-1"));
+      await defer(await create("b-2", "mail"));
+      await defer(await create("c-1", "charge", 1));
+      await defer(await create("d-1", "mail", 1), true);
+      await effects().rescheduleEffect(await create("later"), MINUTE_MS, []);
+      await create("running");
+      await queue(service({ concurrency: 1 }), "limited");
+
+      const others = [due(2), due(1, "charge"), due(1, "mail", true)];
+      expect(await list()).toEqual([due(3, "mail"), ...others]);
+      expect(await list(2)).toEqual([due(2, "mail"), ...others]);
+      expect(await list(9, [])).toEqual([]);
+      const except = [service({ concurrency: 1 })];
+      const only = [due(1, "mail"), due(1, "charge"), due(1, "mail", true)];
+      const claimed = await effects().claimEffects(bench().shards, 9, except, undefined, 9, only);
+      expect(subjectsOf(claimed)).toEqual(["a-1", "c-1", "d-1"]);
+    });
+
+    it("do not count an attempt that a crash or a shutdown interrupted as a retry", async () => {
+      await effects().rescheduleEffect(await create("crashed"), 0, []);
+      await effects().claimEffects(bench().shards, 1);
+      const stopping = { name: "Stopping", message: "", at: "", attempt: 1, source: "charge" };
+      await effects().releaseEffects([(await create("stopped")).id], 0, stopping);
+      await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS + 1_000);
+      expect(await list()).toEqual([due(2)]);
+    });
+
+    it("do not count the lookup of a pending call as a retry", async () => {
+      await effects().rescheduleEffect(await create("a-1"), 0, []);
+      const { id, token } = (await effects().claimEffects(bench().shards, 1))[0] as EffectRecord;
+      await bench().stores.lanes.commit([
+        commitOf("a-1", [
+          {
+            kind: "effect-parked",
+            effectId: id,
+            token,
+            delayMs: 0,
+            limitMs: MINUTE_MS,
+            data: undefined,
+            acceptance: { kind: "accepted", at: "", after: 0 },
+            isStopping: false,
+            isNews: true,
+            groupId: undefined,
+          },
+        ]),
+      ]);
+      expect(await list()).toEqual([due(1)]);
+    });
+  });
+
   describe("the saved progress of a service call", () => {
     const { bench, effects, end } = setUp();
     const create = async (revision: number, earlierAttempts?: number) => {

@@ -178,6 +178,34 @@ describe("queries for due work", () => {
     }
   });
 
+  it.each(["stale", "fresh"])(
+    "find a call behind another machine's backlog and a service's retries without scanning them, with %s planner statistics",
+    async (statistics) => {
+      const project = `turns-${statistics}`;
+      if (statistics === "stale")
+        await database.pool.query("TRUNCATE sagascope.effect; ANALYZE sagascope.effect");
+      await database.pool.query(
+        `INSERT INTO sagascope.effect
+         (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, status, attempts)
+       SELECT $1, n % 64, CASE WHEN n % 2 = 0 THEN 'order' ELSE 'batch' END, 'order-' || n, 1, $1, 'invoke', 'mail', '{}', 'k', 'e', 0, 'pending',
+              CASE WHEN n % 2 = 0 AND n < ${WAITING} THEN 1 ELSE 0 END ${EACH}`,
+        [project],
+      );
+      if (statistics === "fresh") await database.pool.query("ANALYZE sagascope.effect");
+      const store = postgresEffectStore(sql, { ...OWNER, project });
+      const before = await rowsRead("effect");
+      const claimed: string[] = [];
+      for (let round = 0; round < 7; round += 1) {
+        const due = (await store.listDueCalls?.(SHARDS, 5)) ?? [];
+        const only = due.filter(({ machineId, retryOf }) => machineId === "order" && !retryOf);
+        const calls = await store.claimEffects(SHARDS, 4, [], undefined, 4, only);
+        claimed.push(...calls.map(({ subject }) => subject));
+      }
+      expect(claimed).toEqual([`order-${WAITING}`]);
+      expect((await rowsRead("effect")) - before).toBeLessThan(WAITING / 10);
+    },
+  );
+
   it("page through many due timers without rescanning earlier ones", async () => {
     await sql.query(
       "make all timers due",

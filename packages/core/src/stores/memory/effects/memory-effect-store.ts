@@ -12,6 +12,7 @@ import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
+import { countDueCalls, takeOnly } from "./due-calls.ts";
 import { memoryItemStore } from "./memory-item-store.ts";
 import { putEffect } from "./put-effect.ts";
 import { pauseTimeouts, restartTimeout, startTimeout, timeoutsOf } from "./step-timeouts.ts";
@@ -48,17 +49,26 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   return {
     ...memoryItemStore(db),
 
-    claimEffects: async (shards, limit, except = [], _bytesMax = 0, largeLimit = limit) =>
+    claimEffects: async (shards, limit, except = [], _bytesMax = 0, largeLimit = limit, only) =>
       db.transaction(() => {
         const isQueued = inQueuesOf(except);
         let largeCount = 0;
         return claimable(db, worker.project)
           .filter((row) => shards.includes(row.shard) && !isQueued(row))
+          .filter(only === undefined ? () => true : takeOnly(only))
           .filter(({ queue }) => queue !== LARGE_QUEUE || ++largeCount <= largeLimit)
           .sort((first, second) => Number(isWithdrawn(second)) - Number(isWithdrawn(first)))
           .slice(0, limit)
           .map(lease);
       }),
+
+    listDueCalls: async (shards, countMax) =>
+      db.transaction(() =>
+        countDueCalls(
+          claimable(db, worker.project).filter(({ shard }) => shards.includes(shard)),
+          countMax,
+        ),
+      ),
 
     deferCalls: async (calls) =>
       db.transaction(() => {

@@ -13,6 +13,7 @@ import {
 } from "../timers/step-timeouts.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
+import { callsOfKindSql, kindKeyOf, listDueCalls } from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import {
   CLAIMABLE,
@@ -25,21 +26,26 @@ import { postgresLimitedCalls } from "./limited-calls.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
 const IN_ORDER = `
-  SELECT id FROM (TABLE unlimited UNION ALL TABLE large UNION ALL TABLE stranded) due
+  SELECT id FROM (TABLE unlimited UNION ALL TABLE large UNION ALL TABLE in_turn UNION ALL TABLE stranded) due
   ORDER BY queue <> '${WITHDRAWN_QUEUE}', due_at LIMIT $5`;
 
 /**
  * Claims calls without a limit, up to $10 large ones, and those in the queue ranges $6 to $7: withdrawn calls, and calls
- * whose limit was removed or changed. $8 is the `DueFloor`.
+ * whose limit was removed or changed. $8 is the `DueFloor`. If $11 is not null, it and the next two arrays choose the calls
+ * without a limit.
  */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
     SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND due_at >= $8::timestamptz
-      AND shard = ANY ($4::smallint[])
+      AND shard = ANY ($4::smallint[]) AND $11::text[] IS NULL
     ORDER BY due_at LIMIT $5 FOR UPDATE SKIP LOCKED
   ), large AS MATERIALIZED (
     SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '${LARGE_QUEUE}' AND shard = ANY ($4::smallint[])
+      AND $11::text[] IS NULL
     ORDER BY due_at LIMIT $10 FOR UPDATE SKIP LOCKED
+  ), in_turn AS MATERIALIZED (
+    SELECT c.* FROM unnest($11::text[], $12::text[], $13::int[]) AS k (machine_id, kind, count)
+    CROSS JOIN LATERAL (${callsOfKindSql("$8")} LIMIT k.count FOR UPDATE SKIP LOCKED) c
   ), stranded AS MATERIALIZED (
     SELECT c.* FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
       SELECT id, queue, due_at FROM sagascope.effect
@@ -151,6 +157,7 @@ export function postgresEffectStore(
       except = [],
       bytesMax = Number.MAX_SAFE_INTEGER,
       largeLimit = limit,
+      only,
     ) => {
       const ranges = [...except.map(queueRangeOf), { first: LARGE_QUEUE, end: LARGE_QUEUE }];
       const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
@@ -164,9 +171,15 @@ export function postgresEffectStore(
         floor.current(),
         bytesMax,
         largeLimit,
+        only?.map(({ machineId }) => machineId) ?? null,
+        only?.map(kindKeyOf) ?? null,
+        only?.map(({ count }) => count) ?? null,
       ]);
       return rows.map(toEffect);
     },
+
+    listDueCalls: (shards, countMax) =>
+      listDueCalls(sql, { project: owner.project, shards, countMax, floor: floor.current() }),
 
     deferCalls: async (calls) => {
       await sql.query("defer service calls", DEFER_CALLS, [

@@ -35,7 +35,10 @@ const INSERT = {
 const POLL = {
   timer: async (floor: DueFloor) =>
     (await dueTimers(sql, OWNER, [0], 10, undefined, floor.current())).timers,
-  effect: (floor: DueFloor) => postgresEffectStore(sql, OWNER, floor).claimEffects([0], 10),
+  effect: async (floor: DueFloor) => {
+    const store = postgresEffectStore(sql, OWNER, floor);
+    return store.claimEffects([0], 10, [], undefined, 10, await store.listDueCalls?.([0], 10));
+  },
 };
 const ago = (seconds: number) => `clock_timestamp() - interval '${seconds} s'`;
 

@@ -1,0 +1,153 @@
+import { type DueCalls, isSameKind, retriedServiceOf } from "../ports/due-calls.ts";
+import type { EffectRecord } from "../ports/records.ts";
+
+/** One service's retries may hold this part of the slots that other services' retries leave, and always one. */
+const RETRY_SHARE = 1 / 4;
+
+/** The calls that wait in a worker's memory. */
+interface InMemory {
+  readonly machineIds: Iterable<string>;
+  /** Start the machine's next call. @returns whether one could start */
+  start(machineId: string): boolean;
+}
+
+/**
+ * Shares slots among the calls without a declared limit. The machine that started a call least recently goes first. Turns
+ * alone would not do, because a call that hangs keeps the slot that it wins, so each service's retries are bounded too.
+ */
+export interface MachineTurns {
+  noteStart(effect: EffectRecord): void;
+  /** Record a call that this worker has left in the store. */
+  noteDeferred(effect: EffectRecord, isLarge: boolean): void;
+  /**
+   * Record which calls are due in the store, and divide `slots` among them and the calls in memory, which start at once.
+   *
+   * @returns the calls to claim
+   */
+  divide(slots: number, due: readonly DueCalls[], inMemory: InMemory): readonly DueCalls[];
+  /** Record that the store has no more of these calls. */
+  noteDrained(calls: readonly DueCalls[]): void;
+  /** Forget the calls in the store, because no claim can start them now. */
+  release(): void;
+  /** Whether a call in the store could start now. */
+  shouldClaim(): boolean;
+  /** These machines in the order of their turns, up to the first turn of another machine whose calls are in the store. */
+  inTurn(machineIds: Iterable<string>): readonly string[];
+  /** Whether a call is a retry that would exceed its service's bound, or overtake its retries in the store. */
+  holdsBack(effect: EffectRecord): boolean;
+}
+
+export function createMachineTurns(deps: {
+  readonly slots: number;
+  /** The calls that run, or wait in memory. */
+  readonly held: () => readonly EffectRecord[];
+  /** How many small or large calls may be claimed. */
+  readonly room: (isLarge: boolean) => number;
+}): MachineTurns {
+  /** When each machine, and the first attempts or one service's retries within it, last started a call. */
+  const lastStarts = new Map<string, number>();
+  let startCount = 0;
+  let stored: readonly DueCalls[] = [];
+
+  const countRetries = (): Map<string, number> => {
+    const counts = new Map<string, number>();
+    for (const effect of deps.held()) {
+      const retryOf = retriedServiceOf(effect);
+      if (retryOf !== undefined)
+        increment(counts, serviceKey({ machineId: effect.machineId, retryOf }));
+    }
+    return counts;
+  };
+
+  const note = (starts: Map<string, number>, calls: DueCalls): void => {
+    startCount += 1;
+    starts.set(calls.machineId, startCount).set(serviceKey(calls), startCount);
+  };
+
+  const mayRetry = (retries: ReadonlyMap<string, number>, calls: DueCalls): boolean => {
+    if (calls.retryOf === undefined) return true;
+    const key = serviceKey(calls);
+    let left = deps.slots;
+    for (const [other, count] of retries) if (other !== key) left -= count;
+    return (retries.get(key) ?? 0) < Math.max(1, Math.floor(left * RETRY_SHARE));
+  };
+
+  const claimable = (): readonly DueCalls[] => {
+    const fitting = stored.filter(({ isLarge }) => deps.room(isLarge) > 0);
+    if (fitting.every(({ retryOf }) => retryOf === undefined)) return fitting;
+    const retries = countRetries();
+    return fitting.filter((one) => mayRetry(retries, one));
+  };
+
+  return {
+    noteStart: (effect) => note(lastStarts, kindOf(effect, false)),
+    noteDeferred(effect, isLarge) {
+      const own = kindOf(effect, isLarge);
+      if (!stored.some((one) => isSameKind(one, own))) stored = [...stored, own];
+    },
+    divide(slots, due, inMemory) {
+      stored = due;
+      const waiting = new Set<DueCalls>();
+      for (const machineId of inMemory.machineIds)
+        waiting.add({ machineId, isLarge: false, count: Infinity });
+      const starts = new Map(lastStarts);
+      const retries = countRetries();
+      const taken = new Map<DueCalls, number>();
+      const room = { all: deps.room(false), large: deps.room(true) };
+      const mayClaim = (one: DueCalls): boolean =>
+        (taken.get(one) ?? 0) < one.count &&
+        Math.min(room.all, one.isLarge ? room.large : 1) > 0 &&
+        mayRetry(retries, one);
+      const byTurn = (first: DueCalls, second: DueCalls): number =>
+        compare(starts, first.machineId, second.machineId) ||
+        compare(starts, serviceKey(first), serviceKey(second));
+      for (let left = slots; left > 0; left -= 1) {
+        const next = [...waiting, ...due.filter(mayClaim)]
+          .sort(byTurn)
+          .find((one) => !waiting.has(one) || inMemory.start(one.machineId));
+        if (next === undefined) break;
+        note(starts, next);
+        if (waiting.has(next)) continue;
+        increment(taken, next);
+        if (next.retryOf !== undefined) increment(retries, serviceKey(next));
+        room.all -= 1;
+        if (next.isLarge) room.large -= 1;
+      }
+      return [...taken].map(([one, count]) => ({ ...one, count }));
+    },
+    noteDrained(calls) {
+      stored = stored.filter((one) => !calls.some((drained) => isSameKind(one, drained)));
+    },
+    release() {
+      stored = [];
+    },
+    shouldClaim: () => claimable().length > 0,
+    inTurn(machineIds) {
+      const others = claimable();
+      return [...machineIds]
+        .filter((id) => others.every(({ machineId }) => compare(lastStarts, id, machineId) <= 0))
+        .sort((first, second) => compare(lastStarts, first, second));
+    },
+    holdsBack(effect) {
+      if (retriedServiceOf(effect) === undefined) return false;
+      const own = kindOf(effect, false);
+      return stored.some((one) => isSameKind(one, own)) || !mayRetry(countRetries(), own);
+    },
+  };
+}
+
+function kindOf(effect: EffectRecord, isLarge: boolean): DueCalls {
+  return { machineId: effect.machineId, retryOf: retriedServiceOf(effect), isLarge, count: 1 };
+}
+
+function serviceKey({ machineId, retryOf = "" }: Pick<DueCalls, "machineId" | "retryOf">): string {
+  return `${machineId}\n${retryOf}`;
+}
+
+function compare(starts: ReadonlyMap<string, number>, first: string, second: string): number {
+  return (starts.get(first) ?? 0) - (starts.get(second) ?? 0);
+}
+
+function increment<Key>(counts: Map<Key, number>, key: Key): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}
