@@ -2,14 +2,19 @@ import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { timeBudgetOf } from "../../ports/time-budget-of.ts";
+import { defineProject } from "../../projects/define-project.ts";
 import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { publishedBy, sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
+import { manualClock } from "../../testing/kit/manual-clock.ts";
+import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../testing/kit/replay-instance.ts";
-import type { SimulatedClock } from "../../testing/kit/simulated-clock.ts";
+import { type SimulatedClock, simulatedClock } from "../../testing/kit/simulated-clock.ts";
+import { createMortality } from "../delivery/mortal-engine.ts";
 import { createDice, times } from "../simulation/scenario.ts";
 
 const DAY_MS = 86_400_000;
@@ -174,6 +179,46 @@ describe("a call with rounds or continueOn", () => {
       }
     },
     sized(180_000, 600_000),
+  );
+
+  it.each([
+    ["rounds", { rounds: 2 }],
+    ["continueOn", { continueOn: "refusal" }],
+  ] as const)(
+    "with %s does not go on if its key is refused after a crash, because the first attempt may have paid",
+    async (_, options) => {
+      const time = manualClock();
+      const database = createMemoryDatabase({ clock: time });
+      const { wrapStores, die, live } = createMortality();
+      const payments: string[] = [];
+      const shipments: string[] = [];
+      const order = defineSaga("order")
+        .step("charge", {
+          async invoke({ idempotencyKey }) {
+            if (payments.includes(idempotencyKey)) throw ERRORS.declined;
+            payments.push(idempotencyKey);
+            if (payments.length === 1) die(); // no later store call of this worker takes effect
+          },
+          compensate: nothing,
+          ...options,
+        })
+        .step("ship", { invoke: async ({ subject }) => void shipments.push(subject) })
+        .machine();
+      const project = defineProject({ name: "shop", machines: [order] });
+      const worker = (workerId: string) => ({ database, workerId, clock: simulatedClock(time) });
+
+      const first = createMemoryEngine(project, { ...worker("first"), wrapStores });
+      await first.client.start("order", "o-1");
+      expect(await live(first.runUntilQuiet())).toBe(false);
+      const next = createMemoryEngine(project, worker("next"));
+      await next.advance(60_000);
+
+      expect({ payments, shipments }).toEqual({ payments: ["order/o-1/charge/1"], shipments: [] });
+      expect(await next.client.get("order", "o-1")).toMatchObject({
+        shownStatus: "outcome_unknown",
+      });
+      expect(await next.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
+    },
   );
 });
 

@@ -6,7 +6,7 @@ import { type History, playHistory } from "./request-history.ts";
 import { openShop } from "./shop.ts";
 
 /** Rare histories, in which a confirmation or a refusal follows the report of a refund. */
-const RARE_SEEDS = [72, 86, 298, 313, 782];
+const RARE_SEEDS = [67, 72, 86, 298, 313, 782];
 const FIRST_SEEDS = Array.from({ length: sized(36, 600) }, (_, at) => at + 1);
 const SEEDS = [...new Set([...FIRST_SEEDS, ...RARE_SEEDS])];
 
