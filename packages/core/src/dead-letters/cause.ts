@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
 import { shownErrorLine } from "./error-line.ts";
-import { formerWording } from "./former-wording.ts";
+import { formerWording, previousWording } from "./former-wording.ts";
 import { normaliseMessage } from "./normalise-message.ts";
 import { statusCodesOf } from "./status-codes.ts";
 
@@ -35,10 +35,14 @@ export function causeOf(
   letter: CauseFacts & { readonly source?: string; readonly causeStates?: readonly string[] },
   rule?: CauseRule,
 ): Cause {
-  const error = letter.error && inFormerWording(letter.error);
+  const error = letter.error && reword(letter.error, formerWording);
+  const previous = letter.error && reword(letter.error, previousWording);
   const ruled =
     applyRule(rule, { ...letter, error }) ??
-    (error?.message === letter.error?.message ? undefined : applyRule(rule, letter));
+    (previous?.message === error?.message
+      ? undefined
+      : applyRule(rule, { ...letter, error: previous })) ??
+    (previous?.message === letter.error?.message ? undefined : applyRule(rule, letter));
   if (ruled !== undefined) {
     return {
       fingerprint: fingerprintOf(["rule", ruled.key]),
@@ -82,12 +86,15 @@ function withVariant(family: string, variant: readonly string[], mark = ""): str
   return `${family}.${mark}${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`;
 }
 
-function inFormerWording(error: NonNullable<CauseFacts["error"]>): typeof error {
+function reword(
+  error: NonNullable<CauseFacts["error"]>,
+  wording: (message: string) => string,
+): typeof error {
   const causes = error.causes?.map((cause) => ({
     ...cause,
-    message: formerWording(cause.message),
+    message: wording(cause.message),
   }));
-  return { ...error, message: formerWording(error.message), ...(causes && { causes }) };
+  return { ...error, message: wording(error.message), ...(causes && { causes }) };
 }
 
 function applyRule(rule: CauseRule | undefined, letter: CauseFacts): ReturnType<CauseRule> {

@@ -1,4 +1,8 @@
-/** The engine's own reworded errors: the current text, and the text that earlier releases stored. */
+/** What the errors about a lost worker have gained since 0.9.0, which named only a crash. */
+const BLOCKED_WORKER: RegExp =
+  / or block(?:ed|s) (?:its|their) event loop past the lease|(?<=workers died) or stalled(?= while calling it)/g;
+
+/** The engine's own reworded errors: the text of 0.9.0, and the text that earlier releases stored. */
 const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
   [/guard '[^']*' must be synchronous$/, "a guard must be synchronous"],
   [/^no route matches type '/, "no route takes type '"],
@@ -57,12 +61,20 @@ const GENERATED_NAMES: readonly (readonly [current: RegExp, former: string])[] =
   [/(ended in )'compensation failed'/g, "$1'compensationFailed'"],
 ];
 
+/** Translate an error message to the wording of 0.9.0, which a project's cause rule may expect. */
+export function previousWording(message: string): string {
+  return message.replace(BLOCKED_WORKER, "");
+}
+
 /**
  * Translate an error message to the wording of earlier releases. Causes are computed from the result, so that rewording
  * an error does not split its group.
  */
 export function formerWording(message: string): string {
-  const named = GENERATED_NAMES.reduce((text, names) => text.replace(...names), message);
+  const named = GENERATED_NAMES.reduce(
+    (text, names) => text.replace(...names),
+    previousWording(message),
+  );
   const reworded = REWORDED.find(([current]) => current.test(named));
   return reworded ? named.replace(...reworded) : named;
 }

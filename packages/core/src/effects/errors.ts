@@ -22,14 +22,14 @@ export class StateLeftError extends SagascopeError {
   }
 }
 
-/** The call has no attempts left, and the last one crashed its worker in isolation, so it is not made again. */
+/** The call has no attempts left, and the last one crashed or blocked its worker in isolation, so it is not made again. */
 export class CallKillsWorkerError extends SagascopeError {
   readonly code = "CALL_KILLS_WORKER";
   readonly fault = "message";
 
   constructor(service: string, deaths: number) {
     super(
-      `service '${callLabel(service)}' crashed its worker: ${deaths} workers died while calling it, the last ones in isolation`,
+      `service '${callLabel(service)}' crashed its worker or blocked its event loop past the lease: ${deaths} workers died or stalled while calling it, the last ones in isolation`,
     );
   }
 }

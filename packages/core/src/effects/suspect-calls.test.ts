@@ -193,7 +193,7 @@ describe("a service call that was running when workers crashed", () => {
       ["killer", { kind: "failed", error: { code: "CALL_KILLS_WORKER", fault: "message" } }, 5],
     ]);
     expect(`${results[0]?.[1].kind === "failed" && results[0][1].error}`).toContain(
-      "service 'charge' crashed its worker: 6 workers died",
+      "service 'charge' crashed its worker or blocked its event loop past the lease: 6 workers died or stalled",
     );
     expect(log).toEqual(["call lowered"]);
     await runner.stop(0);

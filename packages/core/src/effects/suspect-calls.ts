@@ -81,7 +81,7 @@ export function createSuspectCalls(deps: SuspectCallsDependencies): SuspectCalls
       const { src, machineId, subject, deaths, attempts } = effect;
       const facts = { service: src, machineId, subject, deaths, attempts };
       logger.warn(
-        "retrying a service call in isolation because workers crashed while running it",
+        "retrying a service call in isolation because workers crashed or blocked their event loop past the lease while running it",
         facts,
       );
       await waitAtMost(isolationMs(effect, deps.timeoutMsOf(effect)), deps.launch(effect), timers);

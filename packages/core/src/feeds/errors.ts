@@ -44,7 +44,7 @@ export class DeadlyEventError extends SagascopeError {
 
   constructor(position: string) {
     super(
-      `feed: the event at position ${position} crashes workers, even when delivered in isolation`,
+      `feed: the event at position ${position} crashes workers or blocks their event loop past the lease, even when delivered in isolation`,
     );
   }
 }

@@ -81,7 +81,7 @@ export function planTimerFailure(
 function workersDied({ clock }: PlanEnvironment, { attempts, label }: TimerRecord): ErrorRecord {
   return {
     name: WORKER_DIED,
-    message: `${attempts} workers crashed while firing this timer in isolation`,
+    message: `${attempts} workers crashed or blocked their event loop past the lease while firing this timer in isolation`,
     at: clock.now().toISOString(),
     attempt: attempts,
     source: label,

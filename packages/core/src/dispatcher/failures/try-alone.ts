@@ -23,7 +23,7 @@ export interface TryAloneDependencies {
 export function tryAlone(deps: TryAloneDependencies, suspect: Suspect): Promise<void> {
   const { deliveries, attempts } = suspect.kind === "timer" ? suspect.timer : suspect.delivery;
   deps.logger.warn(
-    `retrying a ${suspect.kind} in isolation because a worker crashed while processing it`,
+    `retrying a ${suspect.kind} in isolation because a worker crashed or blocked its event loop past the lease while processing it`,
     {
       lane: laneOf(suspect),
       work: workKey(suspect),

@@ -114,7 +114,12 @@ function refusalOf(
   const relay = relays.get(sink);
   if (relay === undefined) return { kind: "failed", error: new UnknownRelayError(sink) };
   return attempts >= relayAttemptsMax(relay)
-    ? { kind: "failed", error: new Error("every attempt crashed the worker") }
+    ? {
+        kind: "failed",
+        error: new Error(
+          "every attempt crashed the worker or blocked its event loop past the lease",
+        ),
+      }
     : undefined;
 }
 

@@ -14,7 +14,8 @@ export function unconfirmedBecause({
   // The latest reading of a child saga covers all that the child has done.
   if (last?.child !== undefined) return last.outcomeUnknown ? last.message : undefined;
   const lost = errors.findLast(({ outcomeUnknown }) => outcomeUnknown);
-  return lost?.message ?? (deaths === 0 ? undefined : "a worker crashed during the call");
+  if (lost !== undefined || deaths === 0) return lost?.message;
+  return "a worker crashed or blocked its event loop past the lease during the call";
 }
 
 /**

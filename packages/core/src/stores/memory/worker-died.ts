@@ -11,7 +11,7 @@ export function workerDied(
 ): ErrorRecord {
   return {
     name: WORKER_DIED,
-    message: `the worker crashed while processing this ${what} in isolation`,
+    message: `the worker crashed or blocked its event loop past the lease while processing this ${what} in isolation`,
     at: db.clock.now().toISOString(),
     attempt,
   };

@@ -9,7 +9,7 @@ const NOW_TEXT = `to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH
  */
 export function withDeath(row: string, what: "delivery" | "call", attempt: string): string {
   return `(${row}.errors::jsonb || jsonb_build_object(
-        'name', '${WORKER_DIED}', 'message', 'the worker crashed while processing this ${what} in isolation',
+        'name', '${WORKER_DIED}', 'message', 'the worker crashed or blocked its event loop past the lease while processing this ${what} in isolation',
         'at', ${NOW_TEXT},
         'attempt', ${attempt}))::json`;
 }
