@@ -26,16 +26,22 @@ it("a new database requires 0.7.0, also if two processes create it at once", asy
   expect([await oldest(), await advice()]).toEqual(["0.7.0", undefined]);
 });
 
-it("0.8.0 can be required once no worker of 0.7 is alive", async () => {
-  const { databaseUrl, run, oldest, register } = await setUp({ upgraded: true });
-  await register("a", "'0.7.0'");
-  await expect(migrate({ databaseUrl, require: "0.8.0" })).rejects.toMatchObject({
+it.each([
+  ["0.8.0", "0.7.0"],
+  ["0.10.0", "0.9.0"],
+])("%s can be required once no worker of %s is alive", async (require, older) => {
+  const { databaseUrl, run, oldest, advice, register } = await setUp({ upgraded: true });
+  await register("a", `'${older}'`);
+  await expect(migrate({ databaseUrl, require })).rejects.toMatchObject({
     code: "OLDER_WORKERS",
   });
   await run("UPDATE sagascope.worker SET stopped_at = now()");
-  await migrate({ databaseUrl, require: "0.8.0" });
-  expect(await oldest()).toBe("0.8.0");
-  await expect(run("SELECT sagascope.require_release('0.7.0')")).rejects.toThrow("0.8.0 or newer");
+  await migrate({ databaseUrl, require });
+  await migrate({ databaseUrl, require: older });
+  expect([await oldest(), await advice()]).toEqual([require, undefined]);
+  await expect(run(`SELECT sagascope.require_release('${older}')`)).rejects.toThrow(
+    `${require} or newer`,
+  );
 });
 
 it("an upgraded database requires a release only when asked, once no older worker is alive, and never a lower one again", async () => {
@@ -71,7 +77,7 @@ it("an upgraded database requires a release only when asked, once no older worke
 
 it("a release that cannot be required is refused before anything is migrated", async () => {
   const { databaseUrl, run } = await setUp({ migrated: false });
-  for (const require of ["", "0.7", "latest", "0.5.0", "0.10.0", "0.7.0'; --"])
+  for (const require of ["", "0.7", "latest", "0.5.0", "0.100.0", "0.7.0'; --"])
     await expect(migrate({ databaseUrl, require })).rejects.toThrow(
       /^require must be a release from 0\.6\.0 to/,
     );
