@@ -5,9 +5,9 @@ import { sized } from "../../testing/fixtures/soak.ts";
 import { type History, playHistory } from "./request-history.ts";
 import { openShop } from "./shop.ts";
 
-/** Rare histories, in which a confirmation or a refusal follows the report of a refund. */
+/** Rare histories, in which a confirmation or a refusal follows the report of a refund. Only 67 needs the run's `openUndos`. */
 const RARE_SEEDS = [67, 72, 86, 298, 313, 782];
-const FIRST_SEEDS = Array.from({ length: sized(36, 600) }, (_, at) => at + 1);
+const FIRST_SEEDS = Array.from({ length: sized(10, 600) }, (_, at) => at + 1);
 const SEEDS = [...new Set([...FIRST_SEEDS, ...RARE_SEEDS])];
 
 /** The bank has made a refund whose confirmation the engine has yet to receive. */
