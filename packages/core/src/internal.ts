@@ -68,6 +68,7 @@ export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export { REQUEST_TRACE } from "./client/store-client.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
 export { isAfterSuccess } from "./dead-letters/error-fields.ts";
+export { findRejectedBy } from "./dead-letters/failed-consumer.ts";
 export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
@@ -538,6 +539,7 @@ export {
   type SubjectChoice,
   type SubjectReport,
 } from "./stores/postgres/subjects/diagnose-subject.ts";
+export { listSubjectsOfId } from "./stores/postgres/subjects/list-subjects-of-id.ts";
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";

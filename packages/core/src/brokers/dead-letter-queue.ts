@@ -166,6 +166,8 @@ export interface FailedMessage extends Failure {
 export interface Failure {
   /** The queue, topic or subject where the message failed. */
   readonly origin?: string;
+  /** The consumer group or durable consumer that failed, if `origin` is a topic or subject. */
+  readonly consumer?: string;
   readonly error: {
     readonly name: string;
     readonly message: string;

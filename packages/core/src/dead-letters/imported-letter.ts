@@ -12,6 +12,7 @@ import { buildLetter } from "./build-letter.ts";
 import { type LetterCapture, MESSAGE_CHARACTERS_MAX } from "./capture.ts";
 import { configuredFailure, fieldsOf, type MessageFields } from "./configured-failure.ts";
 import { cutStack } from "./cut-stack.ts";
+import { findFailedConsumer } from "./failed-consumer.ts";
 import type { ErrorRecord, NewDeadLetter } from "./letter.ts";
 import { maskedMessageView, NAME_CHARACTERS_MAX, storable } from "./message-view.ts";
 import { findObservedType } from "./observed-type.ts";
@@ -69,8 +70,13 @@ export function importedLetter(read: FailedMessage, context: ImportContext): New
     bytes: message.body.byteLength,
     ...(encoding && { encoding: encoding.name }),
   };
+  const consumer = findFailedConsumer(failed, queue);
+  const failedConsumer = cut(
+    consumer && capture.scrub(consumer, undefined, [json, message.headers]),
+  );
   return {
     ...letter,
+    ...(failedConsumer && { failedConsumer: storable(failedConsumer) }),
     // Set after the fingerprint, so that the dead letter stays in the group of those that have no type.
     eventType:
       letter.eventType || storable(cut(findObservedType(context.intakes, failed, fields)) ?? ""),

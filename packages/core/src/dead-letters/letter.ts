@@ -116,6 +116,8 @@ export interface NewDeadLetter {
   readonly snapshot?: JsonValue;
   readonly sealed?: Uint8Array;
   readonly sealKeyId?: string;
+  /** The queue or consumer group in which an imported message failed, if others may share its dead-letter queue. */
+  readonly failedConsumer?: string;
   /** A key shared by all imported dead letters of the same message. It stays unchanged when an occurrence is added. */
   readonly messageKey?: string;
   /**

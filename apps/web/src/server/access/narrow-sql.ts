@@ -65,6 +65,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   // External producers on topics that the machines consume. These rows name no machine.
   observer: "topic IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   topic: "name IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
+  project_revision: "false", // its receivers and subject prefixes may be those of other teams
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
   redaction_rule: "true", // all rows, because other machines' rules also mask shared data
   remembered_place: "true", // all rows, because the queries already filter by user

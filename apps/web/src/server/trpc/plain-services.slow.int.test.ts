@@ -159,7 +159,8 @@ describe("without a chart", () => {
     const { stdout } = await run("order-45");
     expect(stdout).toContain(INVOICING);
     expect(stdout).not.toMatch(/next:|no instances/);
-    expect((await run("43")).stderr).toContain("include it, as in 'order-43'");
+    expect((await run("43")).stdout).toContain(DISPATCHED);
+    expect((await run("39")).stderr).toContain("include it, as in 'order-39'");
     const { code, stderr } = await run("order-39");
     expect(code).not.toBe(0);
     expect(stderr).toMatch(/nothing is recorded for subject 'order-39'.*before it first started/);

@@ -27,12 +27,16 @@ export const diagnose = defineCommand({
     machine: text("the machine that you mean, if unrelated instances have the same number"),
   },
   run: async (invocation) => {
-    const { SUBJECT: subject } = invocation.args;
+    const { SUBJECT: given } = invocation.args;
     const { machine } = invocation.options;
-    const { found, namesOf } = await withClient(invocation, async (client) => ({
-      found: await client.diagnoseSubject(subject, machine),
-      namesOf: await readStepNamesOfSubject(client, subject),
-    }));
+    const { subject, found, namesOf } = await withClient(invocation, async (client) => {
+      const first = await client.diagnoseSubject(given, machine);
+      const [only = given, ...others] = first.unrecorded?.meant ?? [];
+      const subject = others.length === 0 ? only : given;
+      const found = subject === given ? first : await client.diagnoseSubject(subject, machine);
+      return { subject, found, namesOf: await readStepNamesOfSubject(client, subject) };
+    });
+    if (subject !== given) invocation.output.note(`showing subject '${subject}'`);
     if (found.diagnosis === undefined) {
       const hint = await withClient(invocation, (client) => ownerHint(client, subject));
       throw new NotFoundError(missingText(subject, machine, found, hint));
@@ -54,6 +58,7 @@ function missingText(
   if (machine !== undefined || unrecorded === undefined)
     return `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`;
   const lead = `nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for subject '${subject}'${hint}`;
+  if (unrecorded.meant) return `${lead}. Did you mean '${unrecorded.meant.join("' or '")}'?`;
   return [
     lead,
     isSerial(subject) && `If the subject has a prefix, include it, as in 'order-${subject}'`,

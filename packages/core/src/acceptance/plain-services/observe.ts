@@ -5,6 +5,8 @@ import { decodeJson } from "../../brokers/json-mapping.ts";
 import { kafkaBroker } from "../../brokers/kafka/kafka-broker.ts";
 import { rabbitMqBroker } from "../../brokers/rabbitmq/rabbitmq-broker.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
+import { findRejectedBy } from "../../dead-letters/failed-consumer.ts";
+import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import { diagnose } from "../../operations/diagnosis/diagnose.ts";
 import type { Diagnosis } from "../../operations/diagnosis/diagnosis.ts";
 import type { InstanceFacts, LetterFacts } from "../../operations/diagnosis/subject-facts.ts";
@@ -73,7 +75,13 @@ export type Observe = (
   options?: { readonly chart?: "onTime" | "late"; readonly isPartial?: boolean },
 ) => Diagnosis | undefined;
 
-export function observe(system: PlainSystem): Observe {
+/** One dead-letter source for all services, and whether each of them is declared as a receiver. */
+interface SharedSource {
+  readonly name: string;
+  readonly hasReceivers: boolean;
+}
+
+export function observe(system: PlainSystem, shared?: SharedSource): Observe {
   const project = projectOf(system);
   const { chain, sides, broker } = system;
   const exchange = broker === "rabbitmq" ? "shop" : undefined;
@@ -93,14 +101,20 @@ export function observe(system: PlainSystem): Observe {
   const observers = project.observers.map((one) => ({ types: [], ...one }));
   const types = chain.map(({ output }) => `${output}`);
   const chart = chartOf(types);
-  const rejections = new Map<string, LetterFacts>();
+  const receivers = shared?.hasReceivers ? [...chain, ...sides] : [];
+  const names = [...observers, ...receivers, ...services].map(({ name }) => name);
+  const rejections = new Map<string, NewDeadLetter>();
   const letterOf = ({ type, rejectedBy: name = "" }: Arrival): LetterFacts => {
-    const letter = rejections.get(name) ?? {
-      ...importRejected(project, { name, ...ORDER }, { address: type, exchange }),
+    const source = { name: shared?.name ?? name, ...ORDER };
+    const stored =
+      rejections.get(name) ??
+      importRejected(project, source, { address: type, exchange, consumer: name });
+    rejections.set(name, stored);
+    return {
+      ...stored,
       ...LETTER,
+      rejectedBy: findRejectedBy(stored.consumer, stored.failedConsumer, names),
     };
-    rejections.set(name, letter);
-    return letter;
   };
   return (arrivals, { chart: timing, isPartial = false } = {}) => {
     const events = arrivals.flatMap(({ type, rejectedBy }, at) =>

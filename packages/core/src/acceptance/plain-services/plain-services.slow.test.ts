@@ -95,6 +95,35 @@ describe("an order in generated plain services", () => {
   });
 });
 
+describe("generated plain services that share a dead-letter queue", () => {
+  const MODES = [{}, { chart: "onTime" }] as const;
+  const failing = runs
+    .filter(({ causal }) => causal.some(({ rejectedBy }) => rejectedBy))
+    .slice(0, sized(40, 3_000));
+  const sourcesOf = ({ chain }: PlainSystem) => ["errors", `${chain[1]?.name}`];
+
+  it("are diagnosed as if each had its own, if they are declared as receivers", () => {
+    for (const { system, label, causal, diagnose } of failing)
+      for (const name of sourcesOf(system)) {
+        const shared = observe(system, { name, hasReceivers: true });
+        for (const mode of MODES)
+          expect(shared(causal, mode), label).toEqual(diagnose(causal, mode));
+      }
+  });
+
+  it("are named exactly if they have failed, even if they are not declared", () => {
+    for (const { system, label, causal } of failing)
+      for (const name of sourcesOf(system)) {
+        const shared = observe(system, { name, hasReceivers: false });
+        const failed = new Set(causal.flatMap(({ rejectedBy }) => rejectedBy ?? []));
+        for (const mode of MODES) {
+          const { blamed, doubted = [], mentioned } = verdictOf(shared(causal, mode));
+          expect(new Set([...blamed, ...doubted, ...mentioned]), label).toEqual(failed);
+        }
+      }
+  });
+});
+
 describe("the judge of plain services", () => {
   const service = (
     name: string,

@@ -20,6 +20,7 @@ export function kafkaFailure(message: RawMessage, topic: string): KafkaFailure {
   const { timestamp } = properties;
   return {
     origin: recorded?.isAmbiguous ? undefined : textOf(recorded?.position("topic")),
+    consumer: recorded?.isAmbiguous ? undefined : textOf(recorded?.position("consumer-group")),
     partition: countOf(binaryHeaderNumber(`${format?.prefix}partition`, partition) ?? partition),
     error: findRecordedError(rawHeaders, format) ?? unrecordedError(topic),
     attempts: format === SPRING_RETRY ? retryAttempts(message) : undefined,

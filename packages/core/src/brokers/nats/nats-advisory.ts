@@ -43,7 +43,11 @@ export async function failedMessageOf(
     NAME.test(stream) && NAME.test(consumer) && Number.isSafeInteger(seq) && seq > 0;
   if (kind === undefined || !isPointer) return itself;
 
-  const failure = { attempts: countOf(field("deliveries")), failedAt: timeOf(field("timestamp")) };
+  const failure = {
+    consumer,
+    attempts: countOf(field("deliveries")),
+    failedAt: timeOf(field("timestamp")),
+  };
   const domain = await foreignDomain(nats, field("domain"));
   const stored = await findFailed(
     nats,

@@ -9,7 +9,7 @@ import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses } from "./follow-causes.ts";
 import { letterCause } from "./letter-causes.ts";
-import { isImported } from "./observed-flow.ts";
+import { isImported, rejecterOf } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { stoppedByChild } from "./restart-advice.ts";
@@ -388,8 +388,8 @@ function leftOpenBelow(facts: Inquiry, at: Situation, instance: InstanceFacts): 
 }
 
 function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {
-  const { machineId, subject, consumer } = letter;
-  const key = { machineId: consumer, subject };
+  const { machineId, subject } = letter;
+  const key = { machineId: rejecterOf(letter), subject };
   const instance = machineId === undefined ? undefined : facts.instances.find(isAt(key));
   const at = instance === undefined ? notStarted(key) : situationOf(facts, instance);
   return { ...locate(at, letterCause(letter, instance)), machineId, isAside: true };

@@ -31,9 +31,19 @@ export interface Flow {
   readonly described: readonly TopicType[];
 }
 
-/** Whether a dead letter comes from a dead-letter source, whose name is that of the service that rejected it. */
+/** Whether a dead letter comes from a dead-letter source. */
 export function isImported({ source }: Pick<LetterFacts, "source">): boolean {
   return source === "external";
+}
+
+/** The name under which a dead letter's failure is reported. */
+export function rejecterOf({ rejectedBy, consumer }: LetterFacts): string {
+  return rejectedBy?.name ?? consumer;
+}
+
+/** The service whose part in a subject's flow an imported dead letter may hold up. */
+export function serviceOf({ rejectedBy, consumer }: LetterFacts): string {
+  return rejectedBy?.isDeclared ? rejectedBy.name : consumer;
 }
 
 export function isSame(one: TopicType): (other: TopicType) => boolean {
@@ -79,7 +89,7 @@ function rejectersOf(
   events: readonly SeenEvent[],
 ): FlowService[] {
   const letters = facts.letters.filter((one) => one.subject === subject && isImported(one));
-  return [...groupBy(letters, ({ consumer }) => consumer)].flatMap(([name, own]) => {
+  return [...groupBy(letters, serviceOf)].flatMap(([name, own]) => {
     const receives = events.filter(({ type }) => own.some(({ eventType }) => eventType === type));
     const sends = facts.observers.flatMap(({ topic, types, ...observer }) =>
       observer.name === name ? types.map((type) => ({ topic, type })) : [],

@@ -15,26 +15,29 @@ import {
   lastSeenOf,
   listed,
   receivedBy,
+  rejecterOf,
+  serviceOf,
   type TopicType,
   unansweredOf,
 } from "./observed-flow.ts";
 import { notStarted } from "./situation.ts";
 import type { LetterFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** The oldest of a service's imported dead letters of one type stands for its repeats. */
+/** The oldest of a service's imported dead letters of one type stands for its repeats. Its `consumer` is that service. */
 function importedOf(letters: readonly LetterFacts[]): readonly LetterFacts[] {
   const imported = letters.filter(isImported);
   return imported
     .filter((one) => imported.find((other) => isRepeat(one, other)) === one)
-    .sort((one, other) => one.consumer.localeCompare(other.consumer, "en"));
+    .map((one) => ({ ...one, consumer: serviceOf(one) }))
+    .sort((one, other) => rejecterOf(one).localeCompare(rejecterOf(other), "en"));
 }
 
 function isRepeat(one: LetterFacts, other: LetterFacts): boolean {
-  return one.consumer === other.consumer && one.eventType === other.eventType;
+  return rejecterOf(one) === rejecterOf(other) && one.eventType === other.eventType;
 }
 
 function failureOf(letter: LetterFacts): FoundCause {
-  const at = notStarted({ machineId: letter.consumer, subject: letter.subject });
+  const at = notStarted({ machineId: rejecterOf(letter), subject: letter.subject });
   return { ...letterCause(letter, undefined), links: [], at };
 }
 
@@ -209,7 +212,7 @@ export function withOtherFailures(
   );
   const otherFailures = importedOf(letters)
     .filter((letter) => !reported.some((one) => isRepeat(one, letter)))
-    .map(({ id, consumer, eventType }) => ({ service: consumer, event: eventType, letterId: id }));
+    .map((one) => ({ service: rejecterOf(one), event: one.eventType, letterId: one.id }));
   return causes.map((cause, at) =>
     at === causes.length - 1 && otherFailures.length > 0 ? { ...cause, otherFailures } : cause,
   );

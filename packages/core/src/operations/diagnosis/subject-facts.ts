@@ -1,5 +1,6 @@
 import type { MatchedService } from "../../asyncapi/match-documents.ts";
 import type { Chart } from "../../charts/chart.ts";
+import type { RejectedBy } from "../../dead-letters/failed-consumer.ts";
 import type { Retry, Stop } from "../../kernel/display-status.ts";
 import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
@@ -153,6 +154,8 @@ export interface LetterFacts {
   readonly machineId: string | undefined;
   readonly subject: string;
   readonly consumer: string;
+  /** Set for an imported message that failed in another service's queue or group than its source's. */
+  readonly rejectedBy?: RejectedBy | undefined;
   readonly source: string;
   /** The dead-letter reason, such as `max_attempts`. */
   readonly reason?: string | undefined;

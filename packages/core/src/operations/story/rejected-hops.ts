@@ -1,10 +1,10 @@
-import { isImported } from "../diagnosis/observed-flow.ts";
+import { isImported, rejecterOf } from "../diagnosis/observed-flow.ts";
 import type { LetterFacts } from "../diagnosis/subject-facts.ts";
 import type { StoryEnvelope } from "./story.ts";
 
 /**
  * Add each imported dead letter that names no envelope by its id to the newest envelope with its subject and type. Plain
- * messages often have no id.
+ * messages often have no id. Every imported dead letter's consumer gets the name of the service that rejected it.
  */
 export function withRejections(
   envelopes: readonly StoryEnvelope[],
@@ -24,11 +24,12 @@ export function withRejections(
         revision: null,
       } as const,
     }));
+  const names = new Map(letters.filter(isImported).map((one) => [one.id, rejecterOf(one)]));
   return envelopes.map((envelope) => ({
     ...envelope,
     consumers: [
       ...envelope.consumers,
       ...rejections.flatMap(({ of, by }) => (of === envelope ? by : [])),
-    ],
+    ].map((one) => ({ ...one, name: names.get(one.letterId ?? "") ?? one.name })),
   }));
 }

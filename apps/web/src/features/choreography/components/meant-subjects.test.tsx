@@ -1,29 +1,46 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
-import { cleanup, render, screen } from "@testing-library/react";
+import { cleanup, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { paths } from "@/lib/paths.ts";
 import { MeantSubjects } from "./meant-subjects.tsx";
 
+const { set } = vi.hoisted(() => ({ set: vi.fn() }));
+
+vi.mock("@/lib/use-url-params.ts", () => ({ useUrlParams: () => ({ set }) }));
 vi.mock("@/trpc/react.tsx", () => {
-  const hits = [
-    { id: "claim-102", exact: true },
-    { id: "claim-1020", exact: false },
-  ];
-  const queryFn = () => ({ groups: [{ kind: "subject", hits }] });
-  const all = { queryOptions: (input: unknown) => ({ queryKey: [input], queryFn }) };
-  return { useTRPC: () => ({ search: { all } }) };
+  const subjects = ["claim-102", "order-102", "claim-1020", "claim-103", "claim-1030"];
+  const queryOptions = ({ text }: { text: string }) => {
+    const hits = subjects
+      .filter((id) => id.includes(text))
+      .map((id) => ({ id, exact: id.endsWith(text) }));
+    return { queryKey: [text], queryFn: () => ({ groups: [{ kind: "subject", hits }] }) };
+  };
+  return { useTRPC: () => ({ search: { all: { queryOptions } } }) };
 });
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  set.mockClear();
+});
 
-it("offers the path of the subject that has a number, and of none that only begins with it", async () => {
+const show = (text: string) =>
   render(
     <QueryClientProvider client={new QueryClient()}>
-      <MeantSubjects text="102" />
+      <MeantSubjects text={text} />
     </QueryClientProvider>,
   );
+
+it("offers the path of each subject that has a number, and of none that only begins with it", async () => {
+  show("102");
   const links = await screen.findAllByText(/Show the path/);
   expect(links.map((link) => link.getAttribute("href"))).toEqual([
     paths.choreography({ subject: "claim-102" }),
+    paths.choreography({ subject: "order-102" }),
   ]);
+  expect(set).not.toHaveBeenCalled();
+});
+
+it("opens the path if only one subject has the number", async () => {
+  show("103");
+  await waitFor(() => expect(set).toHaveBeenCalledWith({ subject: "claim-103" }));
 });

@@ -114,9 +114,9 @@ function nodeMarks(
       });
   }
   for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
-  for (const { machineId, source, consumer } of letters) {
+  for (const { machineId, source, consumer, rejectedBy } of letters) {
     if (machineId) marks.set(`machine:${machineId}`, FAILED);
-    else if (source === "external") marks.set(`service:${consumer}`, FAILED);
+    else if (source === "external") marks.set(`service:${rejectedBy?.name ?? consumer}`, FAILED);
   }
   for (const { service } of diagnosis?.causes.flatMap(({ silent = [] }) => silent) ?? [])
     marks.set(`service:${service}`, SILENT);

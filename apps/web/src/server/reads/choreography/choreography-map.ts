@@ -62,7 +62,7 @@ export interface ChoreographyFacts {
     readonly consumer: string;
     readonly type: string;
     readonly open: number;
-    /** Whether `consumer` is a dead-letter source, and so names the service that rejected them. */
+    /** Whether they come from a dead-letter source, so that `consumer` is the service that rejected them. */
     readonly isImported?: boolean;
   }[];
 }
@@ -371,7 +371,7 @@ function nodesOf(
       version,
       active,
       said: countPublishedBy(facts, machine(machineId)),
-      openLetters: lettersOf(facts, machineId),
+      openLetters: lettersOf(facts, machine(machineId), machineId),
     })),
     ...unique(
       [...facts.observers.map(({ name }) => nodeId("service", name)), ...endsOf("service")],
@@ -394,7 +394,7 @@ function unique(ids: readonly string[], facts: ChoreographyFacts): readonly MapN
       kind: id.slice(0, at) as MapNodeKind,
       name,
       said: countPublishedBy(facts, id),
-      openLetters: lettersOf(facts, name),
+      openLetters: lettersOf(facts, id, name),
     };
   });
 }
@@ -403,8 +403,10 @@ function countPublishedBy({ seen }: ChoreographyFacts, id: string): number {
   return seen.filter(({ from }) => from === id).reduce((sum, { count }) => sum + count, 0);
 }
 
-function lettersOf({ letters }: ChoreographyFacts, consumer: string): number {
-  return total(letters.filter((row) => row.consumer === consumer));
+/** Imported dead letters count only for a service, because their queue may have the name of a machine. */
+function lettersOf({ letters }: ChoreographyFacts, id: string, name: string): number {
+  const isService = id === nodeId("service", name);
+  return total(letters.filter((row) => row.consumer === name && (isService || !row.isImported)));
 }
 
 function total(letters: ChoreographyFacts["letters"]): number {

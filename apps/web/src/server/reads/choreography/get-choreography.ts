@@ -1,6 +1,7 @@
 import { type Chart, parseChart } from "@sagascope/core/charts";
 import {
   type DocumentedService,
+  findRejectedBy,
   findSender,
   findSharedTopics,
   listImportedServices,
@@ -94,6 +95,7 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
     ),
     ...receivers.flatMap(({ name, topic, types }) => types.map((type) => ({ name, topic, type }))),
   ];
+  const services = [...observers, ...receivers, ...imports].map(({ name }) => name);
   const topics = outboundTopics(recent);
   const map = buildChoreographyMap({
     machines: machines
@@ -142,7 +144,12 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
       ),
     ],
     seen,
-    letters,
+    letters: letters.map(({ consumer, failedConsumer, eventType, source, _count }) => ({
+      consumer: findRejectedBy(consumer, failedConsumer, services)?.name ?? consumer,
+      type: eventType,
+      open: _count._all,
+      isImported: source === "external",
+    })),
   });
   const { since, isCut } = recent;
   const sharedTopics = findSharedTopics(await listTopicUses(fromPrisma(prisma)));
@@ -191,18 +198,12 @@ function outboundTopics({ groups }: Recent): ReadonlyMap<string, string> {
   );
 }
 
-async function countOpenLetters(prisma: PrismaClient): Promise<ChoreographyFacts["letters"]> {
-  const rows = await prisma.deadLetter.groupBy({
-    by: ["consumer", "eventType", "source"],
+function countOpenLetters(prisma: PrismaClient) {
+  return prisma.deadLetter.groupBy({
+    by: ["consumer", "eventType", "source", "failedConsumer"],
     where: { resolvedAt: null },
     _count: { _all: true },
     orderBy: [{ consumer: "asc" }, { eventType: "asc" }],
     take: ROWS_MAX,
   });
-  return rows.map(({ consumer, eventType, source, _count }) => ({
-    consumer,
-    type: eventType,
-    open: _count._all,
-    isImported: source === "external",
-  }));
 }

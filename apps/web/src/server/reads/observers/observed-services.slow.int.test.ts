@@ -2,8 +2,10 @@ import { createEnvelope, defineProject, type JsonObject } from "@sagascope/core"
 import { findDocument } from "@sagascope/core/internal";
 import { fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { writeDeadLetters } from "../../../../../../packages/core/src/stores/postgres/commit/write-dead-letters.ts";
+import { importRejected } from "../../../../../../packages/core/src/testing/fixtures/asyncapi/plain-services.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { callerAs } from "../../trpc/testing/caller-as.ts";
+import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
 
 const SYSTEM = { kind: "system", name: "shop" } as const;
 const CARD = "4111 1111 1111 1111";
@@ -94,5 +96,53 @@ describe("the AsyncAPI page of observed services", () => {
 
   it("leaves the stored document without their operations, so that release 0.9 samples none of their events", async () => {
     expect((await findDocument(fromPgPool(database.pool), "system", "shop"))?.passages).toEqual([]);
+  });
+});
+
+describe("a dead-letter queue that several services share", () => {
+  beforeAll(async () => {
+    const source = {
+      name: "depot",
+      subjectFrom: "/orderId",
+      subjectPrefix: "order-",
+      typeFrom: "/type",
+    };
+    await observe("order-42", "payment.taken");
+    const letters = Object.entries({ mailer: 41, "shop.depot": 42 }).map(([consumer, orderId]) => {
+      const body = { orderId, type: "payment.taken" };
+      return importRejected({}, source, { address: body.type, exchange: "shop", body, consumer });
+    });
+    for (const { text, values } of writeDeadLetters(letters))
+      await database.pool.query(text, [...values]);
+  });
+
+  it("blames the service in whose queue the message failed, and keeps the source's name as the consumer", async () => {
+    const { diagnosis, letters } = await api().subjects.diagnosis({ subject: "order-41" });
+    expect(diagnosis?.summary).toMatch(/^mailer failed on payment.taken/);
+    expect(letters.map(({ consumer }) => consumer)).toEqual(["depot"]);
+    const own = await api().subjects.diagnosis({ subject: "order-42" });
+    expect(own.diagnosis?.summary).toMatch(/^depot failed on payment.taken/);
+  });
+
+  it("marks that service on the map and on the order's path", async () => {
+    const { nodes, links } = await api().choreography.get();
+    expect(nodes.map(({ name, openLetters }) => [name, openLetters])).toEqual([
+      ["cashier", 0],
+      ["depot", 1],
+      ["mailer", 1],
+    ]);
+    expect(links.map(({ openLetters }) => openLetters)).toEqual([1, 1, 0]);
+    const { envelopes } = await api().choreography.path({ subject: "order-41" });
+    expect(envelopes.flatMap(({ consumers }) => consumers.map(({ name }) => name))).toEqual([
+      "mailer",
+    ]);
+  });
+
+  it("is diagnosed for a role that is limited to the source", async () => {
+    const actor = { ...actorAs("viewer"), machines: ["source:depot"] };
+    const { diagnosis } = await callerAs("viewer", { ...database, actor }).subjects.diagnosis({
+      subject: "order-41",
+    });
+    expect(diagnosis?.summary).toMatch(/^mailer failed on payment.taken/);
   });
 });

@@ -1,4 +1,4 @@
-import { listInputs } from "@sagascope/core/internal";
+import { listInputs, listSubjectsOfId } from "@sagascope/core/internal";
 import { findSilentIntakes, type SilentIntake } from "@sagascope/core/internal/words";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -120,11 +120,11 @@ async function findPatterns(
   isLimited: boolean,
 ): Promise<SubjectPatterns> {
   const [, name = "", rest] = /^([^\s/]+)[\s/]+(.+)$/s.exec(unquoted(text)) ?? [];
-  const patterns = await findSubjectPatterns(
-    prisma,
-    text,
-    isLimited ? [] : await listEventSubjects(prisma),
-  );
+  const [known, ofId] = await Promise.all([
+    findSubjectPatterns(prisma, text, isLimited ? [] : await listEventSubjects(prisma)),
+    listSubjectsOfId(fromPrisma(prisma), unquoted(text), isLimited),
+  ]);
+  const patterns = { ...known, exact: [...new Set([...known.exact, ...ofId])] };
   if (rest === undefined) return patterns;
   const machines = (await prisma.machine.findMany({ select: { machineId: true } }))
     .map(({ machineId }) => machineId)

@@ -56,7 +56,7 @@ const WRITE_LETTER = `
   INSERT INTO sagascope.dead_letter AS l
     (id, project, consumer, work_key, source, reason, machine_id, subject, chart_id, machine_version, structure_hash,
      revision, states, topic, event_type, envelope_id, correlation_id, effect_id, attempts, errors, fingerprint,
-     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key)
+     cause_title, envelope, redacted_paths, snapshot, sealed, seal_key_id, delivery_ids, message_key, failed_consumer)
   VALUES ($1, $2, $3, ${WORK_KEY}, $5, $6, $7, $8, $9, $10, $11, $12, $13::text[], $14, $15, $16, $17, $18, $19,
     CASE WHEN $5 = 'state' THEN coalesce(
       (SELECT json_agg(newest.error ORDER BY newest.is_own, newest.revision, newest.is_group, newest.id, newest.n) FROM (
@@ -68,12 +68,13 @@ const WRITE_LETTER = `
          FROM json_array_elements($20::json) WITH ORDINALITY AS x (error, n) WHERE NOT starts_with($15, 'error.platform.')
          ORDER BY is_own DESC, revision DESC, is_group DESC, id DESC, n DESC LIMIT ${LETTER_ERRORS_MAX}) newest), $20::json)
     ELSE $20::json END,
-    $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[], $30)
+    $21, $22, $23::json, $24::json, $25::json, $26, $27, $28::text[], $30, $33)
   ON CONFLICT (work_key, project, consumer) DO UPDATE
     SET reason = excluded.reason, chart_id = excluded.chart_id, machine_version = excluded.machine_version,
         structure_hash = excluded.structure_hash, revision = excluded.revision, states = excluded.states,
         attempts = excluded.attempts, errors = excluded.errors, fingerprint = excluded.fingerprint,
         cause_title = excluded.cause_title, snapshot = excluded.snapshot, last_seen_at = clock_timestamp(),
+        failed_consumer = excluded.failed_consumer,
         occurrences = l.occurrences + 1, resolved_at = NULL, resolution = NULL, archived_at = NULL,
         ${REPLACE_MESSAGE}, ${DROP_OUTDATED_EDIT},
         delivery_ids = (excluded.delivery_ids || l.delivery_ids)[1:${DELIVERY_IDS_MAX}]
@@ -210,6 +211,7 @@ function valuesOf(letter: NewDeadLetter): readonly StatementValue[] {
     letter.messageKey ?? null,
     letter.source === "envelope" ? subjectWorkKey(letter.workKey, letter.subject) : null,
     letter.bodyDigest ?? null,
+    letter.failedConsumer ?? null,
   ];
 }
 

@@ -21,6 +21,7 @@ import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
 import { registerSubscriptions } from "./register-subscriptions.ts";
 import { recordRevision, renewRevision, setCurrentRevision } from "./revisions.ts";
+import { registerSubjectPrefixes } from "./subject-prefixes.ts";
 
 const SHARDS = 64;
 
@@ -85,6 +86,7 @@ export function registerRevision(
     await sql.query("lock registry", LOCK_REGISTRY);
     await sql.query("register shards", INSERT_SHARDS, [project.name, SHARDS]);
     await recordRevision(sql, revision);
+    await registerSubjectPrefixes(sql, revision, project);
     const status = await renewRevision(sql, revision, lease.holder);
     const isCurrent =
       status?.isCurrent === true || (status?.newerSeenMs ?? Infinity) >= lease.rollbackMs;

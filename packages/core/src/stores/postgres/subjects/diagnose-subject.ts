@@ -24,6 +24,7 @@ import { reportStory, type StoryReport } from "../story/report-story.ts";
 import { compareSubject } from "../traffic/read-usually.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 import { hasExpired } from "./has-expired.ts";
+import { listSubjectsOfId } from "./list-subjects-of-id.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
 
@@ -60,6 +61,8 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly isPartial: boolean;
     readonly hasSources: boolean;
     readonly silentIntakes?: readonly SilentIntake[];
+    /** The recorded subjects that have the given one as their id, if there are any. */
+    readonly meant?: readonly string[];
   };
 }
 
@@ -171,15 +174,19 @@ async function diagnoseInStory(
     instances,
     displayStatus: mostUrgentStatus(withoutListeners(instances))?.displayStatus,
   };
-  if (found.diagnosis === undefined && story.envelopes.length === 0)
+  if (found.diagnosis === undefined && story.envelopes.length === 0) {
+    const meant = await listSubjectsOfId(sql, subject, isPartial);
     return {
       ...own,
       unrecorded: {
         isPartial,
         hasSources: (await listLetterSources(sql)).length > 0,
         ...findSilentIntakes(isPartial ? [] : await listInputs(sql)),
+        // A subject that is recorded only in another machine than the given one is no id.
+        ...(meant.length > 0 && !meant.includes(subject) && { meant }),
       },
     };
+  }
   const report = await reportStory(sql, story, facts, instances);
   const members = facts.instances.filter((one) =>
     report.instances.some((each) => each.relation !== "shared" && isAt(one)(each)),

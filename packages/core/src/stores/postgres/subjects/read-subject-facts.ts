@@ -1,3 +1,4 @@
+import { findRejectedBy } from "../../../dead-letters/failed-consumer.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
@@ -36,6 +37,7 @@ import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
+import { listReceivers } from "../projects/receivers.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChildren } from "./read-children.ts";
@@ -83,7 +85,8 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       readonly deaths: number;
     })[];
   })[];
-  readonly letters: readonly (WithErrors<Omit<LetterFacts, keyof LetterDetails>> & {
+  readonly letters: readonly (WithErrors<Omit<LetterFacts, keyof LetterDetails | "rejectedBy">> & {
+    readonly failedConsumer: string | null;
     readonly title: string;
     readonly workKey: string;
     readonly occurrences: number;
@@ -134,20 +137,26 @@ export async function readSubjectFacts(
   const relevant = row.letters.filter(
     ({ id, source }) => letterIds.has(id) || source !== "envelope",
   );
-  const letters = relevant.map(({ errors, title, workKey, occurrences, ...letter }) => ({
-    ...letter,
-    ...letterDetailsOf(
-      { errors, title, workKey, occurrences, reason: letter.reason },
-      chartOf(letter),
-      redaction.of(letter.machineId ?? undefined),
-    ),
-    machineId: letter.machineId ?? undefined,
-    effectId: letter.effectId ?? undefined,
-    revision: letter.revision ?? undefined,
-    reason: letter.reason ?? undefined,
-    isRetrying: letter.isRetrying || undefined,
-    lastSeenAt: new Date(letter.lastSeenAt),
-  }));
+  const services = await listImportedServices(sql);
+  const receivers = relevant.some((one) => one.failedConsumer) ? await listReceivers(sql) : [];
+  const names = [...row.observers, ...receivers, ...services].map(({ name }) => name);
+  const letters = relevant.map(
+    ({ errors, title, workKey, occurrences, failedConsumer, ...letter }) => ({
+      ...letter,
+      rejectedBy: findRejectedBy(letter.consumer, failedConsumer, names),
+      ...letterDetailsOf(
+        { errors, title, workKey, occurrences, reason: letter.reason },
+        chartOf(letter),
+        redaction.of(letter.machineId ?? undefined),
+      ),
+      machineId: letter.machineId ?? undefined,
+      effectId: letter.effectId ?? undefined,
+      revision: letter.revision ?? undefined,
+      reason: letter.reason ?? undefined,
+      isRetrying: letter.isRetrying || undefined,
+      lastSeenAt: new Date(letter.lastSeenAt),
+    }),
+  );
   const isSaga = (at: Position): boolean => {
     const chart = chartOf(at);
     return chart !== undefined && sagaModelOf(chart) !== undefined;
@@ -192,7 +201,7 @@ export async function readSubjectFacts(
     letters,
     events: row.events,
     observers: row.observers,
-    services: await listImportedServices(sql),
+    services,
     routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
     machines: row.machines.flatMap(({ chartId, topic, keys, ...machine }) => {
       const chart = versions.get(chartId)?.chart;

@@ -90,7 +90,7 @@ const INSTANCES = `
 
 const LETTERS = `
   SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
-         work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt",
+         failed_consumer AS "failedConsumer", work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt",
          EXISTS (SELECT FROM sagascope.effect e WHERE e.id = d.effect_id AND e.status = 'pending') AS "isRetrying"
   FROM sagascope.dead_letter d WHERE resolved_at IS NULL AND id = ANY ($6::text[] || ARRAY(
     SELECT l.id FROM (SELECT subject FROM subjects UNION SELECT unnest($5::text[])) s CROSS JOIN LATERAL (
