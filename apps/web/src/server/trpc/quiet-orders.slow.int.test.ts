@@ -90,7 +90,10 @@ describe("the diagnosis", () => {
 
   it.each([
     [40, "Usually nothing follows: none of 39 similar orders went on in up to 3 h."],
-    [0, "So far, 41 of 43 similar orders went on, to stock.picked (40) or order.cancelled (1)."],
+    [
+      0,
+      "Counting later ones, 41 of 43 similar orders went on, to stock.picked (40) or order.cancelled (1).",
+    ],
     [44, "No further event is expected, because order.cancelled is listed in finalTypes."],
   ])("does not call order %i quiet", async (order, text) => {
     const { summary } = (await diagnosisOf(order)) ?? {};

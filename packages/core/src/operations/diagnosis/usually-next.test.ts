@@ -213,7 +213,7 @@ describe("the sentences", () => {
 
   it("compare the very first order with later ones, without a verdict", () => {
     expect(textOf(times(30, on("picked")), orderOf(-HOUR, BEGUN))).toMatch(
-      /has had no event for 10 days.*So far, 30 of 30 similar orders went on, to picked\.$/,
+      /has had no event for 10 days.*Counting later ones, 30 of 30 similar orders went on, to picked\.$/,
     );
   });
 

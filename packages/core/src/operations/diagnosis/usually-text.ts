@@ -36,6 +36,8 @@ export function usualText(usually: Usually): string {
     case "final":
       return `No further event is expected, because ${final?.event} is listed in finalTypes.`;
     case "too-few":
+      if (of >= PEERS_MIN)
+        return `Too few earlier orders had the same events to tell what usually follows. Counting later ones, ${share}${to}.`;
       return `It takes ${PEERS_MIN} earlier orders with the same events to tell what usually follows. So far, ${of === 0 ? "no similar order has been found" : share}${to}.`;
     case "usual-end":
       return `Usually nothing follows: ${share} in up to ${spanText(oldestMs, Math.floor)}${to}.`;
