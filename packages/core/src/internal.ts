@@ -55,6 +55,14 @@ export {
   withOtherProjects,
 } from "./asyncapi/with-other-projects.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
+export { isMisread } from "./brokers/broker-server.ts";
+export { openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
+export { isKafkaUrl, parseKafkaUrl } from "./brokers/kafka/kafka-url.ts";
+export { bodyJson, propertyText } from "./brokers/message-field.ts";
+export { vhostOf } from "./brokers/rabbitmq/rabbitmq-connection.ts";
+export { openRabbitSampler } from "./brokers/rabbitmq/rabbitmq-sample.ts";
+export { readArrival } from "./brokers/read-arrival.ts";
+export type { Sample, Sampling } from "./brokers/sample.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
@@ -83,6 +91,7 @@ export { startInstance, stepInstance } from "./instances/step.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
+export { escapePointerName, pointerNames } from "./kernel/json-pointer.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
 export { isReleaseBefore, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";

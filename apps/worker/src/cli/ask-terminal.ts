@@ -20,3 +20,20 @@ export function askTerminal(question: string, signal: AbortSignal): Promise<stri
     });
   });
 }
+
+/** Like {@link askTerminal}, but the answer is not shown. Ctrl-C gives undefined. */
+export function askSecret(question: string, signal: AbortSignal): Promise<string | undefined> {
+  // Raw mode turns off the terminal's echo, and without an output readline adds none.
+  const lines = createInterface({ input: stdin, terminal: true, historySize: 0, signal });
+  stderr.write(question);
+  return new Promise((resolve) => {
+    lines.once("close", () => {
+      stderr.write("\n");
+      resolve(undefined);
+    });
+    lines.once("line", (line) => {
+      resolve(line);
+      lines.close();
+    });
+  });
+}

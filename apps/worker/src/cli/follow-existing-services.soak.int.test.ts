@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import {
   createTestDatabase,
   eventually,
@@ -10,7 +9,6 @@ import {
   skipReason,
 } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
-import { testKafkaFile } from "../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import { rabbitTopology } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-topology.ts";
 import {
@@ -21,6 +19,7 @@ import { startProcess } from "../services/processes/start-process.ts";
 import { ANNOUNCE_DRAINS_VARIABLE } from "../services/up/drain-notice.ts";
 import { createSealKeys } from "../services/up/seal-keys.ts";
 import { CLI, openGuide } from "./testing/follow-guide.ts";
+import { kafkaClientOption } from "./testing/kafka-client-option.ts";
 import { runHere } from "./testing/run-here.ts";
 
 const GUIDE = new URL("../../../../docs/how-to/follow-existing-services.md", import.meta.url);
@@ -58,7 +57,10 @@ async function followGuide(shop: Shop): Promise<void> {
   const write = (file: string, text: string) => writeFileSync(path.join(cwd, file), text);
   write("package.json", '{ "type": "module" }');
   write("sagascope.config.ts", configuration);
-  write("guide.md", page.slice(page.indexOf("## Find order 42")));
+  write(
+    "guide.md",
+    page.slice(page.indexOf("## Find order 42"), page.indexOf("## Configure by hand")),
+  );
   const guide = openGuide(path.join(cwd, "guide.md"), cwd, variables);
 
   const start = async () => {
@@ -173,7 +175,7 @@ it.skipIf(noRabbit)(
         ? rabbit.channel.nack(message, false, false)
         : rabbit.channel.ack(message),
     );
-    const queues = [`bus.${name}.#`, "warehouse.copy"].map((end) =>
+    const queues = [`bus.${name}:keys`, "warehouse.copy"].map((end) =>
       rabbit.own(`sagascope.${name}.${end}`),
     );
     const send: Shop["send"] = async (type, body) => {
@@ -208,15 +210,10 @@ it.skipIf(noKafka)(
       kafka.produce(topicOf(type), [
         { value: JSON.stringify("pattern" in body ? body : { type, ...body }) },
       ]);
-    // A user installs the client beside Sagascope, but this checkout keeps it elsewhere.
-    const client = JSON.stringify(pathToFileURL(testKafkaFile()).href);
-    const asModule = (code: string) => `data:text/javascript,${encodeURIComponent(code)}`;
-    const hook = `export const resolve = (name, context, next) => next(name === "@confluentinc/kafka-javascript" ? ${client} : name, context)`;
-    const register = `import { register } from "node:module"; register(${JSON.stringify(asModule(hook))})`;
     const groups = [...all.map((topic) => `bus.${topic}`), "warehouse"];
     await followGuide({
       ...{ name, send, configuration: 1, inputs: groups.length },
-      variables: { KAFKA_URL: kafka.url, NODE_OPTIONS: `--import ${asModule(register)}` },
+      variables: { KAFKA_URL: kafka.url, NODE_OPTIONS: kafkaClientOption() },
       deletions: [
         new RegExp(
           `--bootstrap-server ${new URL(kafka.url).host} --delete${groups.map((end) => ` --group sagascope.${name}.${end}`).join("")}$`,

@@ -1,12 +1,39 @@
 import { defineCommand } from "../command.ts";
-import { flag } from "../options.ts";
+import { UsageError } from "../errors.ts";
+import { commaList, decimal, flag, text } from "../options.ts";
+
+const LISTEN_S = 60;
+const LISTEN_MAX_S = 86_400;
 
 export const init = defineCommand({
-  summary: "Create a small saga, its test and sagascope.config.ts here; overwrites nothing.",
-  usage: "[--docker]",
-  options: { docker: flag("also create a Dockerfile and a production compose file") },
+  summary:
+    "Create sagascope.config.ts here, with a small saga or from a broker's traffic; overwrites nothing.",
+  usage: "[--docker | --from URL [--order-id FIELD] [--listen SECONDS] [--management URL]]",
+  options: {
+    docker: flag("also create a Dockerfile and a production compose file"),
+    from: text("observe the services on this amqp:// or kafka:// broker; takes no message"),
+    "order-id": commaList(
+      "the order id's fields, such as /order/id, header:NAME or key (default: guessed)",
+    ),
+    listen: decimal(`the longest time to sample messages (default: ${LISTEN_S})`, 1),
+    management: text("RabbitMQ's management API (default: the broker's port plus 10000)"),
+  },
   ignoresEnv: true,
-  run: async ({ options, cwd, output }) => {
+  run: async ({ options, cwd, output, variables, signal }) => {
+    const { from, listen, management, "order-id": orderId } = options;
+    if (from !== undefined) {
+      if (options.docker) throw new UsageError("run 'init --docker' after 'init --from'");
+      const { initFrom } = await import("../../services/init/from/init-from.ts");
+      const { askTerminal, hasTerminal } = await import("../ask-terminal.ts");
+      const { value, text: report } = await initFrom({
+        ...{ url: from.trim(), management, orderId, cwd, variables, signal, note: output.note },
+        listenMs: Math.min(listen ?? LISTEN_S, LISTEN_MAX_S) * 1_000,
+        ask: hasTerminal() && !variables.CI ? askTerminal : undefined,
+      });
+      return output.result(value, report);
+    }
+    if ((listen ?? management ?? orderId) !== undefined)
+      throw new UsageError("--order-id, --listen and --management need --from");
     const { dependsOn, scaffold, STARTER_TEST } = await import("../../services/init/scaffold.ts");
     const { created, kept } = scaffold(cwd, { docker: options.docker });
     const lines = [

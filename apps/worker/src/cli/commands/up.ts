@@ -32,7 +32,7 @@ export const up = defineCommand({
   run: async (invocation) => {
     const { "no-demo": noDemo, "no-traffic": noTraffic } = invocation.options;
     const demo = noTraffic ? "calm world" : "world and traffic";
-    await runStack(invocation, readSettings(invocation, noDemo ? "none" : demo));
+    await runStack(invocation, await readSettings(invocation, noDemo ? "none" : demo));
   },
 });
 
@@ -43,7 +43,7 @@ export const dev = defineCommand({
   options: { ...OPTIONS, yes: flag("drain the project's dead-letter queues without asking") },
   run: async (invocation) => {
     const { startReloadingWorker } = await import("../../services/dev/reloading-worker.ts");
-    const settings = readSettings(invocation, "world and traffic");
+    const settings = await readSettings(invocation, "world and traffic");
     const { askTerminal, hasTerminal } = await import("../ask-terminal.ts");
     const isInteractive = hasTerminal() && !invocation.variables.CI;
     await runStack(invocation, settings, {
@@ -98,13 +98,18 @@ async function runStack(
   note("stopped");
 }
 
-/** @throws {UsageError} if there is no project file, or the port or public URL is invalid */
-function readSettings(invocation: Invocation<typeof OPTIONS>, demo: Demo): StackSettings {
+/** @throws {UsageError} if there is no project file, the port or public URL is invalid, or the broker's password is missing */
+async function readSettings(
+  invocation: Invocation<typeof OPTIONS>,
+  demo: Demo,
+): Promise<StackSettings> {
+  const { withBrokerPassword } = await import("../../services/up/broker-password.ts");
+  const { askSecret, hasTerminal } = await import("../ask-terminal.ts");
   const { options, env, cwd, variables, envFileNames } = invocation;
   const named = options.project ?? env.project;
   const project = locateProject({ named, cwd, root: IS_CHECKOUT ? ROOT : undefined });
   const isExample = project === path.join(ROOT, EXAMPLE_PROJECT);
-  return {
+  const settings: StackSettings = {
     root: ROOT,
     dataDir: path.resolve(cwd, options.data ?? env.dataDir),
     port: options.port ?? env.port,
@@ -120,6 +125,8 @@ function readSettings(invocation: Invocation<typeof OPTIONS>, demo: Demo): Stack
     variables,
     envFileNames,
   };
+  const ask = (question: string) => askSecret(question, invocation.signal);
+  return withBrokerPassword(settings, hasTerminal() && !variables.CI ? ask : undefined);
 }
 
 const DEMO_TEXT: Readonly<Record<Exclude<Demo, "none">, string>> = {

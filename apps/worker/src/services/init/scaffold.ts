@@ -36,7 +36,7 @@ export function scaffold(
 }
 
 /** The package that a project must import, because a development dependency is missing in production. */
-function libraryOf(folder: string): "sagascope" | "@sagascope/core" {
+export function libraryOf(folder: string): "sagascope" | "@sagascope/core" {
   const isSmall = dependsOn(folder, "@sagascope/core") && !dependsOn(folder, "sagascope");
   return isSmall ? "@sagascope/core" : "sagascope";
 }
@@ -60,7 +60,11 @@ function hasTsconfig(folder: string): boolean {
   );
 }
 
-function createFile(file: string, content: string): boolean {
+/**
+ * @returns false if the file exists
+ * @throws {CommandFailedError} if it cannot be written
+ */
+export function createFile(file: string, content: string): boolean {
   try {
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, content, { flag: "wx" });

@@ -1,0 +1,10 @@
+import { pathToFileURL } from "node:url";
+import { testKafkaFile } from "../../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
+
+/** NODE_OPTIONS that make the Kafka client importable. A user installs it beside Sagascope, but a checkout keeps it elsewhere. */
+export function kafkaClientOption(): string {
+  const client = JSON.stringify(pathToFileURL(testKafkaFile()).href);
+  const asModule = (code: string) => `data:text/javascript,${encodeURIComponent(code)}`;
+  const hook = `export const resolve = (name, context, next) => next(name === "@confluentinc/kafka-javascript" ? ${client} : name, context)`;
+  return `--import ${asModule(`import { register } from "node:module"; register(${JSON.stringify(asModule(hook))})`)}`;
+}

@@ -1,0 +1,33 @@
+/** `Map.groupBy`, which Node 20 lacks. */
+export function groupBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+export function distinct<Item>(items: readonly (Item | undefined)[]): Item[] {
+  return [...new Set(items)].filter((item) => item !== undefined);
+}
+
+/** The distinct items, most frequent first. */
+export function byFrequency<Item>(items: readonly (Item | undefined)[]): Item[] {
+  const groups = [...groupBy(items, (item) => item)];
+  return distinct(groups.sort(([, a], [, b]) => b.length - a.length).map(([item]) => item));
+}
+
+/** The item with the highest score; the first of several. */
+export function best<Item>(
+  items: readonly Item[],
+  scoreOf: (item: Item) => number,
+): Item | undefined {
+  const scored = items.map((item) => ({ item, score: scoreOf(item) }));
+  return scored.sort((a, b) => b.score - a.score)[0]?.item;
+}
