@@ -28,7 +28,7 @@ async function abandon({ shop, traffic }: Day, isPaid: (at: number) => boolean):
 
 /** Each worker starts before the last one stops. For a while, the old version has the shards of the new one's instances. */
 async function deploy({ shop, traffic, run }: Day, minutes: number): Promise<void> {
-  const replaceWorker = (version?: "2") => shop.startWorker(version).then(shop.stopOldestWorker);
+  const replaceWorker = (version?: "2") => shop.startWorker({ version }).then(shop.stopOldestWorker);
   await replaceWorker("2");
   shop.bank.answer = () => status(429);
   await shop.place(traffic, "renewal").then(shop.settle);
@@ -40,6 +40,41 @@ async function deploy({ shop, traffic, run }: Day, minutes: number): Promise<voi
   await run(minutes);
   await replaceWorker("2");
   shop.held = "";
+}
+
+/** Half a day away, whenever the test runs. */
+const NIGHTLY = `0 ${(new Date().getUTCHours() + 12) % 24} * * *`;
+const locked = () => new NonRetryableError("the period is locked");
+
+async function schedule({ shop }: Day, cron: string, machine = "rental"): Promise<void> {
+  await shop.startWorker({ schedules: [{ name: "close", cron, machine, input: { n: 1 } }] });
+  await shop.stopOldestWorker();
+  await shop.runSchedule();
+}
+
+/** Place orders in a saga of their own, and let two minutes pass. */
+async function wave({ shop }: Day, machine: string, count: number): Promise<string[]> {
+  const subjects = await shop.place(count, machine);
+  await shop.pass(2);
+  return subjects;
+}
+
+/** The job runs at this interval, and orders arrive just after each run. */
+async function runFromCron({ shop, traffic }: Day, minutes: number, runs: number): Promise<void> {
+  for (let count = 0; count < runs; count += 1) {
+    await shop.runOnce();
+    await shop.place(traffic);
+    await shop.pass(minutes);
+  }
+}
+
+/** The worker is down for a minute while orders arrive, and then runs for some minutes. */
+async function crash({ shop, traffic }: Day, upMinutes: number): Promise<void> {
+  await shop.stopOldestWorker();
+  await shop.place(traffic);
+  await shop.pass(1);
+  await shop.startWorker();
+  await shop.pass(upMinutes);
 }
 
 /** Its name, the fewest and the most pages, and what happens between an ordinary morning and evening. */
@@ -138,6 +173,228 @@ const DAYS: readonly (readonly [string, number, number, (day: Day) => Promise<vo
     },
   ],
   ["a deploy leaves instances held for ten minutes", 1, 1, (day) => deploy(day, 10)],
+  [
+    "every charge is refused, in a step with rounds",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await wave(day, "basket", 20);
+      shop.bank.answer = () => new NonRetryableError("unknown parameter: amount_cents");
+      await wave(day, "basket", 50);
+      expect(shop.pages).toEqual([
+        expect.stringMatching(/charge.* nearly every saga.* wait for NEW_CARD.*amount_cents/),
+      ]);
+      // Some customers try all their cards, and are followed by others who do not.
+      const persistent = await wave(day, "basket", 12);
+      for (let card = 0; card < 2; card += 1) {
+        for (const one of persistent) await shop.client.send("basket", one, { type: "NEW_CARD" });
+        await shop.pass(2);
+      }
+      await wave(day, "basket", 12);
+      await shop.pass(300);
+      expect(shop.openKeys.size).toBe(1);
+      shop.bank.answer = () => undefined;
+      await wave(day, "basket", 10);
+      await shop.pass(16);
+      expect(shop.openKeys.size).toBe(0);
+      await shop.pass(3 * 1_440);
+    },
+  ],
+  [
+    "every charge is refused until the waits for another card have timed out",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await wave(day, "basket", 20);
+      shop.bank.answer = declined;
+      await wave(day, "basket", 30);
+      await shop.pass(3 * 1_440);
+      await wave(day, "basket", 20);
+      expect(shop.pages).toHaveLength(1);
+      for (let days = 0; days < 4; days += 1) await shop.pass(1_440);
+      expect(shop.openKeys.size).toBe(1);
+      shop.bank.answer = () => undefined;
+      await wave(day, "basket", 10);
+    },
+  ],
+  [
+    "a third of the first cards is declined",
+    0,
+    0,
+    async (day) => {
+      const { shop } = day;
+      await wave(day, "basket", 10);
+      shop.bank.answer = (n, _attempt, round) =>
+        n % 3 === 0 && round === 1 ? declined() : undefined;
+      for (let count = 0; count < 3; count += 1) {
+        await wave(day, "basket", 50);
+        await wave(day, "fallback", 20);
+      }
+      expect(await shop.warnings()).toEqual([]);
+      await shop.pass(3 * 1_440);
+    },
+  ],
+  ...(
+    [
+      ["the first provider refuses all, and a fallback round pays", "fallback", declined],
+      ["a step is always refused, and its sagas continue", "voucher", declined],
+      ["a step is always throttled, and its sagas continue", "receipt", () => status(429)],
+    ] as const
+  ).map(
+    ([name, machine, error]) =>
+      [
+        name,
+        0,
+        0,
+        async (day: Day) => {
+          const { shop } = day;
+          await wave(day, machine, 12);
+          shop.bank.answer = (_n, _attempt, round) => (round === 1 ? error() : undefined);
+          for (let count = 0; count < 2; count += 1) {
+            await wave(day, machine, 50);
+            expect(await shop.warnings()).toEqual([
+              expect.stringMatching(`${machine} .* nearly every saga.*${error().message}`),
+            ]);
+          }
+          shop.bank.answer = () => undefined;
+          await wave(day, machine, 10);
+          expect(await shop.warnings()).toEqual([]);
+        },
+      ] as const,
+  ),
+  [
+    "a schedule's run is refused every night",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await schedule(day, NIGHTLY);
+      shop.bank.answer = locked;
+      for (let night = 0; night < 9; night += 1) {
+        await shop.runSchedule();
+        expect(shop.pages).toEqual([
+          expect.stringMatching(/rental › charge: schedule close is failing.*period is locked/),
+        ]);
+        await shop.pass(1_440);
+        expect(shop.openKeys.size).toBe(1);
+      }
+      shop.bank.answer = usual;
+      await shop.runSchedule();
+    },
+  ],
+  [
+    "a nightly run is refused, and succeeds when it is restarted",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await schedule(day, NIGHTLY);
+      shop.bank.answer = locked;
+      const subject = await shop.runSchedule();
+      await shop.act("restart", "rental", subject);
+      await shop.pass(60);
+      expect(shop.openKeys.size).toBe(1);
+      shop.bank.answer = usual;
+      await shop.act("restart", "rental", subject);
+    },
+  ],
+  [
+    "a nightly run is cancelled",
+    0,
+    0,
+    async (day) => {
+      await schedule(day, NIGHTLY, "checkout");
+      const { rows } = await day.shop.pool.query("SELECT last_subject FROM sagascope.schedule");
+      await day.shop.act("cancel", "checkout", rows[0].last_subject);
+    },
+  ],
+  [
+    "one run of a schedule that runs every minute is refused",
+    0,
+    0,
+    async (day) => {
+      const { shop } = day;
+      await schedule(day, "* * * * *");
+      for (let count = 0; count < 3; count += 1) {
+        shop.bank.answer = () => {
+          shop.bank.answer = usual;
+          return locked();
+        };
+        await shop.runSchedule();
+        await shop.runSchedule();
+      }
+    },
+  ],
+  [
+    "three runs in a row of a schedule that runs every minute are refused",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await schedule(day, "* * * * *");
+      shop.bank.answer = locked;
+      for (let count = 0; count < 3; count += 1) await shop.runSchedule();
+      shop.bank.answer = usual;
+      await shop.runSchedule();
+    },
+  ],
+  [
+    "orders wait for the next run of a cron job",
+    0,
+    0,
+    async (day) => {
+      await day.shop.stopOldestWorker();
+      await runFromCron(day, 5, 2);
+      await runFromCron(day, 12, 4);
+      await runFromCron(day, 20, 3);
+      expect(await day.shop.warnings()).toEqual([]);
+      await day.shop.startWorker();
+    },
+  ],
+  [
+    "a cron job stops",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await shop.stopOldestWorker();
+      await runFromCron(day, 2, 3);
+      await shop.pass(12);
+      expect(shop.pages).toEqual([]);
+      await shop.pass(2);
+      expect(shop.pages).toEqual([expect.stringMatching(/shop has missed a run/)]);
+      await runFromCron(day, 2, 2);
+      expect(shop.openKeys.size).toBe(0);
+      await shop.startWorker();
+    },
+  ],
+  [
+    "a worker crashes every few minutes",
+    // The first outage is resolved after a minute, before anything shows that a loop has begun.
+    2,
+    2,
+    async (day) => {
+      await crash(day, 3);
+      expect(day.shop.openKeys.size).toBe(0);
+      for (const upMinutes of [3, 2, 10, 3, 14, 3]) await crash(day, upMinutes);
+      expect(day.shop.openKeys.size).toBe(1);
+      await day.shop.pass(13);
+      expect(day.shop.openKeys.size).toBe(0);
+    },
+  ],
+  [
+    "a worker crashes twice, an hour apart",
+    2,
+    2,
+    async (day) => {
+      await crash(day, 2);
+      await day.shop.pass(60);
+      await crash(day, 2);
+      expect(day.shop.openKeys.size).toBe(0);
+    },
+  ],
   [
     "checkouts are abandoned, and an event is repeated",
     0,

@@ -14,7 +14,7 @@ const TIMES: readonly (readonly [table: string, columns: readonly string[], wher
   ["work_entry", ["at"]],
   ["worker", ["started_at"]],
   ["worker", ["heartbeat_at", "stopped_at"], "stopped_at IS NOT NULL"],
-  ["alert", ["raised_at", "silent_since"]],
+  ["alert", ["raised_at", "silent_since", "recovered_at"]],
   ["alert_watch", ["resumed_at"]],
 ];
 

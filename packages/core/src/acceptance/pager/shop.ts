@@ -1,4 +1,5 @@
 // A shop with real sagas, a worker, and a PagerDuty channel with the console's defaults.
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -6,11 +7,17 @@ import { json } from "node:stream/consumers";
 import { createAlertSender } from "../../alerts/sending/create-sender.ts";
 import { evaluateAlerts } from "../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../kernel/logger.ts";
+import { runDueWork } from "../../runtime/single-runs/run-due-work.ts";
 import { saveChannel } from "../../stores/postgres/alerts/edit-alerts.ts";
 import { notifyOfIncidents } from "../../stores/postgres/alerts/incident-rule.ts";
 import { postgresAlertStore } from "../../stores/postgres/alerts/postgres-alert-store.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
+import { openEnginePools } from "../../stores/postgres/engine-pools.ts";
+import { postgresEngineStores } from "../../stores/postgres/postgres-engine-stores.ts";
+import { registerProject } from "../../stores/postgres/projects/register-project.ts";
+import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { groupFailures } from "../../stores/postgres/saga-failures/group-failures.ts";
+import { runDueSchedules } from "../../stores/postgres/schedules/run-due-schedules.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import { listHeldInstances } from "../../stores/postgres/workers/list-held-instances.ts";
 import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
@@ -20,7 +27,7 @@ import {
   TEST_SEAL_KEYS,
 } from "../../testing/fixtures/postgres/test-engine.ts";
 import { passTime } from "./pass-time.ts";
-import { type Bank, shopProject } from "./shop-project.ts";
+import { type Bank, type Deployment, shopProject } from "./shop-project.ts";
 
 const HOST = "127.0.0.1";
 
@@ -71,6 +78,7 @@ export async function openShop() {
   const client = createPostgresClient({ databaseUrl: database.url });
   let passedMs = 0;
   let orders = 0;
+  let occurrenceMs = 0;
 
   const shop = {
     ...{ bank, pages, openKeys, pool, client },
@@ -99,8 +107,46 @@ export async function openShop() {
     async awaitHeld(): Promise<void> {
       await eventually("held instances", async () => (await listHeldInstances(sql)).length > 0);
     },
-    async startWorker(version?: "2"): Promise<void> {
-      engines.push(await startTestEngine(database, shopProject(bank, version)));
+    /** The summaries of the open alerts that page nobody. */
+    async warnings(): Promise<string[]> {
+      const { rows } = await pool.query(
+        "SELECT summary FROM sagascope.alert WHERE recovered_at IS NULL AND incident ->> 'severity' = 'warning'",
+      );
+      return rows.map(({ summary }) => summary);
+    },
+    async startWorker(deployment?: Deployment): Promise<void> {
+      engines.push(await startTestEngine(database, shopProject(bank, deployment)));
+    },
+    async act(kind: "restart" | "cancel", machineId: string, subject: string): Promise<void> {
+      const id = await requestCommand(sql, {
+        ...{ project: "shop", actor: "ada", reason: "checked", dryRun: false },
+        ...{ kind: "instance", target: { machineId, subject }, action: { kind } },
+      });
+      const isDone = "SELECT FROM sagascope.operator_command WHERE id = $1 AND status = 'done'";
+      await eventually(kind, async () => (await pool.query(isDone, [id])).rowCount === 1);
+      await shop.settle();
+    },
+    /** One run of a cron job. */
+    async runOnce(): Promise<void> {
+      const project = shopProject(bank);
+      const charts = await registerProject(sql, project);
+      const pools = openEnginePools(database.url, () => undefined);
+      const common = { logger: silentLogger, keys: TEST_SEAL_KEYS };
+      const stores = postgresEngineStores({
+        ...{ ...common, pools, connectionString: database.url, project: project.name },
+        ...{ workerId: randomUUID(), leaseMs: 15_000, effectLeaseMs: 15_000 },
+      });
+      const options = { ...common, project, charts, stores, host: "cron", pid: 1, version: "1" };
+      await runDueWork(options, new AbortController().signal).finally(() => pools.close());
+    },
+    /** Start a run of each schedule, and return its subject. It gets a recent second that no other occurrence has. */
+    async runSchedule(): Promise<string> {
+      occurrenceMs = Math.max(occurrenceMs + 1_000, Math.floor(Date.now() / 1_000 - 40) * 1_000);
+      if (occurrenceMs % 60_000 === 0) occurrenceMs += 1_000;
+      await pool.query("UPDATE sagascope.schedule SET next_at = $1", [new Date(occurrenceMs)]);
+      await runDueSchedules(sql, "shop");
+      await shop.settle();
+      return (await pool.query("SELECT last_subject FROM sagascope.schedule")).rows[0].last_subject;
     },
     async stopOldestWorker(): Promise<void> {
       await engines.shift()?.stop(0);
