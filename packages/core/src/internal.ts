@@ -531,6 +531,7 @@ export {
 export { listFailureRises } from "./stores/postgres/saga-failures/list-failure-rises.ts";
 export { rankFailureGroups } from "./stores/postgres/saga-failures/rank-failure-groups.ts";
 export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/act-on-schedule.ts";
+export { RECENT_RUNS } from "./stores/postgres/schedules/list-failing-schedules.ts";
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";

@@ -122,6 +122,8 @@ export interface OpenAlert {
   readonly silentMs: number | undefined;
   /** Whether a dead letter that this alert reported is still open. */
   readonly hasOpenLetters?: boolean;
+  /** Whether it reports a missing worker, and was raised soon after another such alert had recovered. */
+  readonly isCrashLoop?: boolean;
   /** The ids of the channels that were added to its rule after it was raised, and have not been notified. */
   readonly lateChannels?: readonly string[];
   readonly announced?: Announced | null;

@@ -16,6 +16,7 @@ export interface EngineFacts {
   readonly inputs: readonly InputStatus[];
   readonly stuckGroups: readonly StuckGroup[];
   readonly overdueByMachine: readonly OverdueCount[];
+  readonly refusedSteps: readonly RefusedStep[];
   /** For how long alerts have been evaluated without a gap. After an outage of the database, heartbeats are old through no fault of the workers. */
   readonly watchedSeconds?: number;
 }
@@ -27,6 +28,25 @@ export interface ProjectWorkers {
   readonly silentSeconds: number;
   /** Since it last got a worker after having none. */
   readonly servedSeconds: number;
+  /** Set if it runs from a cron job: the pauses between its latest runs. */
+  readonly runPausesSeconds?: readonly number[] | null;
+}
+
+/** A step that used to succeed, and now fails for nearly every saga without ending it. */
+export interface RefusedStep {
+  readonly machineId: string;
+  readonly step: string;
+  /** The masked error of a recent saga. */
+  readonly error: string | undefined;
+  /** What its sagas do: succeed in a further round, continue without it, or wait in `state` for the event that starts a round. */
+  readonly sequel:
+    | { readonly kind: "round" | "continue" }
+    | {
+        readonly kind: "wait";
+        readonly state: string;
+        readonly event: string;
+        readonly count: number;
+      };
 }
 
 /** A project's due work that is making no progress. */

@@ -6,9 +6,13 @@ import { listEngineProblems } from "./engine-problems.ts";
 const SERVED = { project: "shop", alive: 1, silentSeconds: 0, servedSeconds: 9_000 };
 const HEALTHY = {
   ...{ projects: [SERVED], dueWork: [], failingOutputs: [], stalled: [], stalledByHeld: [] },
-  ...{ held: [], inputs: [], stuckGroups: [], overdueByMachine: [] },
+  ...{ held: [], inputs: [], stuckGroups: [], overdueByMachine: [], refusedSteps: [] },
 };
 const down = (silentSeconds: number) => ({ projects: [{ ...SERVED, alive: 0, silentSeconds }] });
+const cron = (silentSeconds: number, ...runPausesSeconds: number[]) => ({
+  projects: [{ ...SERVED, alive: 0, silentSeconds, runPausesSeconds }],
+});
+const MISSED = "Project shop has missed a run: its work is waiting";
 const due = (kind: DueWork["kind"], oldestSeconds: number, name = "order") => ({
   dueWork: [{ project: "shop", kind, name, oldestSeconds }],
 });
@@ -55,6 +59,31 @@ it.each<[string, object[], string[]]>([
     "no worker and no work",
     [down(90)],
     ["delayed: No live worker: events and timers are not processed"],
+  ],
+  ["a cron job without work", [cron(899)], []],
+  ["work that waits for a cron job", [cron(899), due("timer", 890), STALLED, OVERDUE], []],
+  ["a cron job that has stopped", [cron(900, 60), due("timer", 890)], [`no-worker: ${MISSED}`]],
+  ["an hourly job that is late", [cron(7_199, 3_600), due("timer", 7_000)], []],
+  [
+    "an hourly job that has stopped",
+    [cron(7_200, 3_600), due("timer", 60)],
+    [`no-worker: ${MISSED}`],
+  ],
+  [
+    "a cron job that stops again after an outage",
+    [cron(900, 60, 86_400, 60), due("timer", 890)],
+    [`no-worker: ${MISSED}`],
+  ],
+  ["a run that is started on demand", [cron(86_400), due("delivery", 2)], [`none: ${MISSED}`]],
+  [
+    "an old backlog that a cron job leaves behind",
+    [cron(30), due("delivery", 930), STALLED],
+    ["stalled: Envelopes for order are late"],
+  ],
+  [
+    "a source that a cron job cannot read",
+    [cron(30), due("delivery", 10), source({ state: "no-worker" })],
+    ["no-worker: Project shop has no live worker: its sources and intakes are not read"],
   ],
   ["a retired project", [{ projects: [SERVED, { ...SERVED, project: "old", alive: 0 }] }], []],
   [

@@ -10,6 +10,7 @@ import {
   type StalledWork,
   type StuckGroup,
 } from "./engine-facts.ts";
+import { HARM_WORDS } from "./harm-words.ts";
 import type { Harm } from "./incident-facts.ts";
 
 /** A deploy, or the restart of a broker, is over by then. */
@@ -34,15 +35,19 @@ interface Described {
   readonly owners: readonly string[];
   /** What an alert reports. Unset while the problem is too recent or too slight for one. */
   readonly harm?: Harm | undefined;
-  /** The kind of the problem that causes this one. Only that one is listed and sent. */
-  readonly explainedBy?: EngineProblem["kind"] | undefined;
+  /** Replaces the advice of its harm. */
+  readonly action?: string | undefined;
+  /** The kind of the problem that causes this one, which alone is listed and sent. `next-run`: it only waits for a cron job. */
+  readonly explainedBy?: EngineProblem["kind"] | "next-run" | undefined;
 }
 
 export type EngineProblem = Described &
   (
-    | { readonly kind: "no-worker" | "overdue" | "loss" }
+    | { readonly kind: "overdue" | "loss" }
+    | { readonly kind: "no-worker"; readonly hasMissedRun?: boolean }
     | { readonly kind: "input"; readonly isUnread: boolean }
     | { readonly kind: "stuck"; readonly state: string }
+    | { readonly kind: "refused-step"; readonly step: string }
     | {
         readonly kind: "overdue-state";
         readonly state: string;
@@ -85,6 +90,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...lostMessages(facts),
     ...heldInstances(facts),
     ...stuckInstances(facts),
+    ...refusedSteps(facts),
     ...lateWork(facts),
     ...overdueStates(facts),
     ...overdueInstances(facts),
@@ -98,23 +104,31 @@ function missingWorkers(facts: EngineFacts): EngineProblem[] {
     Math.min(watchedSeconds, findWorkers(facts, project)?.silentSeconds ?? Infinity) >=
     NO_WORKER_SECONDS;
   const common = { kind: "no-worker", place: WORKERS_PLACE, count: 1, link: WORKERS } as const;
-  const inNeed = new Set([...dueWork, ...stalled, ...inputs].map(({ project }) => project));
+  const waiting = [...dueWork, ...stalled].filter(({ project }) => !isBetweenRuns(facts, project));
+  const inNeed = new Set([...waiting, ...inputs].map(({ project }) => project));
   const problems = [...inNeed]
     .filter((project) => isUnserved(facts, project))
     .map((project): EngineProblem => {
-      const [oldest] = dueWork.filter((work) => work.project === project);
+      const oldest = waiting.find((work) => work.project === project);
+      const hasMissedRun = oldest && Boolean(findWorkers(facts, project)?.runPausesSeconds);
+      // Runs may be started on demand, just after their work has arrived.
+      const mayStart = hasMissedRun && oldest.oldestSeconds < LATE_SECONDS;
       return {
-        ...{ ...common, key: `workers ${project}`, label: "Project", name: project },
-        detail: `has no live worker: ${oldest ? "its work is waiting" : "its sources and intakes are not read"}`,
+        ...{ ...common, key: `workers ${project}`, label: "Project", name: project, hasMissedRun },
+        detail: `${hasMissedRun ? "has missed a run" : "has no live worker"}: ${oldest ? "its work is waiting" : "its sources and intakes are not read"}`,
+        action: hasMissedRun ? "Check the cron job that calls runOnce." : undefined,
         ageMs: oldest && oldest.oldestSeconds * 1_000,
         owners: [
           project,
           ...dueWork.flatMap((work) => (work.project === project ? work.name : [])),
         ],
-        harm: hasLasted(project) ? "no-worker" : undefined,
+        harm: hasLasted(project) && !mayStart ? "no-worker" : undefined,
       };
     });
-  if (problems.length > 0 || projects.some(({ alive }) => alive > 0)) return problems;
+  const isRunning = projects.some(
+    ({ project, alive }) => alive > 0 || isBetweenRuns(facts, project),
+  );
+  if (problems.length > 0 || isRunning) return problems;
   const owners = projects.map(({ project }) => project);
   return [
     {
@@ -137,7 +151,7 @@ function stalledWork(facts: EngineFacts): EngineProblem[] {
       detail: `is stalled: no worker is processing ${counted(subjects, "subject")}`,
       ageMs: oldestSeconds * 1_000,
       harm: seconds >= LATE_SECONDS ? "stalled" : undefined,
-      explainedBy: isUnserved(facts, project) ? "no-worker" : (ofHeld ?? ofRelay),
+      explainedBy: findAbsence(facts, project) ?? ofHeld ?? ofRelay,
     };
   });
 }
@@ -235,6 +249,7 @@ function stuckInstances({ stuckGroups }: EngineFacts): EngineProblem[] {
         ageMs: Date.now() - oldestAt.getTime(),
         link: listOf({ is: "stuck", machine, state }),
         harm: "stopped",
+        action: "Open each instance to see what it needs.",
       },
     ];
   });
@@ -244,6 +259,32 @@ function whyStuck({ gaveUp, states }: StuckGroup): string {
   if (gaveUp) return "a call is no longer retried";
   const isRequest = states.some((state) => new RegExp(PAUSED_REQUEST_STATE).test(state));
   return isRequest ? "its request got no successful reply" : "no timer or event can advance it";
+}
+
+const SEQUELS = {
+  round: "needs a further round for nearly every saga",
+  continue: "fails for nearly every saga, which continues without it",
+};
+
+/** These sagas have not ended, so no group of failures shows the outage. It pages only if they cannot go on by themselves. */
+function refusedSteps({ refusedSteps }: EngineFacts): EngineProblem[] {
+  return refusedSteps.map(({ machineId: machine, step, error, sequel }): EngineProblem => {
+    const common = {
+      kind: "refused-step",
+      ...{ key: `refused ${machine} ${step}`, place: `${machine} › ${step}` },
+      ...{ label: `Step ${step} of`, name: machine, owners: [machine], step, error },
+      action: HARM_WORDS["survived-failures"].action,
+    } as const;
+    if (sequel.kind !== "wait") {
+      const link = listOf({ machine });
+      return { ...common, detail: SEQUELS[sequel.kind], count: 1, link, harm: "survived-failures" };
+    }
+    const { state, event, count } = sequel;
+    return {
+      ...{ ...common, count, link: listOf({ machine, state }), harm: "failing-step" },
+      detail: `fails for nearly every saga, and ${counted(count, "saga")} ${count === 1 ? "waits" : "wait"} for ${event}`,
+    };
+  });
 }
 
 function lateWork(facts: EngineFacts): EngineProblem[] {
@@ -310,8 +351,12 @@ function overdueInstances(facts: EngineFacts): EngineProblem[] {
   });
 }
 
-function findCause(facts: EngineFacts, { project, kind, name }: DueWork): Described["explainedBy"] {
-  if (isUnserved(facts, project)) return "no-worker";
+function findCause(facts: EngineFacts, work: DueWork): Described["explainedBy"] {
+  const { project, kind, name } = work;
+  const absence = findAbsence(facts, project);
+  // What the last run has left behind is a backlog, like that of a worker.
+  if (absence === "next-run" && servedFor(facts, work) >= LATE_SECONDS) return undefined;
+  if (absence) return absence;
   if (!MACHINE_WORK.includes(kind)) return undefined;
   if (facts.stalled.some((one) => one.project === project)) return "stalled";
   return facts.held.some(({ machineId }) => machineId === name) ? "held" : undefined;
@@ -332,9 +377,28 @@ function isUnserved(facts: EngineFacts, project: string): boolean {
   return project !== "" && !findWorkers(facts, project)?.alive;
 }
 
-/** How long work has waited since its project has had workers. The time before that was reported as a missing worker. */
-function servedFor(facts: EngineFacts, work: StalledWork | DueWork): number {
-  return Math.min(work.oldestSeconds, findWorkers(facts, work.project)?.servedSeconds ?? Infinity);
+/** Whether a project runs from a cron job whose next run is not overdue. */
+function isBetweenRuns(facts: EngineFacts, project: string): boolean {
+  const workers = findWorkers(facts, project);
+  if (!workers?.runPausesSeconds || workers.alive > 0) return false;
+  const pauses = workers.runPausesSeconds.toSorted((one, other) => one - other);
+  const usual = pauses[Math.floor(pauses.length / 2)] ?? 0;
+  return workers.silentSeconds < Math.max(BACKLOG_SECONDS, 2 * usual);
+}
+
+function findAbsence(facts: EngineFacts, project: string): "no-worker" | "next-run" | undefined {
+  if (isBetweenRuns(facts, project)) return "next-run";
+  return isUnserved(facts, project) ? "no-worker" : undefined;
+}
+
+/**
+ * How long work has waited since its project has had workers, or had waited when a cron job's last run ended. The other
+ * time is reported as a missing worker.
+ */
+function servedFor(facts: EngineFacts, { project, oldestSeconds }: StalledWork | DueWork): number {
+  const { servedSeconds = Infinity, silentSeconds = 0 } = findWorkers(facts, project) ?? {};
+  if (isBetweenRuns(facts, project)) return Math.max(0, oldestSeconds - silentSeconds);
+  return Math.min(oldestSeconds, servedSeconds);
 }
 
 /** Oldest first. */

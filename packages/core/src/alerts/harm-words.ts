@@ -5,7 +5,7 @@ import { HARMS, type Harm, type IncidentFacts } from "./incident-facts.ts";
 export type HarmCounts = Readonly<Partial<Record<Harm, number>>>;
 
 interface HarmWords extends Pick<IncidentFacts, "severity" | "action"> {
-  counted(count: number): string;
+  counted(count: number, schedule?: string): string;
   /** Set if it comes and goes with a provider or a broker, without anyone's action. */
   readonly mayFlap?: true;
 }
@@ -67,7 +67,8 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
   },
   "failing-step": {
     severity: "error",
-    counted: (count) => `nearly every saga fails, ${count} compensated`,
+    counted: (count, schedule) =>
+      `${schedule ? `schedule ${schedule} is failing` : "nearly every saga fails"}, ${count} compensated`,
     action: "Check the provider and the last deploy, then restart the sagas that are still wanted.",
     mayFlap: true,
   },
@@ -102,6 +103,11 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
     counted: (count) => `${count} retrying`,
     action: "Fix the cause before the attempts run out.",
   },
+  "survived-failures": {
+    severity: "warning",
+    counted: (count) => plural(count, "failing step"),
+    action: "Check the provider and the last deploy.",
+  },
   delayed: {
     severity: "warning",
     counted: (count) => `${count} delayed`,
@@ -120,9 +126,13 @@ export function harmsOf(counts: HarmCounts): Harm[] {
   return HARMS.filter((harm) => counts[harm]);
 }
 
-/** `2 unknown outcomes, 40 retrying` */
-export function impactOf(counts: HarmCounts): string {
+/**
+ * `2 unknown outcomes, 40 retrying`
+ *
+ * @param schedule - the one whose runs fail, if that is why the step counts as failing
+ */
+export function impactOf(counts: HarmCounts, schedule?: string): string {
   return harmsOf(counts)
-    .map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0))
+    .map((harm) => HARM_WORDS[harm].counted(counts[harm] ?? 0, schedule))
     .join(", ");
 }

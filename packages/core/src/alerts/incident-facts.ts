@@ -17,6 +17,7 @@ export const HARMS = [
   "lasting-retries",
   "compensated",
   "retrying",
+  "survived-failures",
   "delayed",
   "unused-event",
 ] as const;

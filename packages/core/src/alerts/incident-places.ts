@@ -47,7 +47,8 @@ export function describePlaces(
   const { facts, above = [], isOfEngine } = first.lead;
   const causes = [...new Set(first.rows.map((row) => row.facts.cause))].filter(Boolean);
   const cause = listSome(causes, NAMED_CAUSES_MAX, "; ");
-  const ofSagas = impactOf(sumCounts(first.rows.filter((row) => !row.isOfEngine)));
+  const { schedule } = first.rows.find((row) => row.schedule) ?? {};
+  const ofSagas = impactOf(sumCounts(first.rows.filter((row) => !row.isOfEngine)), schedule);
   const ofEngine = first.rows.flatMap((row) => (row.isOfEngine ? row.facts.impact : []));
   const impact = listSome([ofSagas, ...ofEngine].filter(Boolean), NAMED_CAUSES_MAX, "; ");
   const otherPlaces = places.flatMap((one) => (one === first ? [] : one.name));

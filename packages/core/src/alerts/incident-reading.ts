@@ -17,6 +17,8 @@ export interface IncidentReading {
   readonly isOfEngine?: true;
   /** The sagas above its place, from the top down. Unset if its sagas were started in different ways. */
   readonly above?: readonly string[] | undefined;
+  /** The failing schedule whose runs are among its sagas. */
+  readonly schedule?: string | undefined;
   /** The names to which a rule can be limited. */
   readonly owners: readonly string[];
   /** The older signals that measure the same problem. */
@@ -33,6 +35,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   held: ["oldest-waiting", "overdue"],
   loss: [],
   stuck: [],
+  "refused-step": [],
   late: ["oldest-waiting"],
   overdue: ["oldest-waiting", "overdue"],
   "overdue-state": ["overdue"],
@@ -47,14 +50,16 @@ export function incidentReading(incident: Incident): IncidentReading {
   const { severity } = HARM_WORDS[harm];
   const action = specialActionOf(partsOf(harm)[0]) ?? HARM_WORDS[harm].action;
   const parents = [...new Set(incident.parents?.flat())];
+  const [schedule] = parts.flatMap((part) => (part.kind !== "letters" && part.schedule) || []);
   return {
+    schedule,
     place: [saga, isCompensation ? `compensation of ${step}` : step].filter(Boolean).join(" › "),
     counts,
     facts: {
       ...{ id, harm, severity, saga, parents, step, isCompensation, action },
       cause: causeOf(incident.error),
       count: counts[harm] ?? 0,
-      impact: impactOf(counts),
+      impact: impactOf(counts, schedule),
       path: `/?incident=${id}`,
       otherCount: 0,
     },
@@ -64,7 +69,7 @@ export function incidentReading(incident: Incident): IncidentReading {
       ...parents,
       ...parts.flatMap((part) => (part.kind === "letters" ? part.project : [])),
     ],
-    signals: harm === "failing-step" ? ["failed-sagas"] : [],
+    signals: harm === "failing-step" && !schedule ? ["failed-sagas"] : [],
   };
 }
 
@@ -73,13 +78,12 @@ export function problemReadings(problem: EngineProblem): IncidentReading[] {
   const { key: id, harm, place, name, count, label, detail, link, owners } = problem;
   if (harm === undefined || problem.explainedBy !== undefined) return [];
   const { severity, action } = HARM_WORDS[harm];
-  const isStuck = problem.kind === "stuck";
   const facts: IncidentFacts = {
     ...{ id, harm, severity, count, saga: name, parents: [], isCompensation: false },
-    step: "state" in problem ? problem.state : "",
+    step: "state" in problem ? problem.state : "step" in problem ? problem.step : "",
     cause: causeOf(problem.error ?? ""),
     impact: `${[label, name].filter(Boolean).join(" ")} ${detail}`,
-    action: isStuck ? "Open each instance to see what it needs." : action,
+    action: problem.action ?? action,
     path: link.path,
     otherCount: 0,
   };

@@ -57,7 +57,7 @@ export function planIncidentAlerts(
     // Release 0.8 opened several alerts for one place. All stay open with it.
     if (places.some((place) => standsFor(cover, place) && isOpenAt(place))) return [];
     // Warnings that are left get an alert of their own afterwards, so that this one is resolved at the pager.
-    const isFlapping = known.rows.some(({ harms }) => harms.some(mayFlap));
+    const isFlapping = alert.isCrashLoop || known.rows.some(({ harms }) => harms.some(mayFlap));
     return planRecovery(alert, rule, isFlapping ? OUTAGE_MS : undefined);
   });
   return [...raised, ...changed];

@@ -427,6 +427,8 @@ export interface WorkerRegistration {
   readonly share?: string | undefined;
   /** For each chart version that has work but that this worker cannot run, the reason, keyed by chart id. */
   readonly missingVersions?: Readonly<Record<number, string>>;
+  /** Set if it leaves once no work is due, as in a cron job. */
+  readonly isSingleRun?: boolean | undefined;
 }
 
 /** Chart versions. */

@@ -47,6 +47,8 @@ function particularsOf(problem: Problem): string | undefined {
 
 function stateOf(problem: Problem): AttentionItem["state"] {
   if (problem.kind === "input") return problem.isUnread ? "failed" : "stuck";
+  if (problem.kind === "refused-step")
+    return problem.harm === "failing-step" ? "stuck" : "retrying";
   if (problem.kind === "held" || problem.kind === "stuck") return "stuck";
   return ["late", "overdue", "overdue-state"].includes(problem.kind) ? "overdue" : "failed";
 }

@@ -3,6 +3,7 @@ import {
   HOLD_KEY_PREFIX,
   isCauseOfStep,
   isEventOfLetter,
+  RECENT_RUNS,
   STOP_OF_CHILD,
 } from "@sagascope/core/internal";
 import pg from "pg";
@@ -99,10 +100,12 @@ const SAFE_FUNCTIONS: ReadonlySet<string> = new Set([
 
 /**
  * The only fragments that read other machines' rows, matched by their whole text. They say that one of the role's own sagas
- * has a child that needs a person, and return nothing of that child but its machine.
+ * has a child that needs a person, and return nothing of that child but its machine. The runs of schedules are only joined to
+ * the role's own instances, whose subjects already contain the schedule's name.
  */
 const ACROSS_MACHINES = [
   { text: STOP_OF_CHILD, narrowed: () => STOP_OF_CHILD },
+  { text: RECENT_RUNS, narrowed: () => RECENT_RUNS },
   {
     text: ABOVE_TROUBLED_CHILDREN,
     narrowed: (machines: readonly string[]) =>

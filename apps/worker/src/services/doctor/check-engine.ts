@@ -32,14 +32,23 @@ export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
   const facts = await readEngineFacts(sql);
   const { silentIntakes = [] } = findSilentIntakes(facts.inputs);
   const found = [
-    ...listEngineProblems(facts).map(findingOf),
+    ...listEngineProblems(facts).flatMap(findingsOf),
     ...silentIntakes.map(({ name, sinceMs }) =>
-      warning("inputs", `Intake ${name} has ${silenceText(sinceMs)}`, "if messages have been sent, check its address, and on RabbitMQ its routing keys"),
+      warning(
+        "inputs",
+        `Intake ${name} has ${silenceText(sinceMs)}`,
+        "if messages have been sent, check its address, and on RabbitMQ its routing keys",
+      ),
     ),
   ];
+  const cronJobs = facts.projects.flatMap(({ project, runPausesSeconds, silentSeconds }) =>
+    runPausesSeconds
+      ? `; project '${project}' runs from a cron job, last ${Math.round(silentSeconds)} s ago`
+      : [],
+  );
   const alive = facts.projects.reduce((total, project) => total + project.alive, 0);
   const healthy = [
-    ok("workers", `${alive} alive`),
+    ok("workers", `${alive} alive${cronJobs.join("")}`),
     ok("progress", "no shard is stalled"),
     ok("due work", "nothing has waited for a minute"),
     ok("held instances", "none reported by a running worker"),
@@ -47,11 +56,21 @@ export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
   return [...healthy.filter(({ what }) => !found.some((one) => one.what === what)), ...found];
 }
 
+/** Work that waits for a cron job's next run is healthy. */
+function findingsOf(found: EngineProblem): Finding[] {
+  if (found.explainedBy !== "next-run") return [findingOf(found)];
+  return found.kind === "late"
+    ? [ok("due work", `${describeDueWork(found.work)} for the next run`)]
+    : [];
+}
+
 function findingOf(found: EngineProblem): Finding {
   const { label, name, detail, error } = found;
   const text = [`${label} ${name} ${detail}`, error].filter(Boolean).join(": ");
   switch (found.kind) {
     case "no-worker":
+      if (found.hasMissedRun)
+        return warning("workers", text, "check the cron job that calls runOnce");
       return warning(
         "workers",
         `no worker is running${name && ` for project '${name}'`}: events are not being processed`,
@@ -77,6 +96,8 @@ function findingOf(found: EngineProblem): Finding {
         `${text}, such as '${found.subjects.join("', '")}'`,
         "run 'sagascope diagnose' on one of them",
       );
+    case "refused-step":
+      return warning("steps", text, "check the step's provider and the last deploy");
     case "input":
       return warning("inputs", text, "check its broker: 'sagascope workers list'");
     case "loss":

@@ -28,7 +28,8 @@ async function abandon({ shop, traffic }: Day, isPaid: (at: number) => boolean):
 
 /** Each worker starts before the last one stops. For a while, the old version has the shards of the new one's instances. */
 async function deploy({ shop, traffic, run }: Day, minutes: number): Promise<void> {
-  const replaceWorker = (version?: "2") => shop.startWorker({ version }).then(shop.stopOldestWorker);
+  const replaceWorker = (version?: "2") =>
+    shop.startWorker({ version }).then(shop.stopOldestWorker);
   await replaceWorker("2");
   shop.bank.answer = () => status(429);
   await shop.place(traffic, "renewal").then(shop.settle);
@@ -52,7 +53,6 @@ async function schedule({ shop }: Day, cron: string, machine = "rental"): Promis
   await shop.runSchedule();
 }
 
-/** Place orders in a saga of their own, and let two minutes pass. */
 async function wave({ shop }: Day, machine: string, count: number): Promise<string[]> {
   const subjects = await shop.place(count, machine);
   await shop.pass(2);

@@ -13,9 +13,9 @@ import { notifyOfIncidents } from "../../stores/postgres/alerts/incident-rule.ts
 import { postgresAlertStore } from "../../stores/postgres/alerts/postgres-alert-store.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { openEnginePools } from "../../stores/postgres/engine-pools.ts";
+import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { postgresEngineStores } from "../../stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
-import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { groupFailures } from "../../stores/postgres/saga-failures/group-failures.ts";
 import { runDueSchedules } from "../../stores/postgres/schedules/run-due-schedules.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
@@ -68,8 +68,8 @@ export async function openShop() {
   const draft = { id: undefined, name: "pager", channel };
   await notifyOfIncidents(sql, await saveChannel(sql, TEST_SEAL_KEYS, draft, "admin"), "admin");
   const failures: unknown[] = [];
+  const pools = openEnginePools(database.url, () => undefined);
   const watch = {
-    store: postgresAlertStore(sql, TEST_SEAL_KEYS),
     owner: "console",
     send: createAlertSender([HOST]),
     logger: { ...silentLogger, error: (_text: string, fields?: unknown) => failures.push(fields) },
@@ -94,7 +94,9 @@ export async function openShop() {
       const isIdle = async () => (await pool.query(COUNT_BUSY, [shop.held])).rows[0].count === 0;
       if (engines.length > 0) await eventually("idle workers", isIdle, 120_000);
       while (await groupFailures(sql));
-      await evaluateAlerts(watch, new Date(Date.now() + passedMs));
+      // A store reuses a slow read for some seconds, in which days pass here.
+      const store = postgresAlertStore(fromPgPool(pools.work), TEST_SEAL_KEYS);
+      await evaluateAlerts({ ...watch, store }, new Date(Date.now() + passedMs));
       if (failures.length > 0)
         throw new Error("the alerts were not evaluated", { cause: failures });
     },
@@ -130,14 +132,13 @@ export async function openShop() {
     async runOnce(): Promise<void> {
       const project = shopProject(bank);
       const charts = await registerProject(sql, project);
-      const pools = openEnginePools(database.url, () => undefined);
       const common = { logger: silentLogger, keys: TEST_SEAL_KEYS };
       const stores = postgresEngineStores({
         ...{ ...common, pools, connectionString: database.url, project: project.name },
         ...{ workerId: randomUUID(), leaseMs: 15_000, effectLeaseMs: 15_000 },
       });
       const options = { ...common, project, charts, stores, host: "cron", pid: 1, version: "1" };
-      await runDueWork(options, new AbortController().signal).finally(() => pools.close());
+      await runDueWork(options, new AbortController().signal);
     },
     /** Start a run of each schedule, and return its subject. It gets a recent second that no other occurrence has. */
     async runSchedule(): Promise<string> {
@@ -153,6 +154,7 @@ export async function openShop() {
     },
     async close(): Promise<void> {
       await Promise.all([...engines.map((engine) => engine.stop(0)), client.close()]);
+      await pools.close();
       pager.close().closeAllConnections();
       await database.drop();
     },

@@ -73,8 +73,10 @@ export type Part = {
       /** One of the instances. */
       readonly subject: string;
       readonly isLowerBound?: boolean;
-      /** Set if nearly every saga fails at its step, or its retries have lasted while no call succeeded there. */
+      /** Set if nearly every saga fails at its step, a schedule is failing, or its retries have lasted while no call succeeded there. */
       readonly isOutage?: true | undefined;
+      /** The failing schedule whose runs are among these sagas. */
+      readonly schedule?: string | undefined;
     }
 );
 

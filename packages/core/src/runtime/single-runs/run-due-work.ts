@@ -50,7 +50,7 @@ export async function runDueWork(
   if (project.intakes?.length || project.deadLetterSources?.length) {
     logger.warn("runOnce does not read intakes or dead-letter sources; they need a running worker");
   }
-  const registration = createRegistration(stores.workers, options);
+  const registration = createRegistration(stores.workers, { ...options, isSingleRun: true });
   const { runner, context } = assembleOnceRunner({
     ...options,
     concurrency: options.effectConcurrency,

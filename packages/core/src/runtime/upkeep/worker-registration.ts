@@ -16,7 +16,7 @@ export interface Registration {
   retry(): Promise<void>;
 }
 
-interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> {
+interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version" | "isSingleRun"> {
   readonly charts: readonly ChartRecord[];
   readonly logger: Logger;
   readonly share?: Share | undefined;
@@ -25,7 +25,7 @@ interface Identity extends Pick<WorkerRegistration, "host" | "pid" | "version"> 
 /** Updates are serialised, so that an older one never overwrites a newer one. */
 export function createRegistration(
   workers: WorkerStore,
-  { host, pid, version, charts, logger, share }: Identity,
+  { host, pid, version, charts, logger, share, isSingleRun }: Identity,
 ): Registration {
   const machines = charts.map((chart) => ({ machineId: chart.machineId, version: chart.version }));
   let current: WorkerRegistration = {
@@ -33,6 +33,7 @@ export function createRegistration(
     pid,
     version,
     machines,
+    ...(isSingleRun && { isSingleRun }),
     ...(share && { share: shareText(share) }),
   };
   let writing: Promise<void> = Promise.resolve();

@@ -74,6 +74,7 @@ export function IncidentRow({
     parents.map((above) => [...above, incident.consumer].join(" › ")).join(" or ") ||
     incident.consumer;
   const best = parts.find(mayRepair);
+  const [schedule] = parts.flatMap((part) => (part.kind !== "letters" && part.schedule) || []);
   return (
     <li className={cx("border-line not-last:border-b", isOpen && "bg-surface-2/50")}>
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2 px-3.5 py-2.5">
@@ -116,8 +117,12 @@ export function IncidentRow({
               {parts.some((part) => part.kind === "letters" && part.sharedTopic) && (
                 <span>topic shared with another project</span>
               )}
-              {parts.some((part) => part.kind !== "letters" && part.isOutage) && (
-                <span>the step fails for nearly every saga</span>
+              {schedule ? (
+                <span>schedule {schedule} is failing</span>
+              ) : (
+                parts.some((part) => part.kind !== "letters" && part.isOutage) && (
+                  <span>the step fails for nearly every saga</span>
+                )
               )}
               {parts.some(isPausedInDoubt) && <span>may have taken effect</span>}
               {isUrgent && firstAt && (

@@ -1,6 +1,7 @@
 import type { AlertRule, OpenAlert } from "../../../alerts/alert-rule.ts";
 import type { AlertStore } from "../../../alerts/alert-store.ts";
 import { SEVERITIES } from "../../../alerts/incident-facts.ts";
+import { OUTAGE_MS } from "../../../alerts/place-traces.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import type { SqlPool } from "../sql.ts";
 import { applyChange } from "./apply-changes.ts";
@@ -42,6 +43,10 @@ const LIST_OPEN = `
                  AND NOT EXISTS (
                  SELECT FROM sagascope.alert_notice n WHERE n.alert_id = a.id AND n.channel_id = c.id)) AS "lateChannels",
          (extract(epoch FROM clock_timestamp() - silent_since) * 1000)::float8 AS "silentMs",
+         (incident ->> 'harm' = 'no-worker') IS TRUE AND EXISTS (
+           SELECT FROM sagascope.alert earlier
+           WHERE earlier.rule_id = a.rule_id AND earlier.recovered_at > a.raised_at - ${OUTAGE_MS} * interval '1 ms'
+             AND earlier.incident ->> 'harm' = 'no-worker') AS "isCrashLoop",
          signal = 'new-letter' AND EXISTS (
            SELECT FROM sagascope.dead_letter l
            WHERE l.consumer = a.subject AND l.resolved_at IS NULL

@@ -2,13 +2,14 @@ import { groupBy } from "../../../kernel/group-by.ts";
 import { foldCauses, NAMED_CAUSES_MAX } from "../../../operations/failures/fold-causes.ts";
 import { ERRORS_MIN } from "../../../operations/incidents/failing-step.ts";
 import type { Finding, SagaFilter } from "../../../operations/incidents/incident.ts";
-import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
+import { betweenStepsOf, COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import { readChartTraits, readWaits } from "../instances/chart-traits.ts";
 import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "../instances/display-status-sql.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { listEffectRemains } from "../instances/read-remains.ts";
 import type { FailureGroup } from "../saga-failures/list-failure-groups.ts";
 import { rankFailureGroups } from "../saga-failures/rank-failure-groups.ts";
+import { listFailingSchedules } from "../schedules/list-failing-schedules.ts";
 import type { Sql } from "../sql.ts";
 import { type FailedStep, findStepOutage, type StepOutage } from "./find-step-outage.ts";
 
@@ -82,17 +83,23 @@ export async function findFailureGroups(
       ({ reason, step, machineId }) => [`${reason}:${step}`, machineId],
     ).map((group) => ({ ...group, kind, named: group.causes.slice(0, NAMED_CAUSES_MAX) }));
   });
+  const nameOf = ({ machineId, step }: FailureGroup): string =>
+    findWait(machineId, step)?.betweenRoundsOf ?? step;
   const calls = await readCalls(
     sql,
-    parts.flatMap(({ named }) => named),
+    parts.flatMap(({ named }) => named.map((group) => ({ ...group, step: nameOf(group) }))),
   );
+  const schedules = await listFailingSchedules(sql);
   const callOf = ({ fingerprint }: FailureGroup) =>
     calls.find((one) => one.fingerprint === fingerprint);
   const weekAgoMs = now.getTime() - RECENT_MS;
   const stepOf = (group: FailureGroup): FailedStep => {
     const { machineId, subject } = callOf(group) ?? {};
-    if (machineId && subject) return { machineId, subject, step: group.step, kind: "call" };
-    return { ...group, kind: findWait(group.machineId, group.step) ? "wait" : "request" };
+    if (!machineId || !subject)
+      return { ...group, kind: findWait(group.machineId, group.step) ? "wait" : "request" };
+    const step = nameOf(group);
+    const hasWait = findWait(machineId, betweenStepsOf(step).wait)?.betweenRoundsOf;
+    return { machineId, subject, step, kind: hasWait ? "rounds" : "call" };
   };
   const outages = await findOutages(
     sql,
@@ -113,15 +120,20 @@ export async function findFailureGroups(
     const failedStep = stepOf(named[0]);
     const isTimeout = reason === "timeout";
     const isError =
-      (isTimeout && failedStep.kind !== "wait") ||
+      (isTimeout && !findWait(machineId, step)) ||
       call?.isUnknown ||
       call?.refusal === "inconclusive";
     // A request has no call: its service has replied that it failed.
     const isRefusal = !isError && !isTimeout && (!call?.machineId || call.refusal === "definite");
     const outage = kind === "compensated" ? outages.get(keyOf(failedStep)) : undefined;
-    const isOutage = outage && lastAt >= outage.since && (outage.of === "all" || isError);
+    const failsAll = outage && lastAt >= outage.since && (outage.of === "all" || isError);
+    const { schedule } =
+      schedules.find(({ fingerprints }) =>
+        causes.some((one) => fingerprints.includes(one.fingerprint)),
+      ) ?? {};
+    const isOutage = failsAll || (kind === "compensated" && schedule !== undefined);
     const isLarge = count >= LARGE_MIN && lastAt.getTime() >= weekAgoMs;
-    const name = findWait(machineId, step)?.betweenRoundsOf ?? step;
+    const name = nameOf(named[0]);
     return [
       {
         ...{ consumer: call?.machineId ?? machineId, name, firstAt, lastAt, hasRisen },
@@ -134,6 +146,7 @@ export async function findFailureGroups(
         part: {
           ...{ kind, id: `${kind} ${machineId} ${isFold ? reason : id}`, count, subject },
           isOutage: isOutage || undefined,
+          schedule,
           isLowerBound: isFold && groupCount > CAUSES_MAX,
           filter: { machine: machineId, failure: id, is: kind, ended: ended?.name },
           fold: isFold ? { causeCount: causes.length, causes: named } : undefined,

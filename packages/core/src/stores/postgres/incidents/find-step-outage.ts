@@ -5,6 +5,7 @@ import {
   SAMPLE_SIZE,
   type StepOutcome,
 } from "../../../operations/incidents/failing-step.ts";
+import { betweenStepsOf, SAGA_STATES } from "../../../sagas/saga-names.ts";
 import type { Sql } from "../sql.ts";
 
 /** The most sagas that are examined for a sample. Some skip the step, or have not left it. */
@@ -23,7 +24,8 @@ export interface FailedStep {
   readonly machineId: string;
   readonly subject: string;
   readonly step: string;
-  readonly kind: "call" | "request" | "wait";
+  /** `rounds`: a call whose sagas wait for an event between its rounds. `survived`: judges only the failures after which sagas went on. */
+  readonly kind: "call" | "rounds" | "survived" | "request" | "wait";
 }
 
 /** `errors`: its provider is down. `all`: it used to succeed, and now fails for nearly every saga. */
@@ -31,7 +33,11 @@ export interface StepOutage {
   readonly of: "errors" | "all";
   /** When the oldest saga that shows it started. */
   readonly since: Date;
+  /** The newest saga that shows it. */
+  readonly subject: string;
 }
+
+type SampledSaga = StepOutcome & Pick<StepOutage, "subject">;
 
 /** A saga from which a sample is taken. The time is text, because a `Date` would lose its microseconds. */
 interface Anchor {
@@ -39,9 +45,16 @@ interface Anchor {
   readonly at: string;
 }
 
-/** A refusal that a saga survived, by another round or by `continueOn`, is no outcome of its step. */
-const OUTCOME_OF_CALL = `
+const stateOf = (step: string): string => `'${SAGA_STATES.steps}.' || ${step}`;
+const waitOf = (step: string): string => `${step}::text || '${betweenStepsOf("").wait}'`;
+
+const AWAITS_ROUND = `i.states[1] = ${stateOf(waitOf("$4"))} OR EXISTS (
+  SELECT FROM sagascope.saga_failure WHERE machine_id = i.machine_id AND subject = i.subject AND step = ${waitOf("$4")})`;
+
+/** A refusal after which a saga went on, by another round or by `continueOn`, is no outcome of its step. */
+const outcomeOfCall = (isRefused: string): string => `
   SELECT CASE WHEN bool_or(status = 'done') THEN 'passed'
+              WHEN ${isRefused} THEN 'refused'
               WHEN i.phase IN ('running', 'completed') OR count(*) = 0 THEN NULL
               WHEN bool_and((errors -> -1 ->> 'isKeyRefused' = 'true') IS TRUE) AND EXISTS (
                 SELECT FROM sagascope.saga_failure WHERE machine_id = i.machine_id AND subject = i.subject AND step <> $4) THEN NULL
@@ -49,6 +62,12 @@ const OUTCOME_OF_CALL = `
                               OR errors -> -1 -> 'outcomeUnknown' IS NOT NULL ORDER BY id DESC))[1] THEN 'error'
               ELSE 'refused' END AS outcome
   FROM sagascope.effect WHERE machine_id = i.machine_id AND subject = i.subject AND ref = $4`;
+
+/** Each round has its own key, and so has a restart, so repaired sagas are left out. */
+const OUTCOME_OF_SURVIVOR = `
+  SELECT CASE WHEN bool_or(status = 'done') THEN CASE count(DISTINCT idempotency_key) WHEN 1 THEN 'passed' ELSE 'refused' END
+              WHEN count(*) > 0 AND i.phase IN ('running', 'completed') AND NOT starts_with(i.states[1], ${stateOf("$4")}) THEN 'refused' END AS outcome
+  FROM sagascope.effect WHERE machine_id = i.machine_id AND subject = i.subject AND ref = $4 AND i.resumed_at IS NULL`;
 
 /** A saga that is still running has passed the step if it is older than one that has failed there. */
 const outcomeWithoutCall = (timeout: StepOutcome["outcome"]): string => `
@@ -58,7 +77,9 @@ const outcomeWithoutCall = (timeout: StepOutcome["outcome"]): string => `
     SELECT step, reason FROM sagascope.saga_failure WHERE machine_id = i.machine_id AND subject = i.subject LIMIT 1) f ON true`;
 
 const OUTCOMES = {
-  call: OUTCOME_OF_CALL,
+  call: outcomeOfCall("false"),
+  rounds: outcomeOfCall(AWAITS_ROUND),
+  survived: OUTCOME_OF_SURVIVOR,
   request: outcomeWithoutCall("error"),
   wait: outcomeWithoutCall("refused"),
 };
@@ -75,13 +96,13 @@ function sampleSql(kind: FailedStep["kind"], side: "before" | "after"): string {
   const branches = ["$2::int", current].flatMap((chart) =>
     PHASES.map(
       ([status, phase]) => `
-      (SELECT machine_id, subject, phase, started_at FROM sagascope.instance
+      (SELECT machine_id, subject, phase, states, started_at, resumed_at FROM sagascope.instance
        WHERE chart_id = ${chart} AND status = '${status}' AND phase = '${phase}' AND started_at ${isOnSide} $3::timestamptz
        ORDER BY started_at ${order} LIMIT ${EXAMINED_MAX})`,
     ),
   );
   return `
-    SELECT o.outcome, i.started_at AS "startedAt"
+    SELECT o.outcome, i.subject, i.started_at AS "startedAt"
     FROM (${branches.join(" UNION ALL ")} ORDER BY started_at ${order} LIMIT ${EXAMINED_MAX}) i
     CROSS JOIN LATERAL (${OUTCOMES[kind]} OFFSET 0) o
     WHERE o.outcome IS NOT NULL ORDER BY i.started_at ${order} LIMIT ${size}`;
@@ -99,12 +120,21 @@ const FIND_ANCHOR = `
       SELECT chart_id, started_at FROM (
         SELECT chart_id, subject, started_at FROM sagascope.instance
         WHERE chart_id = v.chart_id AND status = 'done' AND phase = 'compensated' AND started_at > last.started_at
-          AND started_at <= (SELECT failed_at FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = $2)
+          AND started_at <= coalesce((SELECT failed_at FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = $2), 'infinity')
         ORDER BY started_at DESC LIMIT ${EXAMINED_MAX}) ended
-      WHERE (SELECT step FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = ended.subject) = $3
+      WHERE (SELECT step FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = ended.subject) IN ($3, ${waitOf("$3")})
       ORDER BY started_at DESC LIMIT 1) i
     ORDER BY i.started_at DESC LIMIT 1) newer ON true
   WHERE last.machine_id = $1 AND last.subject = $2`;
+
+/** A saga that waits between rounds has been refused too. */
+const FIND_ANCHOR_OF_ROUNDS = `
+  SELECT * FROM ((${FIND_ANCHOR}) UNION ALL (
+    SELECT chart_id, started_at::text FROM sagascope.instance
+    WHERE machine_id = $1 AND status = 'active' AND phase = 'running' AND states[1] = ${stateOf(waitOf("$3"))}
+      AND started_at > (SELECT started_at FROM sagascope.instance WHERE machine_id = $1 AND subject = $2)
+    ORDER BY started_at DESC LIMIT 1)) found
+  ORDER BY at::timestamptz DESC LIMIT 1`;
 
 /** The last saga that completed before a time, and before several earlier ones, because a few may complete during an outage. */
 const LIST_EARLIER = `
@@ -116,14 +146,25 @@ const LIST_EARLIER = `
       ORDER BY started_at DESC LIMIT 1) i
     WHERE v.machine_id = $1 ORDER BY i.started_at DESC LIMIT 1) last`;
 
+/** Sagas that survive a failure complete during its outage, so in a young machine only the first ones show what is usual. */
+const LIST_EARLIER_OR_FIRST = `${LIST_EARLIER} UNION ALL (
+  SELECT i.chart_id, i.started_at::text FROM sagascope.machine_version v CROSS JOIN LATERAL (
+    SELECT chart_id, started_at FROM sagascope.instance
+    WHERE chart_id = v.id AND status = 'done' AND phase = 'completed'
+      AND started_at BETWEEN $2::timestamptz - interval '7 days' AND $2::timestamptz
+    ORDER BY started_at OFFSET ${LATER_MAX - 1} LIMIT 1) i
+  WHERE v.machine_id = $1 ORDER BY i.started_at LIMIT 1)`;
+
 /** Judge a step by the sagas that started around the newest one that failed there. */
 export async function findStepOutage(
   sql: Sql,
   { machineId, subject, step, kind }: FailedStep,
 ): Promise<StepOutage | undefined> {
-  const sample = ({ chartId, at }: Anchor, side: "before" | "after"): Promise<StepOutcome[]> =>
+  const sample = ({ chartId, at }: Anchor, side: "before" | "after"): Promise<SampledSaga[]> =>
     sql.query("sample a step", sampleSql(kind, side), [machineId, chartId, at, step]);
-  const [anchor] = await sql.query<Anchor>("find failed saga", FIND_ANCHOR, [
+  const findAnchor = kind === "rounds" ? FIND_ANCHOR_OF_ROUNDS : FIND_ANCHOR;
+  const listEarlier = kind === "survived" ? LIST_EARLIER_OR_FIRST : LIST_EARLIER;
+  const [anchor] = await sql.query<Anchor>("find failed saga", findAnchor, [
     machineId,
     subject,
     step,
@@ -132,14 +173,16 @@ export async function findStepOutage(
   const later = (await sample(anchor, "after")).reverse();
   if (later.filter(({ outcome }) => outcome === "passed").length === LATER_MAX) return undefined;
   const outcomes = [...later, ...(await sample(anchor, "before"))].slice(0, SAMPLE_SIZE);
-  const since = outcomes.findLast(({ outcome }) => outcome !== "passed")?.startedAt;
-  if (since === undefined) return undefined;
-  if (isDown(outcomes)) return { of: "errors", since };
+  const failed = outcomes.filter(({ outcome }) => outcome !== "passed");
+  const since = failed.at(-1)?.startedAt;
+  if (since === undefined || failed[0] === undefined) return undefined;
+  const found = { since, subject: failed[0].subject };
+  if (isDown(outcomes)) return { of: "errors", ...found };
   if (!failsNearlyAll(outcomes)) return undefined;
-  for (const earlier of await sql.query<Anchor>("list earlier sagas", LIST_EARLIER, [
+  for (const earlier of await sql.query<Anchor>("list earlier sagas", listEarlier, [
     machineId,
     since,
   ]))
-    if (passesMost(await sample(earlier, "before"))) return { of: "all", since };
+    if (passesMost(await sample(earlier, "before"))) return { of: "all", ...found };
   return undefined;
 }

@@ -17,6 +17,7 @@ import { listHeldInstances } from "../workers/list-held-instances.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 import { listStalledWork } from "../workers/list-stalled-work.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
+import { listRefusedSteps } from "./list-refused-steps.ts";
 
 /** The other kinds belong to a project, and a role that is limited to machines may not read them. */
 const MACHINE_KINDS: readonly DueWork["kind"][] = ["delivery", "timer", "call", "limited-call"];
@@ -24,14 +25,24 @@ const MACHINE_KINDS: readonly DueWork["kind"][] = ["delivery", "timer", "call", 
 const secondsSince = (time: string): string =>
   `extract(epoch FROM statement_timestamp() - ${time})::float8`;
 
-/** A worker that starts soon after another has ended continues its service, so workers that keep crashing do not look new. */
+/** The usual pause between single runs is the median of this many. */
+const PAUSES_MAX = 5;
+
+/**
+ * A worker that starts soon after another has ended continues its service, so workers that keep crashing do not look new.
+ * Single runs count as a cron job only since the last long-running worker has ended.
+ */
 const LIST_PROJECTS = `
   SELECT project, (count(*) FILTER (WHERE is_alive))::int AS alive, ${secondsSince("max(ended_at)")} AS "silentSeconds",
-         ${secondsSince(`max(started_at) FILTER (WHERE (started_at - last_end < interval '${NO_WORKER_SECONDS} seconds') IS NOT TRUE)`)} AS "servedSeconds"
+         ${secondsSince(`max(started_at) FILTER (WHERE (started_at - last_end < interval '${NO_WORKER_SECONDS} seconds') IS NOT TRUE)`)} AS "servedSeconds",
+         CASE WHEN bool_or(is_single_run AND started_at > workers_end) THEN coalesce(
+           (array_agg(extract(epoch FROM started_at - last_end)::float8 ORDER BY started_at DESC)
+              FILTER (WHERE last_end > workers_end AND started_at > last_end))[:${PAUSES_MAX}], '{}') END AS "runPausesSeconds"
   FROM (
-    SELECT project, started_at, ${workerIsAlive("statement_timestamp()")} AS is_alive, coalesce(stopped_at, heartbeat_at) AS ended_at,
+    SELECT project, started_at, is_single_run, ${workerIsAlive("statement_timestamp()")} AS is_alive, coalesce(stopped_at, heartbeat_at) AS ended_at,
            max(coalesce(stopped_at, heartbeat_at)) OVER (
-             PARTITION BY project ORDER BY started_at ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS last_end
+             PARTITION BY project ORDER BY started_at ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS last_end,
+           max(CASE WHEN is_single_run THEN '-infinity' ELSE coalesce(stopped_at, heartbeat_at) END) OVER (PARTITION BY project) AS workers_end
     FROM sagascope.worker w) workers
   GROUP BY project ORDER BY project`;
 
@@ -79,6 +90,7 @@ export async function readEngineFacts(
     ),
     inputs: await listInputs(sql, { declaredOnly: isPartial }),
     stuckGroups: await share("stuck", () => countStuck(sql)),
+    refusedSteps: await share("refused steps", () => listRefusedSteps(sql)),
     overdueByMachine: await share("overdue", () => countOverdue(sql)),
   };
 }

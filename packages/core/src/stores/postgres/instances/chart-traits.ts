@@ -6,6 +6,7 @@ import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { type ModelStep, sagaModelOf } from "../../../sagas/saga-model.ts";
+import { maySurviveFailure } from "../../../sagas/step-facts.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -28,6 +29,8 @@ interface Traits {
   readonly isParent: boolean;
   /** Its steps that wait for an event. */
   readonly waits: readonly Wait[];
+  /** Its calls with `rounds` or `continueOn`. */
+  readonly survivable: readonly ModelStep[];
   readonly deadEnds: readonly string[] | undefined;
   /** The states in which an instance is overdue. Undefined if there are none. */
   readonly overdueStates: readonly string[] | undefined;
@@ -95,6 +98,25 @@ export async function readWaits(
   };
 }
 
+/** A step whose failure need not end its saga, with the wait between its rounds if it has one. */
+export interface SurvivableStep {
+  readonly machineId: string;
+  readonly step: ModelStep;
+  readonly wait: Wait | undefined;
+}
+
+/** Each as it is declared in the newest version in use that has it. */
+export async function listSurvivableSteps(sql: Sql): Promise<readonly SurvivableStep[]> {
+  const versions = (await readVersions(sql)).sort((one, other) => one.id - other.id);
+  const steps = new Map<string, SurvivableStep>();
+  for (const { machineId, survivable = [], waits = [] } of versions)
+    for (const step of survivable) {
+      const wait = waits.find(({ betweenRoundsOf }) => betweenRoundsOf === step.name);
+      steps.set(JSON.stringify([machineId, step.name]), { machineId, step, wait });
+    }
+  return [...steps.values()];
+}
+
 /** A chart that this release cannot read has no traits, so that it does not stop the alerts and statuses of all others. */
 function traitsOfStored(chart: unknown): Traits {
   try {
@@ -105,6 +127,7 @@ function traitsOfStored(chart: unknown): Traits {
       isSaga: false,
       isParent: false,
       waits: [],
+      survivable: [],
       deadEnds: undefined,
       overdueStates: undefined,
     };
@@ -118,6 +141,9 @@ function traitsOf(chart: Chart): Traits {
     overdueStates: overdueStates.length > 0 ? overdueStates : undefined,
     isSaga: saga !== undefined,
     waits: saga?.steps.filter((step) => step.kind === "wait") ?? [],
+    survivable: [...(saga?.calls.values() ?? [])].filter(
+      (step) => !step.betweenRoundsOf && maySurviveFailure(step),
+    ),
     isParent: childSagasOf(chart).length > 0,
     deadEnds: deadEndsOf(chart),
   };

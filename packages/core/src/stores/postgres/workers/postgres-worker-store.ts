@@ -10,9 +10,9 @@ import { reportInputs } from "./report-inputs.ts";
 
 const REGISTER = `
   INSERT INTO sagascope.worker AS w
-    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start, share, release)
+    (id, project, host, pid, version, machines, missing_versions, backend_pid, backend_start, share, release, is_single_run)
   VALUES ($1, $2, $3, $4, $5, $6::json, $8::json, $7,
-    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7), $9, '${RELEASE}')
+    (SELECT backend_start FROM pg_stat_activity WHERE pid = $7), $9, '${RELEASE}', $10)
   ON CONFLICT (id) DO UPDATE
     SET backend_pid = excluded.backend_pid, backend_start = excluded.backend_start, machines = excluded.machines,
         missing_versions = excluded.missing_versions, heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL`;
@@ -145,6 +145,7 @@ async function register(
     worker.backendPid ?? null,
     JSON.stringify(worker.missingVersions ?? {}),
     worker.share ?? null,
+    worker.isSingleRun ?? false,
   ]);
   await sql.query("notify other workers", NOTIFY_WORKERS, [project]);
 }
