@@ -132,7 +132,7 @@ export {
 } from "./operations/diagnosis/advice.ts";
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
-export type { Link, Problem, ProblemOf, Usually } from "./operations/diagnosis/explanation.ts";
+export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
 export type { RemainingEffect } from "./operations/diagnosis/in-effect.ts";
 export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
 export type { PathLevel } from "./operations/diagnosis/place.ts";
@@ -143,6 +143,7 @@ export {
   type RepairResult,
   repairOf,
 } from "./operations/diagnosis/repair-result.ts";
+export type { Usually } from "./operations/diagnosis/usually.ts";
 export {
   ERASED_SUBJECTS_MAX,
   type Erasure,

@@ -8,6 +8,7 @@ import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { PathLevel, Position, StepPlace } from "./place.ts";
 import type { EndedBy, LimitFacts, ToleratedStep } from "./subject-facts.ts";
+import type { Comparison } from "./usually.ts";
 
 /** How an instance has ended. */
 export interface Ending {
@@ -315,43 +316,6 @@ export interface Doubt {
 export interface SentEvent {
   readonly event: string;
   readonly service: string | undefined;
-}
-
-export interface TopicEvent extends SentEvent {
-  readonly topic: string;
-}
-
-/** A type that `count` similar orders had next. */
-export interface NextEvent extends TopicEvent {
-  readonly count: number;
-}
-
-/** What similar orders did after the same events. The fields after `verdict` are its evidence. */
-export interface Usually {
-  readonly verdict: "quiet" | "on-its-way" | "usual-end" | "unclear" | "too-few" | "final";
-  /** The subject's newest type of event, which it first had `waitedMs` ago. */
-  readonly after: TopicEvent;
-  readonly waitedMs: number;
-  /** Set if an event has been repeated during that wait. */
-  readonly hasRepeats?: true;
-  /** How many similar orders are counted. */
-  readonly of: number;
-  /** The most frequent first. */
-  readonly next: readonly NextEvent[];
-  /** With `quiet` and `on-its-way`: the time within which the orders in `next` went on. */
-  readonly withinMs?: number;
-  /** With `quiet` and `on-its-way`: the similar orders that are not counted, such as those of an outage. */
-  readonly others?: { readonly areNewer: boolean; readonly of: number; readonly goneOn: number };
-  /** With `usual-end` and `unclear`: how long ago the oldest of the counted orders was at this point. */
-  readonly oldestMs?: number;
-  /** With `final`: the subject's event that an observer lists in `finalTypes`. */
-  readonly final?: TopicEvent;
-}
-
-/** How a subject compares with similar ones, or the intake that prevents a comparison. */
-export interface Comparison {
-  readonly usually?: Usually | undefined;
-  readonly intakeBehind?: string;
 }
 
 /** An external service, and the type of an event that it receives. The type of a dead letter may be empty. */

@@ -12,9 +12,9 @@ import type { PendingTimes } from "../../ports/pending-calls.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
-import type { Comparison } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
+import type { Comparison } from "./usually.ts";
 
 /** An instance, with the work that is stored for it. Error texts are masked. */
 export interface InstanceFacts extends Position {

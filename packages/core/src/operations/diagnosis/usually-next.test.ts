@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
-import type { Usually } from "./explanation.ts";
+import type { Usually } from "./usually.ts";
 import { type Order, peersOf, usuallyNext } from "./usually-next.ts";
 import { usuallySentences } from "./usually-text.ts";
 

@@ -1,7 +1,7 @@
 // What similar orders did at the point where an order is now. docs/reference/diagnosis.md states this rule for users.
 
 import { groupBy } from "../../kernel/group-by.ts";
-import type { NextEvent, TopicEvent, Usually } from "./explanation.ts";
+import type { NextEvent, TopicEvent, Usually } from "./usually.ts";
 
 /** Fewer similar orders give no verdict. */
 export const PEERS_MIN = 20;

@@ -1,7 +1,7 @@
 // The wording of what similar orders did next. It states the evidence, and never calls an order finished. Browser-safe.
 
 import { plural } from "../../kernel/plural.ts";
-import type { TopicEvent, Usually } from "./explanation.ts";
+import type { TopicEvent, Usually } from "./usually.ts";
 import { PEERS_MIN } from "./usually-next.ts";
 
 const NAMED_MAX = 3;

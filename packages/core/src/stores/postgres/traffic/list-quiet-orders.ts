@@ -1,6 +1,6 @@
 import { setImmediate as yieldTurn } from "node:timers/promises";
 import { groupBy } from "../../../kernel/group-by.ts";
-import type { Usually } from "../../../operations/diagnosis/explanation.ts";
+import type { Usually } from "../../../operations/diagnosis/usually.ts";
 import { type Peer, peersOf, usuallyNext } from "../../../operations/diagnosis/usually-next.ts";
 import type { KnownServices } from "../../../projects/senders.ts";
 import { listImportedServices } from "../documents/list-services.ts";

@@ -1,4 +1,4 @@
-import type { Comparison } from "../../../operations/diagnosis/explanation.ts";
+import type { Comparison } from "../../../operations/diagnosis/usually.ts";
 import { peersOf, usuallyNext } from "../../../operations/diagnosis/usually-next.ts";
 import type { KnownServices } from "../../../projects/senders.ts";
 import type { Sql } from "../sql.ts";
