@@ -45,7 +45,9 @@ export function unrecordedHint(unrecorded?: {
   readonly silentIntakes?: readonly SilentIntake[];
 }): string {
   const { hasSources, silentIntakes } = unrecorded ?? {};
-  return [silentIntakesText(silentIntakes), hasSources && EARLIER_FAILURES_TEXT].filter(Boolean).join(" ");
+  return [silentIntakesText(silentIntakes), hasSources && EARLIER_FAILURES_TEXT]
+    .filter(Boolean)
+    .join(" ");
 }
 
 const EARLIER_FAILURES_TEXT =

@@ -58,13 +58,11 @@ export async function getSkeleton(
     linked.map(({ topic }) => topic),
   );
   const times = shownTimesOf(scope);
-  const named = linked
-    .map(withParent)
-    .map(({ isReply: _isReply, ...row }) => ({
-      ...row,
-      atMs: times.get(row.seq) ?? row.atMs,
-      service: nameOf(row),
-    }));
+  const named = linked.map(withParent).map(({ isReply: _isReply, ...row }) => ({
+    ...row,
+    atMs: times.get(row.seq) ?? row.atMs,
+    service: nameOf(row),
+  }));
   return {
     ...encodeSkeleton(named.slice(outside.length), rows.length > PAGE),
     ...(outside.length > 0 && { outsideCauses: named.slice(0, outside.length) }),
