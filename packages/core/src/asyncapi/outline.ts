@@ -3,7 +3,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { escapePointerName, unescapePointerName } from "../kernel/json-pointer.ts";
 import { flattened, listOf, partOf, resolved } from "../schemas/resolve-schema.ts";
 import { withoutBrokerChannels } from "./broker-channels.ts";
-import { DECLARED_BY, PLAIN_JSON_OF, REPLY } from "./extensions.ts";
+import { DECLARED_BY, OBSERVED, PLAIN_JSON_OF, REPLY } from "./extensions.ts";
 import { keyOfReference, ownPartOf } from "./generated-messages.ts";
 import { GENERATED } from "./generated-servers.ts";
 import { type MessageKey, messageKeysIn } from "./instance-keys.ts";
@@ -67,6 +67,8 @@ export interface OutlineMessage {
   readonly copied?: readonly string[];
   /** The project that declares the data's schema, if the document takes it from the message's producer. */
   readonly declaredBy?: string;
+  /** Set if only observed services send it. */
+  readonly isObserved?: true;
 }
 
 /** A normalised view of a document, for pages, comparison and the map. */
@@ -86,6 +88,7 @@ interface OperationMessage {
   readonly channel: string;
   readonly operation: string;
   readonly parties: readonly string[];
+  readonly isObserved: boolean;
   /** The names of the messages in the operation's `reply`. */
   readonly replies: readonly string[];
   /** Key of the message within its channel. */
@@ -161,7 +164,8 @@ function operationMessages(document: JsonObject): OperationMessage[] {
     const replies = listOf(partOf(resolved(document, operation.reply)).messages).flatMap(
       (link) => text(partOf(resolved(document, link)).name) ?? keyOfReference(link),
     );
-    const shared = { direction, channel, operation: name, parties, replies, siblings };
+    const isObserved = operation[OBSERVED] === true;
+    const shared = { direction, channel, operation: name, parties, isObserved, replies, siblings };
     return messages.map((message) => ({ ...shared, message }));
   });
 }
@@ -230,6 +234,7 @@ function messageOf(
     ...(replies.length > 0 && { replies, copied: texts(copy) }),
     ...(typeof service === "string" && { service }),
     ...(declaredBy !== undefined && { declaredBy }),
+    ...(group.every(({ isObserved }) => isObserved) && { isObserved: true }),
   };
 }
 

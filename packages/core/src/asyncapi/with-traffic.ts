@@ -2,7 +2,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { inferSchema } from "../schemas/infer-schema.ts";
 import { listOf, partOf } from "../schemas/resolve-schema.ts";
-import { OBSERVED, SAGA_EVENT_OF } from "./extensions.ts";
+import { SAGA_EVENT_OF } from "./extensions.ts";
 import { dataOf } from "./generated-messages.ts";
 import { maskedLike } from "./masked-like.ts";
 import { type OutlineMessage, outlineOf } from "./outline.ts";
@@ -38,11 +38,8 @@ export function withTraffic(
     const message = partOf(messages[outlined.key]);
     if (seen.length === 0 || Object.keys(message).length === 0) continue;
     const masked = seen.map(({ envelope }) => partOf(maskedLike(envelope, redact(envelope))));
-    const isObserved = outlined.operations.every(
-      (name) => partOf(partOf(document.operations)[name])[OBSERVED] === true,
-    );
     const typed = withInferredData(message, outlined, masked);
-    messages[outlined.key] = isObserved ? typed : withExamples(typed, masked, components);
+    messages[outlined.key] = outlined.isObserved ? typed : withExamples(typed, masked, components);
   }
   return { ...document, components: { ...components, messages } };
 }

@@ -63,7 +63,9 @@ export function MessageCard(props: {
       <div className="min-h-0 flex-1 overflow-y-auto">
         <MessageFacts message={message} ofType={ofType} />
         <FieldsTable message={message} changes={changes} />
-        <MessageExample message={message} document={document} seen={seen} isBroken={isBroken} />
+        {!message.isObserved && (
+          <MessageExample message={message} document={document} seen={seen} isBroken={isBroken} />
+        )}
         <div className="px-3.5 pb-3">
           <Bindings bindings={message.bindings} />
         </div>

@@ -3,6 +3,7 @@ import {
   findDocument,
   listCurrentDocuments,
   listImportedServices,
+  listReceivers,
   type MatchedService,
   type MessageAddress,
   type MessageData,
@@ -87,6 +88,9 @@ export async function getEventType(
       topics.map((topic) => ({ topic, type, direction: "sends" })),
     ),
   ]);
+  const receivers = (await listReceivers(sql))
+    .filter(({ types }) => types.includes(type))
+    .map(({ name, topic }): TypeParty => ({ kind: "observer", name, project: null, topic }));
   const ofMachines = mentions.filter(({ stored }) => stored.kind === "machine");
   const ofImports = mentions.filter(({ stored }) => stored.kind === "import");
   const [documented] = [...byAuthority(ofMachines), ...byAuthority(ofImports)];
@@ -114,6 +118,7 @@ export async function getEventType(
       ...subscribers.filter(({ kind }) => kind === "machine"),
       ...distinct([
         ...ofImports.filter(({ isSent }) => !isSent).map(partyOf),
+        ...receivers,
         ...servicesFor(
           requests.map(({ message }) => message),
           requests,

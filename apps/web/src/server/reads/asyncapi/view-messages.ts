@@ -27,6 +27,7 @@ export interface MessageView
     | "parties"
     | "dataSchema"
     | "plainJson"
+    | "isObserved"
   > {
   /** For the current version of an imported document: the events that it describes, if it reaches a project's topic. */
   readonly events?: MatchedMessage["events"] | undefined;
@@ -85,6 +86,7 @@ export async function viewMessages(
     bindings: message.bindings,
     examples: message.examples,
     plainJson: message.plainJson,
+    ...(message.isObserved && { isObserved: true }),
     data: messageData(document, message),
     declaredBy: message.declaredBy,
     addresses: addressesOf(document, message),

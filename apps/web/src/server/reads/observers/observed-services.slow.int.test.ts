@@ -71,6 +71,7 @@ describe("the AsyncAPI page of observed services", () => {
       ["payment.taken", ["cashier"], "inferred", []],
       ["parcel.packed", ["depot"], "inferred", []],
     ]);
+    expect(messages.map(({ isObserved }) => isObserved)).toEqual([true, true]);
     const fields = messages[0]?.data.fields.map(({ path, type }) => `${path}: ${type}`);
     expect(fields).toEqual(
       expect.arrayContaining([
@@ -89,8 +90,9 @@ describe("the AsyncAPI page of observed services", () => {
       ["parcel.packed", 1],
       ["payment.taken", 1],
     ]);
-    const { source } = await api().asyncapi.eventType({ type: "parcel.packed" });
+    const { source, consumers } = await api().asyncapi.eventType({ type: "parcel.packed" });
     expect(source).toEqual({ ...SYSTEM, message: "parcel.packed" });
+    expect(consumers.map(({ name }) => name)).toEqual(["mailer"]);
     expect(await api().asyncapi.types()).toEqual(["parcel.packed", "payment.taken"]);
   });
 
