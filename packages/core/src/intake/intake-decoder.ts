@@ -53,9 +53,19 @@ export function createIntakeDecoder(
   const fill: IntakeDecoder["fillSubjects"] = async (batch) =>
     declared === undefined
       ? batch
-      : fillSubjects(batch, { decode: declared, maxBytes: broker.maxBytes, isConsumed, listConsumedTypes });
+      : fillSubjects(batch, {
+          decode: declared,
+          maxBytes: broker.maxBytes,
+          isConsumed,
+          listConsumedTypes,
+        });
   if (declared === undefined || !observers.some((one) => one.topic === topic))
-    return { decode: declared, requireSubjects: async () => undefined, fillSubjects: fill, report: () => ({}) };
+    return {
+      decode: declared,
+      requireSubjects: async () => undefined,
+      fillSubjects: fill,
+      report: () => ({}),
+    };
   const typesWithSubject = new Set<string>();
   let storedTypesAtMs: number | undefined;
   let [withoutSubject, hasFound, hasWarned] = [0, false, false];

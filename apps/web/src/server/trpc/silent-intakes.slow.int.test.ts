@@ -1,5 +1,4 @@
 import { defineProject } from "@sagascope/core";
-import { fromPgPool } from "@sagascope/core/postgres";
 import { expect, it, onTestFinished } from "vitest";
 import {
   createMemoryBrokerServer,
@@ -7,7 +6,6 @@ import {
 } from "../../../../../packages/core/src/brokers/memory/memory-broker.ts";
 import { startTestEngine } from "../../../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
-import { checkEngine } from "../../../../worker/src/services/doctor/check-engine.ts";
 import { openTestDatabase } from "../testing/open-test-database.ts";
 import { actorAs, callerAs } from "./testing/caller-as.ts";
 
@@ -45,12 +43,9 @@ it("names an intake wherever an order is not found, until it has received a mess
   expect(await named(viewer(["order"]))).toEqual([]);
   const { stderr } = await runHere({ DATABASE_URL: database.url }, ["diagnose", "order-42"]);
   expect(stderr).toMatch(/'order-42'\. The intake from memory deaf has received no message since/);
-  const findings = await checkEngine(fromPgPool(database.pool));
-  expect(findings.filter(({ state }) => state !== "ok")).toMatchObject([
-    {
-      state: "warning",
-      found: expect.stringMatching(/^Intake memory deaf has received no message/),
-    },
+  const { stdout } = await runHere({ DATABASE_URL: database.url }, ["doctor"]);
+  expect(stdout.match(/^.*has received no message/gm)).toEqual([
+    "warning  inputs: Intake memory deaf has received no message",
   ]);
 
   send("deaf");

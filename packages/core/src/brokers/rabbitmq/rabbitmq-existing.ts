@@ -88,7 +88,9 @@ export function rabbitExisting(
           });
           if (exchange === undefined) return source;
           const unbind = async (key: string) =>
-            void (await consuming.ask(`exchange '${exchange}'`, (channel) => channel.unbindQueue(queue, exchange, key)));
+            void (await consuming.ask(`exchange '${exchange}'`, (channel) =>
+              channel.unbindQueue(queue, exchange, key),
+            ));
           return { ...source, rebind, unbind };
         },
       };

@@ -27,7 +27,10 @@ export async function lookUpExchange(connection: RabbitConnection, name: string)
  * An existing exchange's type; undefined if the account may not declare the exchange. AMQP reveals the type only by
  * rejecting a declaration with a different type.
  */
-export function findExchangeType(connection: RabbitConnection, exchange: string): Promise<string | undefined> {
+export function findExchangeType(
+  connection: RabbitConnection,
+  exchange: string,
+): Promise<string | undefined> {
   // The invalid argument keeps RabbitMQ from creating an exchange that has just been deleted.
   const invalid = { arguments: { "alternate-exchange": 0 } };
   return connection

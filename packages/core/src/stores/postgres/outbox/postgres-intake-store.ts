@@ -22,7 +22,9 @@ export function postgresIntakeStore(sql: Sql): IntakeStore {
     (await sql.query<{ type: string }>(operation, text, [topic])).map(({ type }) => type);
   return {
     listConsumedTypes: (topic, includesFeeds) =>
-      includesFeeds ? listTypes("list consumed or fed types", CONSUMED_OR_FED_TYPES, topic) : listTypes("list consumed types", CONSUMED_TYPES, topic),
+      includesFeeds
+        ? listTypes("list consumed or fed types", CONSUMED_OR_FED_TYPES, topic)
+        : listTypes("list consumed types", CONSUMED_TYPES, topic),
     listTypesWithSubject: (topic) =>
       listTypes("list types with a subject", TYPES_WITH_SUBJECT, topic),
     receive: (events, storedAtMs) =>
