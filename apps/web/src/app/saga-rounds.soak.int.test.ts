@@ -20,11 +20,11 @@ const EXPECTED: Record<keyof typeof ROUND_ORDERS, readonly [string, string]> = {
   plain: ["Skipped | Done | Done | Done", "order completed."],
   between: [
     "Skipped | Waiting after round 1 of 3 | Not started | Not started",
-    `order is waiting at step chargeCard for NEW_CARD, ${REFUSED}. ${ASKED} The step times out in 2 d.`,
+    `order is waiting at step chargeCard for NEW_CARD, ${REFUSED}. ${ASKED} If the step times out in 2 d, the saga fails and compensates.`,
   ],
   betweenAgain: [
     "Skipped | Waiting after round 2 of 3 | Not started | Not started",
-    `order is waiting at step chargeCard for NEW_CARD, after round 2 of 3 was refused (*** is declined). ${ASKED} The step times out in 2 d.`,
+    `order is waiting at step chargeCard for NEW_CARD, after round 2 of 3 was refused (*** is declined). ${ASKED} If the step times out in 2 d, the saga fails and compensates.`,
   ],
   secondCard: ["Skipped | Done round 2 of 3 | Done | Done", "order completed."],
   declined: [
@@ -54,7 +54,7 @@ const EXPECTED: Record<keyof typeof ROUND_ORDERS, readonly [string, string]> = {
   bounced: ["Skipped | Done | Done | Failed, continued", "order completed."],
   askBounced: [
     "Skipped | Waiting after round 1 of 3 | Not started | Not started",
-    `order is waiting at step chargeCard for NEW_CARD, ${REFUSED}. ${ASKED} The step times out in 2 d.`,
+    `order is waiting at step chargeCard for NEW_CARD, ${REFUSED}. ${ASKED} If the step times out in 2 d, the saga fails and compensates.`,
   ],
   askRetrying: [
     "Skipped | Waiting after round 1 of 3 | Not started | Not started",
@@ -62,15 +62,15 @@ const EXPECTED: Record<keyof typeof ROUND_ORDERS, readonly [string, string]> = {
   ],
   approval: [
     "Waiting | Not started | Not started | Not started",
-    `order is waiting at step approval for APPROVE. ${ASKED} It can also continue on REJECT. Its round 2 of 4 is due in 23 h, and the step times out only after the last.`,
+    `order is waiting at step approval for APPROVE. ${ASKED} On REJECT, the saga fails and compensates. Its round 2 of 4 is due in 23 h, and the step times out only after the last.`,
   ],
   reminded: [
     "Waiting round 2 of 4 | Not started | Not started | Not started",
-    `order is waiting at step approval for APPROVE in round 2 of 4. ${ASKED} It can also continue on REJECT. Its round 3 of 4 is due in 23 h, and the step times out only after the last.`,
+    `order is waiting at step approval for APPROVE in round 2 of 4. ${ASKED} On REJECT, the saga fails and compensates. Its round 3 of 4 is due in 23 h, and the step times out only after the last.`,
   ],
   lastReminder: [
     "Waiting round 4 of 4 | Not started | Not started | Not started",
-    `order is waiting at step approval for APPROVE in round 4 of 4. ${ASKED} It can also continue on REJECT. The step times out in 23 h.`,
+    `order is waiting at step approval for APPROVE in round 4 of 4. ${ASKED} On REJECT, or if the step times out in 23 h, the saga fails and compensates.`,
   ],
   unapproved: [
     "Failed round 4 of 4 | Not run | Not run | Not run",

@@ -145,7 +145,7 @@ async function followGuide(shop: Shop): Promise<void> {
   expect(await overdue()).toContain("order-46");
   expect([await diagnose("order-46"), await diagnose("order-47")]).toEqual([
     "order is waiting for warehouse to send stock.picked.",
-    "order is waiting for payments to send payment.captured. It can also continue on payment.declined or stock.picked.",
+    "order is waiting for payments to send payment.captured. It also accepts payment.declined or stock.picked.",
   ]);
   expect(await doctor()).toContain(
     "1 instance of order is overdue in picking.late, such as 'order-46'",

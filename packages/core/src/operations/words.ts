@@ -23,6 +23,7 @@ export {
   causesText,
   headlineOf,
   hiddenText,
+  fullNameOf,
   namesItsMachine,
   storySentences,
 } from "./diagnosis/diagnosis-text.ts";
@@ -75,7 +76,7 @@ interface ActionWords {
   readonly verb?: string;
   /** What it does to each of its targets. */
   readonly description?: string;
-  /** The action on one `{step}`, to follow "Would" and to follow "after". */
+  /** The action on one `{step}` of a `{saga}`, to follow "Would" and to follow "after". */
   readonly onStep?: readonly [infinitive: string, gerund: string];
   /** A job's title, in which a `{noun}` is counted, and what became of an item that succeeded. */
   readonly inBulk?: readonly [title: string, done: string];
@@ -129,12 +130,12 @@ const ACTIONS = {
     label: "Cancel and compensate",
     description:
       "A saga lets its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event sagascope.cancel.",
-    onStep: ["cancel the saga", "cancelling the saga"],
+    onStep: ["cancel {saga}", "cancelling {saga}"],
     inBulk: ["Cancel and compensate {instance}", "asked to cancel"],
   },
   "abandon-pivot": {
     label: "Cancel and compensate",
-    onStep: ["undo the steps before {step}", "cancelling the saga at {step}"],
+    onStep: ["undo the steps before {step}", "cancelling {saga} at {step}"],
   },
   cancel: {
     label: "Terminate",
@@ -270,12 +271,13 @@ export function stepPhrases(
   action: string,
   step: string,
   answer?: Answer,
+  saga = "the saga",
 ): readonly [string, string] {
   const { label, onStep = [label, label] } = actionWords(action);
   const finding = answer
     ? `${action === "answer" ? "" : ", which"} ${ANSWER_WORDS[answer].finding}`
     : "";
-  const fill = (phrase: string): string => phrase.replace("{step}", () => step) + finding;
+  const fill = (phrase: string): string => phrase.replace(/\{(step|saga)\}/g, (_, name) => (name === "step" ? step : saga)) + finding;
   return [fill(onStep[0]), fill(onStep[1])];
 }
 

@@ -80,7 +80,7 @@ export function CommandForm(props: CommandFormProps) {
       {report?.kind && <ReportView report={report} />}
     </>
   ) : order && (run || !isClosed) ? (
-    <DryRunView run={run} effect={props.effect} waiting={props.waiting} preview={props.preview} />
+    <DryRunView run={run} repair={props.repair} waiting={props.waiting} preview={props.preview} />
   ) : (
     <p className="px-3.5 py-4 text-12 text-ink-3">
       {typeof predicted === "string" ? predicted : "Nothing to predict."}

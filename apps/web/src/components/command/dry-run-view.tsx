@@ -12,14 +12,20 @@ import type { Run } from "./use-run.ts";
 import { changedVerdict, verdictOf } from "./verdict.ts";
 
 export interface DryRunDetails extends Omit<ComponentProps<typeof ReportView>, "report"> {
-  /** What an advised repair does, to follow "Would". Its report is then folded, except for the warnings. */
-  readonly effect?: string | undefined;
+  /** Set for an advised repair. Its report is then folded, except for the warnings. */
+  readonly repair?: AdvisedRepair | undefined;
+}
+
+interface AdvisedRepair {
+  /** What it does, to follow "Would". */
+  readonly effect: string;
+  readonly hasParent: boolean;
 }
 
 /** A dry run's verdict and report, or why there are none yet. */
 export function DryRunView({
   run,
-  effect,
+  repair,
   ...details
 }: DryRunDetails & { readonly run: Run | undefined }) {
   const { answer, error } = run ?? {};
@@ -29,9 +35,9 @@ export function DryRunView({
         {error ? sentence(messageOf(error)) : "The worker returned no report"}. Nothing was changed.
       </Note>
     );
-  if (!answer) return <LoadingState label="Running the dry run" rows={effect ? 1 : 4} />;
+  if (!answer) return <LoadingState label="Running the dry run" rows={repair ? 1 : 4} />;
   if (!answer.report) return <WaitingForWorker command={answer} />;
-  if (effect) return <Brief report={answer.report} effect={effect} kind={run?.order?.kind} />;
+  if (repair) return <Brief report={answer.report} repair={repair} kind={run?.order?.kind} />;
   return (
     <>
       <VerdictBanner verdict={verdictOf(answer.report)} />
@@ -42,10 +48,10 @@ export function DryRunView({
 
 function Brief(props: {
   readonly report: Report;
-  readonly effect: string;
+  readonly repair: AdvisedRepair;
   readonly kind?: string;
 }) {
-  const { report, effect, kind } = props;
+  const { report, repair, kind } = props;
   const [isOpen, setIsOpen] = useState(false);
   const verdict = changedVerdict(report) ?? verdictOf(report);
   const calls = [...new Set(report.effects.map(({ src }) => src))].join(", ");
@@ -53,9 +59,7 @@ function Brief(props: {
   const first = isCalling ? `Calls ${calls}.` : "Makes no call of its own.";
   // The report covers one transition of one saga.
   const movesSaga = "kind" in report && report.kind !== "retry";
-  const next = movesSaga
-    ? " The remaining steps or compensations follow, also in a parent saga."
-    : "";
+  const next = movesSaga ? ` The remaining steps or compensations follow${repair.hasParent ? ", also in its parent saga" : ""}.` : "";
   const detail = kind === "lookup" ? "Sends nothing but the question." : first + next;
   const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
   // A key's age and what its lookup does are shown even if they are no warning.
@@ -67,7 +71,7 @@ function Brief(props: {
     <>
       <VerdictBanner
         className="px-3 py-1.5!"
-        verdict={isAccepted ? { ...verdict, title: `Would ${effect}`, detail } : verdict}
+        verdict={isAccepted ? { ...verdict, title: `Would ${repair.effect}`, detail } : verdict}
       />
       {warnings.length > 0 && !isOpen && (
         <ul className="px-3 pt-1.5 text-12 wrap-anywhere">

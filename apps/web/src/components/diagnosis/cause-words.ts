@@ -1,9 +1,10 @@
-import type { DiagnosedCause, PathLevel } from "@sagascope/core/internal";
+import type { DiagnosedCause, Diagnosis, PathLevel } from "@sagascope/core/internal";
 import {
   because,
   cancellationNote,
   headlineOf as causeText,
   endClause,
+  fullNameOf,
   stepText,
   storySentences,
   withFailedItem,
@@ -90,6 +91,15 @@ export function statedErrorsOf(cause: Cause): readonly string[] {
 
 function errorOf({ failedItem, error }: Ending): string | undefined {
   return failedItem?.error ?? error;
+}
+
+/** ` in payout-8`, to follow "still in effect" if that is about another saga of the story. Otherwise empty. */
+export function effectScopeOf({ causes, inEffect }: Pick<Diagnosis, "causes" | "inEffect">): string {
+  const own = causes.filter((one) => one.status === "blocked" && isInSaga(one));
+  if (own.every(({ isElsewhere, links }) => !isElsewhere && links.every(({ kind }) => kind === "child")))
+    return "";
+  const sagas = [...own.map(topOf), ...inEffect.flatMap(({ path }) => path.slice(0, 1))];
+  return ` in ${[...new Set(sagas.map(fullNameOf))].join(" and ")}`;
 }
 
 /** The top of the family that has the problem. */

@@ -9,6 +9,7 @@ import type {
 import {
   ANSWER_WORDS,
   actionWords,
+  fullNameOf,
   type OperatorAction,
   ownActionsOf,
   stepPhrases,
@@ -23,6 +24,8 @@ export interface Choice {
   readonly label: string;
   /** What it does, to follow "Would". */
   readonly effect: string;
+  /** Whether it acts on a child saga. */
+  readonly hasParent: boolean;
   /** What it is, with its step and item, to follow "Succeeded:". */
   readonly action: string;
   readonly kind: OperatorAction;
@@ -77,12 +80,14 @@ export function choicesOf(
         words[0],
         step,
         answer ?? (action.isKeyExpired && "no-effect"),
+        action.request.kind === "instance" ? fullNameOf(action.request.target) : undefined,
       );
       const isFinding =
         Boolean(answer ?? onlyIf ?? action.isKeyExpired) || isKnownToHaveSucceeded(cause);
       return {
         kind: words[0],
         effect,
+        hasParent: cause.path.length > 1,
         action: doing,
         label: isKnownToHaveSucceeded(cause) ? withoutYes(label) : label,
         value: `${kind} ${answer}`,

@@ -132,7 +132,7 @@ function Choices(
       action={chosen?.kind}
       predicted={predicted && orderOf(predicted)}
       predictedLabel={chosen ? undefined : predicted?.label}
-      effect={predicted?.effect}
+      repair={predicted}
       hasShortcuts={isOnLetterPage}
     >
       {offer && <Target offer={offer} />}

@@ -7,6 +7,7 @@ import { sized } from "../../testing/fixtures/soak.ts";
 import { createDice, times } from "../simulation/scenario.ts";
 
 const DAY_MS = 86_400_000;
+const FAILS = "the saga fails and compensates.";
 const SEND = "A client or an operator must send it.";
 
 /** An order, and how far its people take it. */
@@ -39,7 +40,7 @@ function predict(order: Order, nowMs: number): string {
     const round = silentRounds > 0 ? ` in round ${silentRounds + 1} of ${reminders}` : "";
     const timer =
       silentRounds + 1 === reminders
-        ? `The step times out ${inDays(1)}.`
+        ? `If the step times out ${inDays(1)}, ${FAILS}`
         : `Its round ${silentRounds + 2} of ${reminders} is due ${inDays(1)}, and the step times out only after the last.`;
     return `order is waiting at step approval for APPROVE${round}. ${SEND} ${timer}`;
   }
@@ -51,7 +52,7 @@ function predict(order: Order, nowMs: number): string {
     return `order failed at step charge in round ${cards} of ${cards} (decline ${cards}). ${undone()}`;
   const after = `after round ${declines} of ${cards} was refused (decline ${declines})`;
   if (declines > 0 && customer === "hesitates")
-    return `order is waiting at step charge for NEW_CARD, ${after}. ${SEND} The step times out ${inDays(3)}.`;
+    return `order is waiting at step charge for NEW_CARD, ${after}. ${SEND} If the step times out ${inDays(3)}, ${FAILS}`;
   if (declines > 0 && customer === "leaves")
     return `order failed at step charge (step 'charge' timed out waiting for NEW_CARD), ${after}. ${undone()}`;
   return order.canShip

@@ -1,3 +1,6 @@
+import { type NextTransition, reachabilityOf } from "../../charts/reachability.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import type { Exits } from "./explanation.ts";
 import type { FollowedCause } from "./follow-causes.ts";
 import type { InstanceFacts } from "./subject-facts.ts";
@@ -7,7 +10,7 @@ import type { InstanceFacts } from "./subject-facts.ts";
  * no depth, because it may only serve an exception. Waits of equal depth keep the chart's order, and a timer comes last.
  */
 export function deepestWaitFirst(
-  { timers, timerDueAt }: InstanceFacts,
+  { chart, states, timers, timerDueAt }: InstanceFacts,
   causes: readonly FollowedCause[],
 ): readonly FollowedCause[] {
   const isWait = ({ status, exit }: FollowedCause): boolean =>
@@ -25,9 +28,35 @@ export function deepestWaitFirst(
     (event) => event !== deepest.exit?.event,
   );
   const deadline = timers.length > 0 ? timerDueAt?.toISOString() : undefined;
-  const exits: Exits = { events, ...(deadline && { deadline }) };
+  const { possibleNext } = reachabilityOf(chart, states);
+  const isSaga = sagaModelOf(chart) !== undefined;
+  const rejection = others.find(({ exit }) =>
+    possibleNext.some((next) => isSaga && next.event === exit?.name && failsSaga(next)),
+  )?.exit?.event;
+  const timeouts = possibleNext.filter(({ kind }) => kind === "after");
+  const exits: Exits = {
+    events,
+    ...(rejection && events.includes(rejection) && { rejection }),
+    ...(deadline && { deadline, ...(isSaga ? sagaTimeout(timeouts) : machineTimeout(timeouts)) }),
+  };
   const first = events.length > 0 || deadline ? { ...deepest, exits } : deepest;
   return [first, ...others, ...causes.filter((cause) => !isWait(cause))];
+}
+
+function failsSaga({ to }: NextTransition): boolean {
+  return to.some((path) => path.split(".")[0] !== SAGA_STATES.steps && path !== SAGA_STATES.completed);
+}
+
+/** The earlier transitions of a wait's timer end a round. */
+function sagaTimeout(timeouts: readonly NextTransition[]): Pick<Exits, "onTimeout"> {
+  const last = timeouts.at(-1);
+  return { onTimeout: last && (failsSaga(last) ? "fail" : "continue") };
+}
+
+/** The target is certain only for a single timer without a guard. */
+function machineTimeout([first, ...others]: readonly NextTransition[]): Pick<Exits, "timerTarget"> {
+  const isCertain = others.length === 0 && first?.guard === undefined;
+  return isCertain && first?.to.length === 1 ? { timerTarget: first.to[0] } : {};
 }
 
 function depthOf({ links, at }: FollowedCause): number {

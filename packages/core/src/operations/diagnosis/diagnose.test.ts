@@ -304,7 +304,7 @@ describe("diagnose", () => {
     const payment = at("payment", "idle", { subject: "payment-9" });
     const readAt = new Date("2026-12-04T05:00:00Z");
     expect(diagnosed([order, payment], { routes, observers, readAt }).diagnosis?.summary).toBe(
-      `payment-9 has waited 3 days for bank to send pay. ${WAITS} order can also continue on cancel, or when its timer fires at 2026-12-09T00:00:00.000Z.`,
+      `payment-9 has waited 3 days for bank to send pay. ${WAITS} order also accepts cancel. The timer of order fires at 2026-12-09T00:00:00.000Z.`,
     );
   });
 
@@ -497,7 +497,7 @@ describe("a wait for a client's event", () => {
     expect(diagnosed([waitingSaga(["after.60000"])], { routes }).diagnosis).toMatchObject({
       status: "waiting",
       summary:
-        "order is waiting at step approval for APPROVE or WAIVE. A client or an operator must send it. It can also continue on REJECT.",
+        "order is waiting at step approval for APPROVE or WAIVE. A client or an operator must send it. On REJECT, the saga fails and compensates.",
       causes: [
         {
           problem: { event: "xsm.order.APPROVE", clientEvent: "APPROVE" },

@@ -4,7 +4,7 @@ import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, type RoundStanding, roundText } from "../../sagas/round-standing.ts";
-import type { Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
+import type { Exits, Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
 import {
   briefEndedSentences,
   compensationAdvice,
@@ -79,7 +79,7 @@ export function namesItsMachine({ machineId, subject }: Position): boolean {
 }
 
 /** `shipment-3`, or `shipment (3)` if the subject does not name its machine. */
-function fullNameOf(at: Position): string {
+export function fullNameOf(at: Position): string {
   return namesItsMachine(at) ? at.subject : `${at.machineId} (${at.subject})`;
 }
 
@@ -294,36 +294,62 @@ function timerText(
 function roundDeadline(
   round: RoundStanding | undefined,
   deadline: string | undefined,
-  { when }: Wording,
+  wording: Wording,
 ): string {
   if (round === undefined || deadline === undefined) return "";
-  const time = when?.(new Date(deadline)) ?? `at ${deadline}`;
-  if (round.isBetween || round.number >= round.of) return `The step times out ${time}.`;
+  const time = timeText(deadline, wording);
+  if (!hasRoundLeft(round)) return `The step times out ${time}.`;
   return `Its ${roundText({ ...round, number: round.number + 1 })} is due ${time}, and the step times out only after the last.`;
 }
 
+function hasRoundLeft(round: RoundStanding | undefined): boolean {
+  return round !== undefined && !round.isBetween && round.number < round.of;
+}
+
+function timeText(time: string, { when }: Wording): string {
+  return when?.(new Date(time)) ?? `at ${time}`;
+}
+
 /** What else would move the instance that is waiting. A parent only passes its child's exits on. */
-function exitsSentence(cause: Explanation, { when, isBrief }: Wording): string {
+function exitsSentence(cause: Explanation, wording: Wording): string {
   const { links, exits, problem } = cause;
   const index = links.findLastIndex(({ kind }) => kind === "child") + 1;
   if (exits === undefined || links.slice(0, index).some(({ kind }) => kind !== "child")) return "";
   const at = situationAt(cause, index);
   const isOwn = index === links.length;
   const named = isOwn && problem.kind === "awaits-event" ? awaitedNames(at, problem) : [];
+  const declared = (type: string): string => type.replace(`xsm.${at.machineId}.`, "");
   const events = exits.events
-    .map((type) => type.replace(`xsm.${at.machineId}.`, ""))
+    .filter((type) => type !== exits.rejection)
+    .map(declared)
     .filter((event) => !named.includes(event));
-  const { deadline } = exits;
-  const ways = [
-    events.length > 0 && `on ${events.join(" or ")}`,
-    deadline &&
-      !at.round &&
-      `when its timer fires ${when?.(new Date(deadline)) ?? `at ${deadline}`}`,
-  ].filter(Boolean);
-  const timeout = roundDeadline(at.round, deadline, { when });
-  if (ways.length === 0) return timeout;
-  const wasJustNamed = isOwn && (isBrief || index === 0);
-  return `${wasJustNamed ? "It" : nameAt(cause, index)} can also continue ${ways.join(", or ")}. ${timeout}`.trim();
+  const name = isOwn && (wording.isBrief || index === 0) ? "it" : nameAt(cause, index);
+  return [
+    events.length > 0 && `${name === "it" ? "It" : name} also accepts ${events.join(" or ")}.`,
+    ...outcomeSentences(name, at, { ...exits, rejection: exits.rejection && declared(exits.rejection) }, wording),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** What a rejection and the timer would do to the instance that is waiting. */
+function outcomeSentences(
+  name: string,
+  { round }: Situation,
+  { rejection, deadline, onTimeout, timerTarget }: Exits,
+  wording: Wording,
+): readonly string[] {
+  const fails = `${name === "it" ? "the saga" : name} fails and compensates`;
+  const rejected = rejection === undefined ? [] : [`On ${rejection}, ${fails}.`];
+  if (deadline === undefined) return rejected;
+  if (hasRoundLeft(round)) return [...rejected, roundDeadline(round, deadline, wording)];
+  const time = timeText(deadline, wording);
+  if (onTimeout === "fail")
+    return [`${rejection ? `On ${rejection}, or if` : "If"} the step times out ${time}, ${fails}.`];
+  if (onTimeout === "continue")
+    return [...rejected, `If the step times out ${time}, ${name === "it" ? "the saga" : name} continues without the event.`];
+  const timer = name === "it" ? "Its timer" : `The timer of ${name}`;
+  return [...rejected, `${timer} fires ${time}${timerTarget ? `, and moves it to ${timerTarget}` : ""}.`];
 }
 
 function producerSentence(problem: ProblemOf<"awaits-event">): string {

@@ -23,8 +23,8 @@ import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts
 /** A cause, with the number of machines in its chain. */
 export interface FollowedCause extends FoundCause {
   readonly hops: number;
-  /** The event type by which the chain leaves the diagnosed instance, and its rank among those that the instance takes. */
-  readonly exit?: { readonly event: string; readonly index: number } | undefined;
+  /** The event type by which the chain leaves the diagnosed instance, its name in the chart, and its rank among those that the instance takes. */
+  readonly exit?: { readonly event: string; readonly name: string; readonly index: number } | undefined;
   /**
    * Set if the producer can never publish the event. That is normal for a branch not taken, so this cause is reported
    * only if there is no other.
@@ -61,13 +61,13 @@ export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedC
     }
   }
   const awaited = progressFirst(instance.chart, instance.states).flatMap((event) =>
-    routesTo(facts, machineId, event).map(({ type }) => type),
+    routesTo(facts, machineId, event).map(({ type }) => ({ event: type, name: event })),
   );
   return causes.map((cause) => {
     const first = cause.links[0] ?? cause.problem;
-    const index = first.kind === "awaits-event" ? awaited.indexOf(first.event) : -1;
-    const event = awaited[index];
-    return event === undefined ? cause : { ...cause, exit: { event, index } };
+    const index = awaited.findIndex(({ event }) => first.kind === "awaits-event" && first.event === event);
+    const exit = awaited[index];
+    return exit === undefined ? cause : { ...cause, exit: { ...exit, index } };
   });
 }
 

@@ -16,6 +16,12 @@ export function hasNoCompensation(chart: Chart | undefined, workKey: string): bo
   return isReplaced || step?.compensation === undefined;
 }
 
+/** Whether a saga's step is declared `readOnly`, so that no attempt of it can have taken effect. */
+export function isReadOnlyStep(chart: Chart, name = ""): boolean {
+  const saga = sagaModelOf(chart);
+  return saga !== undefined && findStep(saga, name)?.isReadOnly === true;
+}
+
 /** The machine of the child saga whose unknown outcome a dead letter reports, if any. */
 export function childMachineOf(chart: Chart | undefined, workKey: string): string | undefined {
   const ref = stepRefOfLetter(workKey);

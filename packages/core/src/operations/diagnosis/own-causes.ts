@@ -11,6 +11,7 @@ import type { FoundCause } from "./diagnosis.ts";
 import type { Link, ProblemOf, RetryInProgress, Situation } from "./explanation.ts";
 import { remainingEffectsOf } from "./in-effect.ts";
 import { letterCause, type OwnCause } from "./letter-causes.ts";
+import { isReadOnlyStep } from "./letter-step.ts";
 import { isAt, type Position, type StepPlace } from "./place.ts";
 import { isRefusedAgain } from "./restart-advice.ts";
 import { originOf, placeOfCall } from "./situation.ts";
@@ -289,7 +290,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       attempts,
       error: findingText(history) ?? error ?? letter?.error,
       isPaused: letter?.reason === "paused",
-      isInDoubt: call.isInDoubt === true && !isRefusedSince,
+      isInDoubt: call.isInDoubt === true && !isRefusedSince && !isReadOnlyStep(instance.chart, place.step),
       ...(isRefusedSince && { isRefusedSince }),
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),

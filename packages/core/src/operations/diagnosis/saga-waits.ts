@@ -5,6 +5,7 @@ import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-r
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { OwnCause } from "./letter-causes.ts";
 import { pivotOf } from "./own-causes.ts";
+import { isReadOnlyStep } from "./letter-step.ts";
 import { isAt } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -60,6 +61,7 @@ function pauseCause(
   // The dead letter also gets a second occurrence if the first refusal arrives after the timeout.
   const isResent = runOf(instance.reading?.instance.snapshot)?.retried === step;
   const entry = ledger?.findLast((one) => one.step === step && !one.isSuperseded);
+  const isUnanswered = letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true;
   return {
     status: "blocked",
     root: letter === undefined ? `request ${machineId} ${subject}` : `letter ${letter.id}`,
@@ -72,7 +74,7 @@ function pauseCause(
       attempts: letter?.attempts ?? 0,
       error: letter?.error,
       isPaused: true,
-      isInDoubt: letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true,
+      isInDoubt: isUnanswered && !isReadOnlyStep(chart, step),
       ...(isResent && letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: pivotOf(chart, step),
     },

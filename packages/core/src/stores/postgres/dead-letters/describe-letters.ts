@@ -22,6 +22,8 @@ export interface DescribedLetter extends LetterWork {
   readonly error: string;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set if its step is declared `readOnly`. */
+  readonly isReadOnly?: true;
   /** Whether its provider can be asked about it. */
   readonly canBeAsked: boolean;
 }
@@ -88,13 +90,17 @@ export async function describeLetters(
     const name = errors.at(-1)?.name;
     const success = errors.at(-1)?.report === "result-lost" ? RESULT_LOST_TEXT : SUCCESS_TEXT;
     const own = name === "LateSuccess" ? success : lastErrorText(errors, redactor);
-    const isCallInDoubt = source === "effect" && isInDoubt(errors);
+    const saga = sagas.get(row.hash ?? "");
+    const place = placeOf(row, saga);
+    const isReadOnly = saga !== undefined && findStep(saga, place.name)?.isReadOnly === true;
+    const isCallInDoubt = source === "effect" && isInDoubt(errors) && !isReadOnly;
     const isOpen = reason === "paused" ? isCallInDoubt : name === "UnknownOutcome";
     return {
       ...{ id, consumer, subject, source, reason },
-      ...placeOf(row, sagas.get(row.hash ?? "")),
+      ...place,
       error: calls[indirect.indexOf(row)]?.error ?? own ?? redactor.redactText(row.title),
       isInDoubt: reason === "unknown_outcome" || isCallInDoubt,
+      ...(isReadOnly && { isReadOnly }),
       canBeAsked: isOpen && row.keys?.[callIdOf(refOf(row))]?.hasLookup === true,
     };
   });

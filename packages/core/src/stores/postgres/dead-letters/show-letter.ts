@@ -3,6 +3,7 @@ import type { PauseInDoubt } from "../../../dead-letters/reasons.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import { stringifyTagged } from "../../../kernel/json-text.ts";
 import { keyOutcomeOf } from "../../../ledger/key-history.ts";
+import { describeLetters } from "./describe-letters.ts";
 import { doubtOf, type StoredPause } from "../../../operations/diagnosis/letter-step.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { isOwnLetter } from "../instances/life-sql.ts";
@@ -63,7 +64,8 @@ export async function findLetterDetails(sql: Sql, id: string): Promise<LetterDet
   const { source, eventType, fingerprint, pause, ...details } = row;
   const doubt = pause && doubtOf(pause);
   const calls = pause && doubt?.kind === "call" ? await findKeyCalls(sql, pause, [doubt.key]) : [];
-  const inDoubt = !keyOutcomeOf(calls).isRefused && doubt;
+  const [described] = await describeLetters(sql, doubt ? [id] : []);
+  const inDoubt = !keyOutcomeOf(calls).isRefused && !described?.isReadOnly && doubt;
   return {
     ...details,
     ...(inDoubt && { inDoubt }),

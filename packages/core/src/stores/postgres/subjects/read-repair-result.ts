@@ -84,7 +84,7 @@ export async function readRepairResult(
     const { detail, isDeferred } = judged;
     return { status: judged.status, detail, ...(isDeferred && { isDeferred }) };
   }
-  const found = await explain(sql, judged.root);
+  const found = await explain(sql, judged.root, kind === "compensate");
   return judged.status === "failed"
     ? { status: "failed", ...found }
     : { status: "running", detail: found.detail };
@@ -128,7 +128,8 @@ async function readLetter(
   };
 }
 
-async function explain(sql: Sql, at: Position | undefined): Promise<Omit<RepairResult, "status">> {
+/** @param isCancellation - leaves out a step's own error, which would read as that of its compensation */
+async function explain(sql: Sql, at: Position | undefined, isCancellation = false): Promise<Omit<RepairResult, "status">> {
   if (at === undefined) return {};
   const { instances } = await diagnoseSubject(sql, at.subject, {
     isPartial: true,
@@ -138,5 +139,6 @@ async function explain(sql: Sql, at: Position | undefined): Promise<Omit<RepairR
   const problem = diagnosis?.causes[0]?.problem;
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
   const paths = diagnosis?.causes.map(({ path }) => path);
-  return { error: ofReplay ?? problem?.error, detail: diagnosis?.summary, paths };
+  const isEarlier = isCancellation && problem?.kind === "unknown-outcome";
+  return { error: ofReplay ?? (isEarlier ? undefined : problem?.error), detail: diagnosis?.summary, paths };
 }
