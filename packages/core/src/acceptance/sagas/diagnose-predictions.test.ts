@@ -1,0 +1,87 @@
+import { expect, it } from "vitest";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
+import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
+import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
+
+const HOUR_MS = 3_600_000;
+const WAITS = (["fail", "continue"] as const).flatMap((onTimeout) =>
+  [HOUR_MS, () => HOUR_MS].flatMap((timeoutMs) =>
+    [{}, { rejectEvent: "LOST" }, { rounds: 2 }].map((more) => ({ onTimeout, timeoutMs, ...more })),
+  ),
+);
+
+/** An order that has been charged, and a record of the calls that follow. */
+async function charged(addWait: (saga: any) => any) {
+  const calls: string[] = [];
+  let now = () => new Date();
+  const bench = sagaBench((clock) => {
+    now = () => clock.now();
+    const saga = defineSaga("order").step("charge", {
+      invoke: async () => {},
+      compensate: async () => void calls.push("refund"),
+    });
+    return addWait(saga)
+      .step("thank", { invoke: async () => void calls.push("thank") })
+      .machine();
+  });
+  await bench.client.start("order", "o-1");
+  await bench.runUntilQuiet();
+  const summary = () => diagnoseInMemory(bench.database, "o-1").diagnosis?.summary ?? "";
+  /** Fires the timer, and checks its time and its effect against the diagnosis before it. */
+  const expectTimerAsPredicted = async () => {
+    const [, time = "", outcome] = /times out at (\S+), the saga (\w+)/.exec(summary()) ?? [];
+    await bench.advance(Date.parse(time) - now().getTime() - 1);
+    expect(calls).toEqual([]);
+    await bench.advance(1);
+    expect(calls).toEqual([{ fails: "refund", continues: "thank" }[outcome ?? ""]]);
+  };
+  return { bench, calls, summary, expectTimerAsPredicted };
+}
+
+it.each(WAITS)("says when a wait times out, and what follows: %o", async (options) => {
+  const order = await charged((saga) => saga.waitFor("delivery", { event: "DONE", ...options }));
+  if ("rounds" in options) await order.bench.advance(HOUR_MS);
+  await order.expectTimerAsPredicted();
+});
+
+it.each([{}, { continueOn: "refusal" }])("does so between two rounds: %o", async (options) => {
+  const order = await charged((saga) =>
+    saga.step("tip", {
+      invoke: () => Promise.reject(new NonRetryableError("declined")),
+      rounds: 2,
+      between: { event: "NEW_CARD", timeoutMs: HOUR_MS },
+      ...options,
+    }),
+  );
+  await order.expectTimerAsPredicted();
+});
+
+it.each(WAITS.filter((one) => "rejectEvent" in one))(
+  "says that a rejection compensates the saga: %o",
+  async (options) => {
+    const order = await charged((saga) => saga.waitFor("delivery", { event: "DONE", ...options }));
+    expect(order.summary()).toMatch(/On LOST, (or if [^,]+, )?the saga fails and compensates\./);
+    await order.bench.client.send("order", "o-1", { type: "LOST" });
+    await order.bench.runUntilQuiet();
+    expect(order.calls).toEqual(["refund"]);
+  },
+);
+
+it.each([true, false])(
+  "asks whether a paused step took effect only if it can have one (readOnly: %s)",
+  async (readOnly) => {
+    const { bench, summary } = await charged((saga) =>
+      saga.step("fee", {
+        invoke: () => Promise.reject(new TypeError("rates is undefined")),
+        retry: new RetryPolicy({ maxAttempts: 1 }),
+        ...(readOnly && { readOnly }),
+      }),
+    );
+    const actions = diagnoseInMemory(bench.database, "o-1").diagnosis?.causes[0]?.actions ?? [];
+    expect(summary()).toContain("which paused the saga");
+    expect(summary().includes("may have taken effect")).toBe(!readOnly);
+    expect(actions.some(({ onlyIf }) => onlyIf === "took-effect")).toBe(!readOnly);
+  },
+);
