@@ -21,9 +21,9 @@ export {
 export {
   cancellationNote,
   causesText,
+  fullNameOf,
   headlineOf,
   hiddenText,
-  fullNameOf,
   namesItsMachine,
   storySentences,
 } from "./diagnosis/diagnosis-text.ts";
@@ -277,7 +277,8 @@ export function stepPhrases(
   const finding = answer
     ? `${action === "answer" ? "" : ", which"} ${ANSWER_WORDS[answer].finding}`
     : "";
-  const fill = (phrase: string): string => phrase.replace(/\{(step|saga)\}/g, (_, name) => (name === "step" ? step : saga)) + finding;
+  const fill = (phrase: string): string =>
+    phrase.replace(/\{(step|saga)\}/g, (_, name) => (name === "step" ? step : saga)) + finding;
   return [fill(onStep[0]), fill(onStep[1])];
 }
 

@@ -59,7 +59,9 @@ function Brief(props: {
   const first = isCalling ? `Calls ${calls}.` : "Makes no call of its own.";
   // The report covers one transition of one saga.
   const movesSaga = "kind" in report && report.kind !== "retry";
-  const next = movesSaga ? ` The remaining steps or compensations follow${repair.hasParent ? ", also in its parent saga" : ""}.` : "";
+  const next = movesSaga
+    ? ` The remaining steps or compensations follow${repair.hasParent ? ", also in its parent saga" : ""}.`
+    : "";
   const detail = kind === "lookup" ? "Sends nothing but the question." : first + next;
   const isAccepted = verdict.tone === "green" || verdict.tone === "teal";
   // A key's age and what its lookup does are shown even if they are no warning.

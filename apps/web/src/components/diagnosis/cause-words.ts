@@ -94,9 +94,16 @@ function errorOf({ failedItem, error }: Ending): string | undefined {
 }
 
 /** ` in payout-8`, to follow "still in effect" if that is about another saga of the story. Otherwise empty. */
-export function effectScopeOf({ causes, inEffect }: Pick<Diagnosis, "causes" | "inEffect">): string {
+export function effectScopeOf({
+  causes,
+  inEffect,
+}: Pick<Diagnosis, "causes" | "inEffect">): string {
   const own = causes.filter((one) => one.status === "blocked" && isInSaga(one));
-  if (own.every(({ isElsewhere, links }) => !isElsewhere && links.every(({ kind }) => kind === "child")))
+  if (
+    own.every(
+      ({ isElsewhere, links }) => !isElsewhere && links.every(({ kind }) => kind === "child"),
+    )
+  )
     return "";
   const sagas = [...own.map(topOf), ...inEffect.flatMap(({ path }) => path.slice(0, 1))];
   return ` in ${[...new Set(sagas.map(fullNameOf))].join(" and ")}`;

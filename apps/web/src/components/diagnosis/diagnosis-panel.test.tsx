@@ -187,6 +187,32 @@ it("names the child and the item that the form is about, with its data and what 
   );
 });
 
+it.each([
+  [[AT], "follow."],
+  [[{ ...AT, machineId: "batch" }, AT], "follow, also in its parent saga."],
+])("names the saga that a repair acts on, and a parent only if it has one", async (path, end) => {
+  const request = { kind: "instance", target: AT, action: { kind: "compensate" } };
+  const cause = {
+    ...unknownItem(0),
+    path,
+    isElsewhere: true,
+    problem: { kind: "stopped", step: "pay" },
+    actions: [{ kind: "compensate", request }],
+  };
+  renderWithMockServer(
+    <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes: [cause] } as unknown as Diagnosis} />,
+    {
+      "instances.saga": () => null,
+      "session.me": () => ({ role: "tester", permissions: ["operate"] }),
+      "operations.compensate": () => answer(true, undefined, { kind: "compensate" }),
+    },
+  );
+  screen.getByRole("heading", { name: "What is still in effect in payout (p-1)" });
+  fireEvent.click(await screen.findByLabelText("Cancel and compensate"));
+  await screen.findByText("Would cancel payout (p-1)");
+  screen.getByText((text) => text.endsWith(`compensations ${end}`));
+});
+
 it("reports a cancellation that waits for a paused step as recorded", async () => {
   const request = { kind: "instance", target: AT, action: { kind: "compensate" } };
   const cause = {

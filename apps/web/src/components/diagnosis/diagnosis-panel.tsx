@@ -15,7 +15,14 @@ import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
 import { AskNow } from "../command/ask-now.tsx";
 import { PendingTimes } from "../saga/pending-times.tsx";
 import { AttemptsList } from "./attempts-list.tsx";
-import { backgroundOf, effectScopeOf, headlineOf, isHidden, isInSaga, pathText } from "./cause-words.ts";
+import {
+  backgroundOf,
+  effectScopeOf,
+  headlineOf,
+  isHidden,
+  isInSaga,
+  pathText,
+} from "./cause-words.ts";
 import { InEffectList } from "./in-effect-list.tsx";
 import { ItemData } from "./item-data.tsx";
 import { choicesOf } from "./repair-choices.ts";
@@ -146,7 +153,9 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
             {background && <p className="text-12 text-ink-2 wrap-anywhere">{background}</p>}
             {hasEffects && !hasHeadings && (
               <p className="pb-1 text-12 text-ink-2 wrap-anywhere">
-                {hiddenMachines ? hiddenText(hiddenMachines) : `No step is still in effect${effectScopeOf(diagnosis)}.`}
+                {hiddenMachines
+                  ? hiddenText(hiddenMachines)
+                  : `No step is still in effect${effectScopeOf(diagnosis)}.`}
               </p>
             )}
           </div>

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
-import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { defineSaga } from "../../sagas/define-saga.ts";
+import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { diagnoseInMemory } from "../../testing/fixtures/operations/diagnose-in-memory.ts";
 import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 
@@ -85,3 +85,16 @@ it.each([true, false])(
     expect(actions.some(({ onlyIf }) => onlyIf === "took-effect")).toBe(!readOnly);
   },
 );
+
+it("reports the error of a cancelled, paused step as that step's", async () => {
+  const { bench, summary } = await charged((saga) =>
+    saga.step("tip", {
+      invoke: () => Promise.reject(new Error("bank answered 503")),
+      compensate: async () => {},
+      retry: new RetryPolicy({ maxAttempts: 1 }),
+    }),
+  );
+  await bench.act({ kind: "compensate" });
+  await bench.runUntilQuiet();
+  expect(summary()).toContain("step tip may have taken effect (bank answered 503). A replay");
+});

@@ -44,7 +44,9 @@ export function deepestWaitFirst(
 }
 
 function failsSaga({ to }: NextTransition): boolean {
-  return to.some((path) => path.split(".")[0] !== SAGA_STATES.steps && path !== SAGA_STATES.completed);
+  return to.some(
+    (path) => path.split(".")[0] !== SAGA_STATES.steps && path !== SAGA_STATES.completed,
+  );
 }
 
 /** The earlier transitions of a wait's timer end a round. */

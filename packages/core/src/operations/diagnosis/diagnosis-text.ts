@@ -326,7 +326,12 @@ function exitsSentence(cause: Explanation, wording: Wording): string {
   const name = isOwn && (wording.isBrief || index === 0) ? "it" : nameAt(cause, index);
   return [
     events.length > 0 && `${name === "it" ? "It" : name} also accepts ${events.join(" or ")}.`,
-    ...outcomeSentences(name, at, { ...exits, rejection: exits.rejection && declared(exits.rejection) }, wording),
+    ...outcomeSentences(
+      name,
+      at,
+      { ...exits, rejection: exits.rejection && declared(exits.rejection) },
+      wording,
+    ),
   ]
     .filter(Boolean)
     .join(" ");
@@ -347,9 +352,15 @@ function outcomeSentences(
   if (onTimeout === "fail")
     return [`${rejection ? `On ${rejection}, or if` : "If"} the step times out ${time}, ${fails}.`];
   if (onTimeout === "continue")
-    return [...rejected, `If the step times out ${time}, ${name === "it" ? "the saga" : name} continues without the event.`];
+    return [
+      ...rejected,
+      `If the step times out ${time}, ${name === "it" ? "the saga" : name} continues without the event.`,
+    ];
   const timer = name === "it" ? "Its timer" : `The timer of ${name}`;
-  return [...rejected, `${timer} fires ${time}${timerTarget ? `, and moves it to ${timerTarget}` : ""}.`];
+  return [
+    ...rejected,
+    `${timer} fires ${time}${timerTarget ? `, and moves it to ${timerTarget}` : ""}.`,
+  ];
 }
 
 function producerSentence(problem: ProblemOf<"awaits-event">): string {

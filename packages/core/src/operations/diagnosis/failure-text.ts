@@ -8,8 +8,11 @@ import {
   because,
   capitalised,
   clauseOf,
+  needsReport,
+  outcomeClause,
   roundNote,
   stepText,
+  unknownOutcomeAdvice,
   type Wording,
   whereText,
 } from "./problem-text.ts";
@@ -158,10 +161,14 @@ export function endedSentences(
       `It has an open dead letter: ${clauseOf(problem)}.`,
     ];
   const ended = ending.kind === "unsuccessful" ? `ended ${whereText(at)}` : endClause(at, ending);
+  // The report ends in "was not compensated: " and the step's error, which after a cancellation reads as the compensation's.
+  const isPlain = problem.step && problem.error && !problem.replayError && !needsReport(problem);
+  const clause =
+    ending.kind === "cancelled" && isPlain
+      ? `${outcomeClause(problem, problem.error)}. ${unknownOutcomeAdvice(problem)}`
+      : clauseOf(problem);
   // The report of an unused step has a "but" of its own.
-  const rest = problem.isUnused
-    ? `. ${capitalised(clauseOf(problem))}`
-    : `, but ${clauseOf(problem)}`;
+  const rest = problem.isUnused ? `. ${capitalised(clause)}` : `, but ${clause}`;
   return [`${name} ${ended}${rest}.`, ...effectSentences(ending)];
 }
 

@@ -24,7 +24,9 @@ import type { InstanceFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts
 export interface FollowedCause extends FoundCause {
   readonly hops: number;
   /** The event type by which the chain leaves the diagnosed instance, its name in the chart, and its rank among those that the instance takes. */
-  readonly exit?: { readonly event: string; readonly name: string; readonly index: number } | undefined;
+  readonly exit?:
+    | { readonly event: string; readonly name: string; readonly index: number }
+    | undefined;
   /**
    * Set if the producer can never publish the event. That is normal for a branch not taken, so this cause is reported
    * only if there is no other.
@@ -65,7 +67,9 @@ export function followCauses(facts: Inquiry, instance: InstanceFacts): FollowedC
   );
   return causes.map((cause) => {
     const first = cause.links[0] ?? cause.problem;
-    const index = awaited.findIndex(({ event }) => first.kind === "awaits-event" && first.event === event);
+    const index = awaited.findIndex(
+      ({ event }) => first.kind === "awaits-event" && first.event === event,
+    );
     const exit = awaited[index];
     return exit === undefined ? cause : { ...cause, exit: { ...exit, index } };
   });

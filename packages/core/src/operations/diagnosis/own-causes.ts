@@ -290,7 +290,8 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       attempts,
       error: findingText(history) ?? error ?? letter?.error,
       isPaused: letter?.reason === "paused",
-      isInDoubt: call.isInDoubt === true && !isRefusedSince && !isReadOnlyStep(instance.chart, place.step),
+      isInDoubt:
+        call.isInDoubt === true && !isRefusedSince && !isReadOnlyStep(instance.chart, place.step),
       ...(isRefusedSince && { isRefusedSince }),
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),

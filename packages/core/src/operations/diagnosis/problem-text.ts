@@ -113,7 +113,7 @@ function outcomeNotes({
 }
 
 /** Whether more is known than that the step has or may have taken effect, which only its dead letter's report says. */
-function needsReport({
+export function needsReport({
   isContradicted,
   isRefused,
   isUnused,

@@ -4,8 +4,8 @@ import { runOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { OwnCause } from "./letter-causes.ts";
-import { pivotOf } from "./own-causes.ts";
 import { isReadOnlyStep } from "./letter-step.ts";
+import { pivotOf } from "./own-causes.ts";
 import { isAt } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
@@ -61,7 +61,8 @@ function pauseCause(
   // The dead letter also gets a second occurrence if the first refusal arrives after the timeout.
   const isResent = runOf(instance.reading?.instance.snapshot)?.retried === step;
   const entry = ledger?.findLast((one) => one.step === step && !one.isSuperseded);
-  const isUnanswered = letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true;
+  const isUnanswered =
+    letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true;
   return {
     status: "blocked",
     root: letter === undefined ? `request ${machineId} ${subject}` : `letter ${letter.id}`,

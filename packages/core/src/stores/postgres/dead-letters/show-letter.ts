@@ -3,7 +3,6 @@ import type { PauseInDoubt } from "../../../dead-letters/reasons.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import { stringifyTagged } from "../../../kernel/json-text.ts";
 import { keyOutcomeOf } from "../../../ledger/key-history.ts";
-import { describeLetters } from "./describe-letters.ts";
 import { doubtOf, type StoredPause } from "../../../operations/diagnosis/letter-step.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { isOwnLetter } from "../instances/life-sql.ts";
@@ -11,6 +10,7 @@ import { findKeyCalls } from "../operations/find-past.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { countOpenLetters } from "./count-letters.ts";
+import { describeLetters } from "./describe-letters.ts";
 import { findLetterVersions, type LetterVersions } from "./find-edits.ts";
 import { findLetterView, type LetterView } from "./list-letters.ts";
 

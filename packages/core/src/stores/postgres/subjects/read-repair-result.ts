@@ -129,7 +129,11 @@ async function readLetter(
 }
 
 /** @param isCancellation - leaves out a step's own error, which would read as that of its compensation */
-async function explain(sql: Sql, at: Position | undefined, isCancellation = false): Promise<Omit<RepairResult, "status">> {
+async function explain(
+  sql: Sql,
+  at: Position | undefined,
+  isCancellation = false,
+): Promise<Omit<RepairResult, "status">> {
   if (at === undefined) return {};
   const { instances } = await diagnoseSubject(sql, at.subject, {
     isPartial: true,
@@ -140,5 +144,9 @@ async function explain(sql: Sql, at: Position | undefined, isCancellation = fals
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
   const paths = diagnosis?.causes.map(({ path }) => path);
   const isEarlier = isCancellation && problem?.kind === "unknown-outcome";
-  return { error: ofReplay ?? (isEarlier ? undefined : problem?.error), detail: diagnosis?.summary, paths };
+  return {
+    error: ofReplay ?? (isEarlier ? undefined : problem?.error),
+    detail: diagnosis?.summary,
+    paths,
+  };
 }
