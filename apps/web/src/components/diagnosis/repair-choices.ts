@@ -24,8 +24,6 @@ export interface Choice {
   readonly label: string;
   /** What it does, to follow "Would". */
   readonly effect: string;
-  /** Whether it acts on a child saga. */
-  readonly hasParent: boolean;
   /** What it is, with its step and item, to follow "Succeeded:". */
   readonly action: string;
   readonly kind: OperatorAction;
@@ -87,7 +85,6 @@ export function choicesOf(
       return {
         kind: words[0],
         effect,
-        hasParent: cause.path.length > 1,
         action: doing,
         label: isKnownToHaveSucceeded(cause) ? withoutYes(label) : label,
         value: `${kind} ${answer}`,

@@ -132,7 +132,9 @@ function Choices(
       action={chosen?.kind}
       predicted={predicted && orderOf(predicted)}
       predictedLabel={chosen ? undefined : predicted?.label}
-      repair={predicted}
+      repair={
+        offer && predicted && { effect: predicted.effect, hasParent: offer.cause.path.length > 1 }
+      }
       hasShortcuts={isOnLetterPage}
     >
       {offer && <Target offer={offer} />}

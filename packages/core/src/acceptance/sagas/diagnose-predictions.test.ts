@@ -12,8 +12,11 @@ const WAITS = (["fail", "continue"] as const).flatMap((onTimeout) =>
   ),
 );
 
+// biome-ignore lint/suspicious/noExplicitAny: each test adds another kind of step
+type AnySaga = any;
+
 /** An order that has been charged, and a record of the calls that follow. */
-async function charged(addWait: (saga: any) => any) {
+async function charged(addWait: (saga: AnySaga) => AnySaga) {
   const calls: string[] = [];
   let now = () => new Date();
   const bench = sagaBench((clock) => {

@@ -329,4 +329,10 @@ export interface Exits {
   readonly events: readonly string[];
   /** When its earliest timer is due, in ISO 8601. */
   readonly deadline?: string | undefined;
+  /** The one of `events` that fails a saga. */
+  readonly rejection?: string | undefined;
+  /** What a saga does when its step times out. */
+  readonly onTimeout?: "fail" | "continue" | undefined;
+  /** The state that the timer of any other machine leads to, if that is certain. */
+  readonly timerTarget?: string | undefined;
 }
