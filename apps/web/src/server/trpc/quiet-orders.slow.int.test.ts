@@ -73,6 +73,12 @@ const reportIntake = (report: object) =>
     inputsAt: new Date(),
   });
 
+it("names a project that only observes, and hides the pages for machines", async () => {
+  const counts = { projects: ["shop"], hasOnlySources: true, hasServices: true };
+  expect(await viewer().shell.counts()).toMatchObject(counts);
+  expect(await limited().shell.counts()).toMatchObject({ projects: [], hasServices: false });
+});
+
 describe("the diagnosis", () => {
   it("says what usually follows, with the status and exit code of any observed order", async () => {
     expect(await diagnosisOf(42)).toMatchObject({

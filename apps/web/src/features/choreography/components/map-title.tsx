@@ -68,10 +68,12 @@ export function MapTitle({
 function CountedSince({ view }: { readonly view: ChoreographyView }) {
   const machines = view.nodes.filter(({ kind }) => kind === "machine").length;
   const projects = projectsOf(view.nodes);
+  const services = view.nodes.filter(({ kind }) => kind === "service").length;
+  const counted = view.more ? `the first ${machines} machines` : formatPlural(machines, "machine");
+  const place = projects.length === 1 ? projects[0] : formatPlural(projects.length, "project");
   return (
     <>
-      {view.more ? `the first ${machines} machines` : formatPlural(machines, "machine")} in{" "}
-      {projects.length === 1 ? projects[0] : formatPlural(projects.length, "project")}; envelopes{" "}
+      {machines === 0 ? formatPlural(services, "service") : `${counted} in ${place}`}; envelopes{" "}
       {view.isCut ? (
         <>
           since <Time at={view.since} /> (only the newest are counted)

@@ -11,8 +11,9 @@ import { hasOnlySources } from "./has-only-sources.ts";
 const PROJECTS = `
   SELECT project FROM sagascope.machine UNION SELECT project FROM sagascope.letter_source
   UNION SELECT project FROM sagascope.subscription`;
-/** The projects of feeds. A separate fragment, because a machine-limited role may not read the feed table. */
-const OF_FEEDS = "UNION SELECT project FROM sagascope.feed";
+/** A separate fragment, because a machine-limited role may not read these tables. */
+const OF_FEEDS_AND_OBSERVERS =
+  "UNION SELECT project FROM sagascope.feed UNION SELECT project FROM sagascope.observer";
 
 const FIND_SERVICE = `
   SELECT FROM sagascope.observer UNION ALL SELECT FROM sagascope.asyncapi_document WHERE kind = 'import' LIMIT 1`;
@@ -48,7 +49,7 @@ export async function getShellCounts(
   isLimitedRole: boolean,
   { share }: Totals,
 ): Promise<ShellCounts> {
-  const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS} ORDER BY project`;
+  const listProjects = `${PROJECTS} ${isLimitedRole ? "" : OF_FEEDS_AND_OBSERVERS} ORDER BY project`;
   const [roots, projects, lettersOpen, workersAlive, failures] = await Promise.all([
     share("roots", () => readRoots(prisma)),
     fromPg(pool).query<{ project: string }>("list projects", listProjects),

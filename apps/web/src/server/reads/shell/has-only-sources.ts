@@ -1,21 +1,21 @@
 import { fromPg } from "@sagascope/core/postgres";
 import type pg from "pg";
 
+const has = (table: string): string => `EXISTS (SELECT 1 FROM sagascope.${table})`;
+const NO_MACHINES = `NOT ${has("machine_version")} AND NOT ${has("subscription")}`;
 const ONLY_SOURCES = `
-  SELECT EXISTS (SELECT 1 FROM sagascope.letter_source)
-     AND NOT EXISTS (SELECT 1 FROM sagascope.machine_version)
-     AND NOT EXISTS (SELECT 1 FROM sagascope.subscription)`;
-/** A separate fragment, because a machine-limited role may not read the feed table. */
-const NO_FEEDS = "AND NOT EXISTS (SELECT 1 FROM sagascope.feed)";
+  SELECT (${has("letter_source")} OR ${has("observer")}) AND ${NO_MACHINES} AND NOT ${has("feed")} AS answer`;
+/** A machine-limited role may read neither observers nor feeds. */
+const FOR_LIMITED_ROLE = `SELECT ${has("letter_source")} AND ${NO_MACHINES} AS answer`;
 
 /**
- * Whether the user sees only dead-letter sources, with no machines, relays or feeds. The console then hides the pages
- * for machines, relays and feeds.
+ * Whether the user sees only dead-letter sources and observers, with no machines, relays or feeds. The console then hides
+ * the pages for machines, relays and feeds.
  */
 export async function hasOnlySources(pool: pg.Pool, isLimitedRole: boolean): Promise<boolean> {
   const [row] = await fromPg(pool).query<{ answer: boolean }>(
     "check for only sources",
-    `${ONLY_SOURCES} ${isLimitedRole ? "" : NO_FEEDS} AS answer`,
+    isLimitedRole ? FOR_LIMITED_ROLE : ONLY_SOURCES,
   );
   return row?.answer ?? false;
 }
