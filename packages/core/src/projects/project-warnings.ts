@@ -10,6 +10,7 @@ import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { requestWarningsOf } from "./request-delivery.ts";
 import { scheduleWarningsOf } from "./schedule.ts";
 import { scheduleInputWarningsOf } from "./schedule-input.ts";
+import { maskedInputWarningsOf } from "./searchable-fields.ts";
 import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
 import { ANY_TYPE } from "./subscriptions.ts";
 import { unknownSettingsOf } from "./unknown-settings.ts";
@@ -31,6 +32,7 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...unknownSettingsOf(project),
     ...ofMachines,
     ...wildcardWarningsOf(project),
+    ...maskedInputWarningsOf(project),
     ...schemaWarningsOf(project),
     ...forbiddenFieldWarningsOf(project),
     ...(project.schedules ?? []).flatMap(scheduleWarningsOf),

@@ -176,7 +176,8 @@ export interface MachineDefinition {
   readonly includeSnapshot?: boolean;
   /**
    * Context fields that the console finds and filters instances by, as dotted paths: `customer`, `invoice.number`. A path through
-   * an array matches every element. Existing instances are backfilled. Masked values are never indexed.
+   * an array matches every element. A saga's fields may also be in its input. Existing instances are backfilled.
+   * Masked values are not indexed, except that an e-mail address is found by its exact value.
    */
   readonly searchable?: readonly string[];
   /** Settings for the machine's AsyncAPI document, such as its title. */

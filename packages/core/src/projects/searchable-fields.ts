@@ -1,7 +1,10 @@
 import { isJsonObject } from "../kernel/json.ts";
+import { MASK } from "../kernel/redaction/mask.ts";
 import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import type { Redactor } from "../kernel/redaction/redactor.ts";
+import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { InvalidProjectError } from "./errors.ts";
+import { machineIdOf } from "./machine-names.ts";
 import { machineRedactionOf } from "./machine-settings.ts";
 import type { ProjectDefinition } from "./project.ts";
 import { namesOfMachines } from "./redaction-rules.ts";
@@ -15,6 +18,9 @@ const KEY_BYTES_MAX = 500;
 const VALUE_CHARACTERS_MAX = 500;
 /** Up to this many word suffixes of a value are indexed, so that `Lindqvist` finds `Mara Lindqvist`. */
 const WORDS_MAX = 6;
+const ADDRESS = /^(?=.{3,320}$)[^\s@:\p{Cc}\p{Cs}]+@[^\s@:\p{Cc}\p{Cs}]+$/u;
+/** The key of a path that names e-mail addresses: `customer.email` or `emailAddresses`, but not `emailToken`. */
+const ADDRESS_FIELD = /emails?(?:address(?:es)?)?\d*$/;
 
 /** One index entry of a searchable field. */
 export interface FieldEntry {
@@ -24,7 +30,7 @@ export interface FieldEntry {
   readonly whole: boolean;
 }
 
-/** @throws {InvalidProjectError} if a searchable field is malformed, repeated, or masked by its name */
+/** @throws {InvalidProjectError} if a searchable field is malformed, repeated, or masked by its name and not an e-mail address */
 export function requireSearchable({ machines, redaction }: ProjectDefinition): void {
   for (const [index, machine] of machines.entries()) {
     const { searchable } = machine;
@@ -40,16 +46,32 @@ export function requireSearchable({ machines, redaction }: ProjectDefinition): v
         throw refuse(`'${String(field)}' must be a dotted path such as 'invoice.number'`);
       }
       if (searchable.indexOf(field) !== at) throw refuse(`'${field}' appears twice`);
-      if (isMaskedByName(field, redactor)) {
+      if (isUnsearchable(field, redactor)) {
         throw refuse(
-          `'${field}' is masked by the redaction rules, so it cannot be searchable; to show and search it, add its name to 'redaction.allowedKeys'`,
+          `'${field}' is masked by the redaction rules, and a masked field is searchable only if it is an e-mail address with a name such as 'email' or 'contactEmail'; to show and search it, add its name to 'redaction.allowedKeys'`,
         );
       }
     }
   }
 }
 
-function isMaskedByName(field: string, redactor: Redactor): boolean {
+/** Warnings for fields that a saga's masked `input` hides. Earlier releases accepted them, so they are not refused. */
+export function maskedInputWarningsOf({ machines, redaction }: ProjectDefinition): string[] {
+  return machines.flatMap((machine) => {
+    if (machine.searchable === undefined || !hasSagaLogic(machine.logic)) return [];
+    const redactor = redactorOf(machineRedactionOf(machine, redaction), namesOfMachines(machines));
+    return machine.searchable
+      .filter((field) => !field.startsWith("results."))
+      .filter((field) => isUnsearchable(`input.${field}`, redactor))
+      .map(
+        (field) =>
+          `machine '${machineIdOf(machine)}' masks its input, so the searchable field '${field}' finds nothing there`,
+      );
+  });
+}
+
+function isUnsearchable(field: string, redactor: Redactor): boolean {
+  if (ADDRESS_FIELD.test(fieldKeyOf(field))) return false;
   const path = field.split(".");
   const sample = path.reduceRight<unknown>((value, name) => ({ [name]: value }), "sample");
   return unmaskedValues(sample, redactor.redact(sample).value, path).length === 0;
@@ -65,6 +87,32 @@ function wordsOf(value: string): string[] {
   return plain.replace(/[\u0300-\u036f]/g, "").match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
 }
 
+/** An e-mail address in the form that is compared: trimmed and in lower case, with its punctuation. Undefined for other text. */
+export function addressOf(text: string): string | undefined {
+  const address = text.trim().normalize("NFC").toLowerCase();
+  return ADDRESS.test(address) ? address : undefined;
+}
+
+/** A filter as it may be recorded, without the e-mail address that it searched for. */
+export function withoutAddress(filter: object): object {
+  const isAddress = "value" in filter && addressOf(String(filter.value)) !== undefined;
+  return isAddress ? { ...filter, value: MASK } : filter;
+}
+
+/** The distinct e-mail addresses in one field, masked or not. Only their digests may be stored. */
+export function fieldAddressesOf(field: string, context: unknown): string[] {
+  const values = fieldValuesOf(field, context, context);
+  return [...new Set(values.flatMap((value) => addressOf(value) ?? []))];
+}
+
+/** Whether a field has this whole value, masked or not. An e-mail address must match with its punctuation. */
+export function hasFieldValue(field: string, context: unknown, value: string): boolean {
+  const address = addressOf(value);
+  if (address !== undefined) return fieldAddressesOf(field, context).includes(address);
+  const wanted = fieldKeyOf(value);
+  return fieldEntriesOf(field, context, context).some(({ key, whole }) => whole && key === wanted);
+}
+
 /**
  * The index entries of one field. Only strings and numbers that redaction left unchanged are indexed.
  *
@@ -72,7 +120,7 @@ function wordsOf(value: string): string[] {
  */
 export function fieldEntriesOf(field: string, context: unknown, masked: unknown): FieldEntry[] {
   const entries = new Map<string, FieldEntry>();
-  for (const found of unmaskedValues(context, masked, field.split(".")).slice(0, VALUES_MAX)) {
+  for (const found of fieldValuesOf(field, context, masked)) {
     if (found.length > VALUE_CHARACTERS_MAX) continue;
     const value = found.replace(/[\p{Cc}\p{Cs}]/gu, " ");
     const words = wordsOf(value);
@@ -83,6 +131,15 @@ export function fieldEntriesOf(field: string, context: unknown, masked: unknown)
     }
   }
   return [...entries.values()];
+}
+
+/** A field's unmasked values. If a saga's context has none at that path, they are read from its input. */
+function fieldValuesOf(field: string, context: unknown, masked: unknown): string[] {
+  const path = field.split(".");
+  // The stored snapshot is all that the indexer and an erasure have, so a saga is recognised by its context.
+  const isSaga = isJsonObject(context) && Array.isArray(context.compensated);
+  const isInInput = isSaga && unmaskedValues(context, context, path).length === 0;
+  return unmaskedValues(context, masked, isInInput ? ["input", ...path] : path).slice(0, VALUES_MAX);
 }
 
 function unmaskedValues(raw: unknown, masked: unknown, path: readonly string[]): string[] {

@@ -31,6 +31,7 @@ const OWN_SELECTION =
  */
 const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
+  instance_address: "machine_id = ANY($M)",
   instance_field: "machine_id = ANY($M)",
   saga_failure: "machine_id = ANY($M)",
   searchable_field: "machine_id = ANY($M)",
@@ -93,6 +94,7 @@ const SAFE_FUNCTIONS: ReadonlySet<string> = new Set([
   "letter_state",
   "tally_hour",
   "search_key",
+  "address_digest",
   "error_words",
   "event_key",
   "whole",

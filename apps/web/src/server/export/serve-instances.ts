@@ -1,4 +1,4 @@
-import { recordExport } from "@sagascope/core/internal";
+import { recordExport, withoutAddress } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { admitActor } from "../access/admit.ts";
@@ -33,7 +33,7 @@ export async function serveInstances(
   const { machines } = entry.actor;
   const rows = machines === undefined ? prisma : narrowDatabase(pool, machines).prisma;
   const part = (await isExportTruncated(rows, filter)) ? "part-" : "";
-  const detail = { format, filter, machines };
+  const detail = { format, filter: withoutAddress(filter), machines };
   await recordExport(fromPgPool(pool), { actor: entry.actor.email, what: "instances", detail });
   const pieces = exportInstances(rows, { filter, order, format });
   return download(pieces, { prefix: `instances-${part}`, format, requestId });

@@ -1,4 +1,4 @@
-import { fieldKeyOf } from "@sagascope/core/internal";
+import { addressOf, fieldKeyOf } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 
 /** A context field that a machine declares searchable. */
@@ -26,13 +26,23 @@ export async function listSearchableFields(prisma: PrismaClient): Promise<Search
  */
 export function fieldKeys(field: string | undefined, value: string): Prisma.Sql {
   const named = field === undefined ? Prisma.empty : Prisma.sql`AND f.field = ${field}`;
-  return Prisma.sql`
-    SELECT ${field === undefined ? Prisma.sql`DISTINCT` : Prisma.empty} v.machine_id, v.subject FROM sagascope.instance_field v
-    WHERE v.field_id = ANY (ARRAY(SELECT f.id FROM sagascope.searchable_field f WHERE NOT f.retired ${named}))
-      AND v.key = ${fieldKeyOf(value)} AND v.whole`;
+  const plain = Prisma.sql`
+    SELECT machine_id, subject FROM sagascope.instance_field
+    WHERE field_id = ANY (ARRAY(SELECT f.id FROM sagascope.searchable_field f WHERE NOT f.retired ${named}))
+      AND key = ${fieldKeyOf(value)} AND whole`;
+  const address = addressOf(value);
+  const digested =
+    address === undefined
+      ? Prisma.empty
+      : Prisma.sql`UNION ALL
+        SELECT a.machine_id, a.subject FROM sagascope.searchable_field f
+        JOIN sagascope.instance_address a ON a.field_id = f.id AND a.digest = sagascope.address_digest(f.salt, ${address})
+        WHERE NOT f.retired ${named}`;
+  const distinct = field === undefined || address !== undefined ? Prisma.sql`DISTINCT` : Prisma.empty;
+  return Prisma.sql`SELECT ${distinct} v.machine_id, v.subject FROM (${plain} ${digested}) v`;
 }
 
 /** {@link fieldKeys} as a condition on a row `i`. */
 export function fieldCondition(field: string | undefined, value: string): Prisma.Sql {
-  return Prisma.sql`EXISTS (${fieldKeys(field, value)} AND v.machine_id = i.machine_id AND v.subject = i.subject)`;
+  return Prisma.sql`EXISTS (${fieldKeys(field, value)} WHERE v.machine_id = i.machine_id AND v.subject = i.subject)`;
 }

@@ -1,4 +1,6 @@
-import { fieldKeyOf } from "@sagascope/core/internal";
+import { fieldKeyOf, findInstancesByAddress } from "@sagascope/core/internal";
+import { MASK } from "@sagascope/core/internal/masks";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type { SearchableField } from "../instances/searchable-fields.ts";
 
@@ -22,7 +24,7 @@ export interface FieldMatch {
 
 /**
  * Find instances by the value of a searchable field. The text can be a value (`Mara Lindqvist`), a prefix (`lindq`), or
- * a field name and a value (`customer: mara`).
+ * a field name and a value (`customer: mara`). A masked e-mail address matches only as a whole.
  */
 export async function findByField(
   prisma: PrismaClient,
@@ -30,23 +32,18 @@ export async function findByField(
   fields: readonly SearchableField[],
 ): Promise<FieldMatch[]> {
   const [, name = "", rest = ""] = /^([^\s:=]+)[\s:=]+(.+)$/s.exec(text) ?? [];
+  const isNamed = (field: string): boolean =>
+    [field, ...field.split(".")].some((one) => fieldKeyOf(one) === fieldKeyOf(name));
   const lookups = fields
-    .flatMap(({ id, field }) => {
-      const isNamed = [field, ...field.split(".")].some(
-        (one) => fieldKeyOf(one) === fieldKeyOf(name),
-      );
-      return (isNamed ? [text, rest] : [text]).map((value) => ({
-        id,
-        field,
-        key: fieldKeyOf(value),
-      }));
-    })
+    .flatMap(({ id, field }) =>
+      (isNamed(field) ? [text, rest] : [text]).map((value) => ({ id, field, key: fieldKeyOf(value) })),
+    )
     .filter(({ key }) => key !== "");
   if (lookups.length === 0) return [];
   const ends = lookups.map(({ key }) => key + (key.length < PREFIX_MIN ? "\u0001" : LAST));
   // The key's upper bound is applied outside the subquery. Inside it, the planner would see a narrow range, and would
   // read and sort all of that range.
-  return prisma.$queryRaw<FieldMatch[]>`
+  const plain = await prisma.$queryRaw<FieldMatch[]>`
     SELECT v.machine_id AS "machineId", v.subject, l.field, v.value, v.key = l.key AS exact
     FROM unnest(${lookups.map(({ id }) => id)}::int[], ${lookups.map(({ field }) => field)}::text[],
                 ${lookups.map(({ key }) => key)}::text[], ${ends}::text[]) AS l (id, field, key, before)
@@ -55,4 +52,8 @@ export async function findByField(
       WHERE field_id = l.id AND key >= l.key ORDER BY key LIMIT ${ENTRIES_MAX}) v
     WHERE v.key < l.before
     ORDER BY exact DESC LIMIT ${ENTRIES_MAX}`;
+  const byAddress = (value: string) => findInstancesByAddress(fromPrisma(prisma), value, ENTRIES_MAX);
+  const digested = [...(await byAddress(text)), ...(await byAddress(rest)).filter(({ field }) => isNamed(field))];
+  // The last of a subject's equal matches is shown, which for an unmasked address is the one with its value.
+  return [...digested.map((match) => ({ ...match, value: MASK, exact: true })), ...plain];
 }

@@ -194,6 +194,7 @@ export const WORK: readonly ErasedRows[] = [
  */
 export const RECORDS: readonly ErasedRows[] = [
   { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
+  { table: "instance_address", kind: "searchFields", where: OF_INSTANCE },
   { table: "instance", kind: "instances", where: OF_SUBJECT },
   { table: "instance_field_change", where: OF_INSTANCE },
   { table: "history", kind: "history", where: HISTORY_TO_ERASE_SQL },

@@ -7,7 +7,7 @@ import {
   erasureRefused,
 } from "../../../operations/erasure/erasure.ts";
 import { fieldPattern, mentionPatterns } from "../../../operations/erasure/mentions.ts";
-import { fieldEntriesOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import { addressOf, fieldKeyOf, hasFieldValue } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 import {
   HISTORY_TO_ERASE_SQL,
@@ -37,11 +37,15 @@ const LIST_FIELDS = `
 
 /**
  * Lists the instances that may have a field value. Snapshots are searched as well as the index, which may lag and
- * leaves out masked values.
+ * leaves out masked values. An e-mail address has no key ($2), because keys ignore punctuation.
  */
 const LIST_CANDIDATES = `
   SELECT machine_id AS "machineId", subject, NULL AS snapshot FROM sagascope.instance_field
   WHERE field_id = ANY ($1::int[]) AND key = $2 AND whole
+  UNION ALL
+  SELECT a.machine_id, a.subject, NULL FROM sagascope.searchable_field f
+  JOIN sagascope.instance_address a ON a.field_id = f.id AND a.digest = sagascope.address_digest(f.salt, $5)
+  WHERE f.id = ANY ($1::int[])
   UNION ALL
   SELECT machine_id, subject, sagascope.whole(snapshot, true)::text FROM sagascope.instance
   WHERE machine_id = ANY ($3::text[]) AND (sagascope.whole(snapshot, true)::text ~* $4 OR (machine_id, subject) IN (
@@ -231,7 +235,7 @@ async function findByField(
     const names = known.map((row) => row.field).join(", ") || "none";
     throw erasureRefused(`no machine declares this field searchable; searchable fields: ${names}`);
   }
-  const key = fieldKeyOf(value);
+  const key = addressOf(value) === undefined ? fieldKeyOf(value) : null;
   const pattern = fieldPattern(field, value);
   const candidates = await sql.query<{
     machineId: string;
@@ -242,15 +246,14 @@ async function findByField(
     key,
     fields.map(({ machineId }) => machineId),
     pattern,
+    addressOf(value) ?? null,
   ]);
   const instances = candidates.filter(({ snapshot }) => {
     if (snapshot === null) return true;
     const parsed = JSON.parse(snapshot);
     // A snapshot with a missing result still has its input.
     const { context } = parsed?.referring ?? parsed ?? {};
-    return fieldEntriesOf(field, context, context).some(
-      (entry) => entry.whole && entry.key === key,
-    );
+    return hasFieldValue(field, context, value);
   });
   const others = await namedQuery<{ subject: string; isReused: boolean }>(
     sql,

@@ -10,6 +10,7 @@ import {
   SELECTED_INSTANCES_MAX,
 } from "../../../operations/jobs/bulk-action.ts";
 import type { BulkActionKind } from "../../../ports/replay-jobs.ts";
+import { withoutAddress } from "../../../projects/searchable-fields.ts";
 import { requireVersion } from "../projects/find-chart.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { listRetryGroups } from "../retries/list-retry-groups.ts";
@@ -95,7 +96,7 @@ export async function freezeInstances(
     .update(JSON.stringify([machineId, action, subjects, revisions]))
     .digest("hex");
   const described = {
-    ...request.filter,
+    ...withoutAddress(request.filter),
     ...(await describeRetries(sql, machineId, request.filter)),
     ...(await describeFailure(sql, machineId, request.filter)),
   };

@@ -5,7 +5,7 @@ import {
   SELECTED_INSTANCES_MAX,
 } from "../../../operations/jobs/bulk-action.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
-import { fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import { addressOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
 import { ABOVE_FAILED_CHILDREN } from "../instances/display-status-sql.ts";
 import { findRetryGroup } from "../retries/list-retry-groups.ts";
 import { RETRYING_KEYS } from "../retries/retry-sql.ts";
@@ -49,7 +49,11 @@ const LIST_TARGETS = `
     AND ($5::text IS NULL OR i.phase = $5) AND ($6::text[] IS NULL OR i.subject = ANY ($6))
     AND ($8::text IS NULL OR i.subject IN (
       SELECT v.subject FROM sagascope.searchable_field f JOIN sagascope.instance_field v ON v.field_id = f.id
-      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole))
+      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole
+      UNION ALL
+      SELECT a.subject FROM sagascope.searchable_field f
+      JOIN sagascope.instance_address a ON a.field_id = f.id AND a.digest = sagascope.address_digest(f.salt, $15)
+      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7)))
     AND ($9::text IS NULL OR i.subject IN (
       SELECT m.subject FROM sagascope.letter_selection s JOIN sagascope.letter_selection_item m ON m.selection_no = s.no
       WHERE s.id = $9 AND s.machine_id = $1))
@@ -80,6 +84,7 @@ export async function listInstanceTargets(
     retrying === undefined
       ? undefined
       : ((await findRetryGroup(sql, retrying, machine))?.subjects ?? []),
+    addressOf(value ?? ""),
   ];
   return sql.query<InstanceTarget>(
     "list instances to select",

@@ -1,5 +1,6 @@
 import { readBytesOf } from "../../../kernel/in-flight-bytes.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { workerIsAlive } from "../workers/worker-is-alive.ts";
 import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
 
 /** Instances per transaction. */
@@ -13,9 +14,23 @@ const ROUNDS_MAX = 25;
  */
 const SETTLE = "2 seconds";
 
+const OLDER_WORKERS = `
+  SELECT FROM sagascope.worker w WHERE w.project = $1 AND coalesce(w.release, '0.5.') ~ '^0\\.[0-9]\\.'`;
+/**
+ * A worker before 0.10.0 deletes the values from a saga's input and writes no address digests. So each field `f` is
+ * backfilled again once the last such worker has gone, also after a rollback.
+ */
+const IS_OUTDATED = `
+  NOT f.retired
+  AND (f.indexed_since IS NULL OR EXISTS (${OLDER_WORKERS} AND greatest(w.heartbeat_at, w.stopped_at) > f.indexed_since))
+  AND NOT EXISTS (${OLDER_WORKERS} AND ${workerIsAlive("clock_timestamp()")})`;
+const RESTART_BACKFILL = `
+  UPDATE sagascope.searchable_field f SET backfill_from = '', indexed_since = clock_timestamp()
+  WHERE f.project = $1 AND ${IS_OUTDATED}`;
+
 const HAS_WORK = `
   SELECT 1 FROM sagascope.searchable_field f
-  WHERE f.project = $1 AND (f.retired OR f.backfill_from IS NOT NULL
+  WHERE f.project = $1 AND (f.retired OR f.backfill_from IS NOT NULL OR (${IS_OUTDATED})
     OR EXISTS (SELECT FROM sagascope.instance_field_change c WHERE c.machine_id = f.machine_id))
   LIMIT 1`;
 
@@ -42,8 +57,12 @@ const DELETE_VALUES = `
   WITH gone AS (
     DELETE FROM sagascope.instance_field WHERE ctid = ANY (ARRAY(
       SELECT ctid FROM sagascope.instance_field WHERE field_id = $1 LIMIT ${DELETED_MAX}))
+    RETURNING 1
+  ), digests AS (
+    DELETE FROM sagascope.instance_address WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM sagascope.instance_address WHERE field_id = $1 LIMIT ${DELETED_MAX}))
     RETURNING 1)
-  SELECT count(*)::int AS count FROM gone`;
+  SELECT greatest((SELECT count(*) FROM gone), (SELECT count(*) FROM digests))::int AS count`;
 const DELETE_FIELD = "DELETE FROM sagascope.searchable_field WHERE id = $1";
 
 interface FieldRow extends IndexedField {
@@ -74,6 +93,7 @@ export async function indexFields(
 async function indexBatch(sql: Sql, project: string, bytesMax: number): Promise<boolean> {
   const [lock] = await sql.query<{ locked: boolean }>("lock field index", TRY_LOCK, [project]);
   if (!lock?.locked) return false;
+  await sql.query("restart backfill", RESTART_BACKFILL, [project]);
   const all = await sql.query<FieldRow>("list searchable fields", LIST_FIELDS, [project]);
   const more: boolean[] = [];
   for (const machineId of new Set(all.map((field) => field.machineId))) {

@@ -14,8 +14,8 @@ const SET_FIELDS = `
     WHERE f.project = $1 AND NOT f.retired
       AND (f.machine_id, f.field, f.redaction::text) NOT IN (SELECT * FROM declared)
   )
-  INSERT INTO sagascope.searchable_field (project, machine_id, field, redaction, backfill_from)
-  SELECT $1, d.machine_id, d.field, d.redaction::json, ''
+  INSERT INTO sagascope.searchable_field (project, machine_id, field, redaction, backfill_from, indexed_since)
+  SELECT $1, d.machine_id, d.field, d.redaction::json, '', clock_timestamp()
   FROM declared d
   WHERE NOT EXISTS (
     SELECT FROM sagascope.searchable_field f

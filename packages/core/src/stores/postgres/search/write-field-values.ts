@@ -2,7 +2,7 @@ import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { redactWhatFits } from "../../../kernel/redaction/redact-what-fits.ts";
 import { isReferring } from "../../../ports/referring-form.ts";
 import { createDisplayRedaction } from "../../../projects/redaction-rules.ts";
-import { fieldEntriesOf } from "../../../projects/searchable-fields.ts";
+import { fieldAddressesOf, fieldEntriesOf } from "../../../projects/searchable-fields.ts";
 import { readDeclaredNames } from "../projects/read-declared-names.ts";
 import { fittingSnapshots } from "../results/fitting-snapshots.ts";
 import type { Sql } from "../sql.ts";
@@ -35,6 +35,21 @@ const WRITE_VALUES = `
   INSERT INTO sagascope.instance_field (field_id, key, subject, value, whole, machine_id)
   SELECT *, $1 FROM (SELECT * FROM wanted EXCEPT SELECT field_id, key, subject, value, whole FROM stored) changed
   ON CONFLICT (field_id, key, subject) DO UPDATE SET value = excluded.value, whole = excluded.whole`;
+
+const WRITE_ADDRESSES = `
+  WITH wanted AS MATERIALIZED (
+    SELECT w.field_id, sagascope.address_digest(f.salt, w.address) AS digest, w.subject
+    FROM unnest($4::int[], $5::text[], $6::text[]) AS w (field_id, address, subject)
+    JOIN sagascope.searchable_field f ON f.id = w.field_id
+  ), gone AS (
+    DELETE FROM sagascope.instance_address WHERE ctid = ANY (ARRAY(
+      SELECT a.ctid FROM unnest($3::text[]) AS s (subject)
+      CROSS JOIN LATERAL (
+        SELECT ctid, * FROM sagascope.instance_address WHERE machine_id = $1 AND subject = s.subject OFFSET 0) a
+      WHERE a.field_id = ANY ($2::int[]) AND (a.field_id, a.digest, a.subject) NOT IN (SELECT * FROM wanted)))
+  )
+  INSERT INTO sagascope.instance_address (field_id, digest, subject, machine_id)
+  SELECT *, $1 FROM wanted ON CONFLICT DO NOTHING`;
 
 /** Index the current values of some fields of some instances of one machine, reading about `bytesMax` at a time. */
 export async function writeFieldValues(
@@ -80,10 +95,23 @@ async function writeFitting(
       fieldEntriesOf(field, snapshot.context, masked).map((entry) => ({ id, subject, ...entry })),
     );
   });
-  const columns = (["id", "key", "subject", "value", "whole"] as const).map((name) =>
-    rows.map((row) => row[name]),
+  const addresses = instances.flatMap(({ subject, snapshot }) =>
+    fields.flatMap(({ id, field }) =>
+      fieldAddressesOf(field, snapshot?.context).map((address) => ({ id, subject, address })),
+    ),
   );
-  const ids = fields.map(({ id }) => id);
-  await sql.query("write field values", WRITE_VALUES, [machineId, ids, replaced, ...columns]);
+  const scope = [machineId, fields.map(({ id }) => id), replaced];
+  await sql.query("write field values", WRITE_VALUES, [
+    ...scope,
+    ...columnsOf(rows, ["id", "key", "subject", "value", "whole"]),
+  ]);
+  await sql.query("write address digests", WRITE_ADDRESSES, [
+    ...scope,
+    ...columnsOf(addresses, ["id", "address", "subject"]),
+  ]);
   return instances.length;
+}
+
+function columnsOf<Row>(rows: readonly Row[], names: readonly (keyof Row)[]): unknown[][] {
+  return names.map((name) => rows.map((row) => row[name]));
 }
