@@ -31,7 +31,8 @@ it(
     const start = (subject: string) =>
       client.start("order", subject, { customer: "Ines Okafor", contact: "ines@x.org" });
     const replaceWorker = async (next: typeof old.startWorker, settings = {}) => {
-      await worker.stop();
+      worker.terminate();
+      await worker.ended;
       worker = next(database.url, "", PROJECT, { ...SETTINGS, ...settings });
       await worker.started;
     };
@@ -60,7 +61,7 @@ it(
     // That release does not know the digests, but they go with the instance that it erases and the field that it retires.
     const settings = { ...SETTINGS, DATABASE_URL: database.url };
     const { id, hash } = JSON.parse((await old.run(["erase", "dry-run", "a", "--json"], settings)).stdout);
-    const erased = await old.run(["erase", "apply", id, "--hash", hash, "--reason", "request 17"], settings);
+    const erased = await old.run(["erase", "apply", id, "--hash", hash, "--yes", "--reason", "request 17"], settings);
     expect(erased).toMatchObject({ code: 0 });
     expect(await read(DIGESTED)()).toEqual(["b"]);
     await replaceWorker(old.startWorker, { TEST_FIELDS: "customer" });

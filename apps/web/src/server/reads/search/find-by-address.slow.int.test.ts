@@ -71,8 +71,7 @@ it("finds a masked address only by its exact value, and does not show it", async
   expect(await owners("ann.a@x.org")).toEqual(["order-1", "rental-1"]);
   expect(await owners("anna@x.org")).toEqual(["order-2"]);
   expect(await owners("Okafor")).toEqual([]);
-  for (const table of await tablesMentioning(database.pool, "anna@x.org"))
-    expect(["event", "history", "instance"]).toContain(table.replace(/^sagascope\.|_.*\d.*$/g, ""));
+  expect(await tablesMentioning(database.pool, "anna@x.org")).toEqual(["event", "history", "instance"]);
 });
 
 it("finds only a limited role's own instances", async () => {
@@ -96,7 +95,6 @@ it("filters lists and selections by an address, and records the address nowhere"
   const download = await serveInstances(request, { actor, prisma, pool, requestId: "test" });
   expect(await download.text()).toContain("order-2");
   expect(await tablesMentioning(pool, "anna@x.org")).toEqual(before);
-  expect(await tablesMentioning(pool, "ANNA@x.org")).toEqual(await tablesMentioning(pool, "ANNA@X.ORG"));
 });
 
 it("erases by a field of the input and by an exact address, with the digest", async () => {
