@@ -208,7 +208,7 @@ export { machineDocumentOf, systemDocumentOf } from "./projects/project-document
 export { intakesOfShare, projectOfShare } from "./projects/project-of-share.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
 export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
-export { fieldKeyOf } from "./projects/searchable-fields.ts";
+export { addressOf, fieldKeyOf, withoutAddress } from "./projects/searchable-fields.ts";
 export { findSender, type ObservedEnvelope } from "./projects/senders.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { createEngineWith } from "./runtime/engine.ts";
@@ -535,6 +535,7 @@ export { actOnSchedule, type ScheduleAction } from "./stores/postgres/schedules/
 export { RECENT_RUNS } from "./stores/postgres/schedules/list-failing-schedules.ts";
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
+export { findInstancesByAddress } from "./stores/postgres/search/find-by-address.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { claimShare, releaseShare } from "./stores/postgres/shares/claim-share.ts";
 export {

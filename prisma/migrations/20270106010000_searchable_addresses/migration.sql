@@ -7,7 +7,7 @@ ALTER TABLE sagascope.searchable_field
 
 CREATE OR REPLACE FUNCTION sagascope.address_digest(salt uuid, address text) RETURNS bytea
   LANGUAGE sql STABLE STRICT PARALLEL SAFE
-  RETURN sha256(uuid_send(salt) || convert_to(address, 'UTF8'));
+  AS $$ SELECT sha256(uuid_send(salt) || convert_to(address, 'UTF8')) $$;
 
 -- The e-mail addresses in searchable fields, masked or not. They are not in `instance_field`, whose rows earlier consoles show and
 -- match by prefix, and earlier workers delete.

@@ -5,7 +5,12 @@ import { defineProject } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";
 import { projectWarningsOf } from "./project-warnings.ts";
 import { revisionHashOf } from "./revision-hash.ts";
-import { fieldAddressesOf, fieldEntriesOf, fieldKeyOf, hasFieldValue } from "./searchable-fields.ts";
+import {
+  fieldAddressesOf,
+  fieldEntriesOf,
+  fieldKeyOf,
+  hasFieldValue,
+} from "./searchable-fields.ts";
 
 const projectWith = (machine: Partial<MachineDefinition>) =>
   defineProject({
@@ -70,7 +75,11 @@ describe("searchable fields", () => {
     const saga = defineSaga("order").step("charge", { invoke: async () => {} });
     const warningsOf = (redactKeys: string[]) =>
       projectWarningsOf(
-        projectWith({ ...saga.machine(), searchable: ["customer", "email", "results.charge.id"], redactKeys }),
+        projectWith({
+          ...saga.machine(),
+          searchable: ["customer", "email", "results.charge.id"],
+          redactKeys,
+        }),
       );
     expect(warningsOf([])).toEqual([]);
     expect(warningsOf(["input"])).toEqual([expect.stringContaining("'customer' finds nothing")]);

@@ -139,7 +139,10 @@ function fieldValuesOf(field: string, context: unknown, masked: unknown): string
   // The stored snapshot is all that the indexer and an erasure have, so a saga is recognised by its context.
   const isSaga = isJsonObject(context) && Array.isArray(context.compensated);
   const isInInput = isSaga && unmaskedValues(context, context, path).length === 0;
-  return unmaskedValues(context, masked, isInInput ? ["input", ...path] : path).slice(0, VALUES_MAX);
+  return unmaskedValues(context, masked, isInInput ? ["input", ...path] : path).slice(
+    0,
+    VALUES_MAX,
+  );
 }
 
 function unmaskedValues(raw: unknown, masked: unknown, path: readonly string[]): string[] {

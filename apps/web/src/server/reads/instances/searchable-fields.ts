@@ -38,7 +38,8 @@ export function fieldKeys(field: string | undefined, value: string): Prisma.Sql 
         SELECT a.machine_id, a.subject FROM sagascope.searchable_field f
         JOIN sagascope.instance_address a ON a.field_id = f.id AND a.digest = sagascope.address_digest(f.salt, ${address})
         WHERE NOT f.retired ${named}`;
-  const distinct = field === undefined || address !== undefined ? Prisma.sql`DISTINCT` : Prisma.empty;
+  const distinct =
+    field === undefined || address !== undefined ? Prisma.sql`DISTINCT` : Prisma.empty;
   return Prisma.sql`SELECT ${distinct} v.machine_id, v.subject FROM (${plain} ${digested}) v`;
 }
 

@@ -65,13 +65,20 @@ it("finds an existing saga by its input", async () => {
 });
 
 it("finds a masked address only by its exact value, and does not show it", async () => {
-  expect(await found(" ANN.a@x.org")).toEqual(["order-1 email: ***", "rental-1 contact: ann.a@x.org"]);
+  expect(await found(" ANN.a@x.org")).toEqual([
+    "order-1 email: ***",
+    "rental-1 contact: ann.a@x.org",
+  ]);
   expect(await found("email: anna@x.org")).toEqual(["order-2 email: ***"]);
   expect(await found("ann.a@x")).toEqual(["rental-1 contact: ann.a@x.org"]);
   expect(await owners("ann.a@x.org")).toEqual(["order-1", "rental-1"]);
   expect(await owners("anna@x.org")).toEqual(["order-2"]);
   expect(await owners("Okafor")).toEqual([]);
-  expect(await tablesMentioning(database.pool, "anna@x.org")).toEqual(["event", "history", "instance"]);
+  expect(await tablesMentioning(database.pool, "anna@x.org")).toEqual([
+    "event",
+    "history",
+    "instance",
+  ]);
 });
 
 it("finds only a limited role's own instances", async () => {
@@ -83,13 +90,16 @@ it("filters lists and selections by an address, and records the address nowhere"
   const filter = { machine: "order", field: "email", value: "ANNA@x.org" };
   const { prisma, pool } = database;
   const before = await tablesMentioning(pool, "anna@x.org");
-  const page = await listInstances(prisma, { filter, order: "newest", limit: 10 });
+  const page = await listInstances(prisma, filter, { cursor: undefined, limit: 10 });
   expect(page.rows.map(({ subject }) => subject)).toEqual(["order-2"]);
   expect(await listInstanceTargets(sql, filter, { kind: "cancel" })).toMatchObject([
     { subject: "order-2" },
   ]);
   const actor = actorAs("admin");
-  const selection = await previewInstances(database, actor, { ...filter, action: { kind: "cancel" } });
+  const selection = await previewInstances(database, actor, {
+    ...filter,
+    action: { kind: "cancel" },
+  });
   expect(selection.sample).toEqual(["order-2"]);
   const request = new Request(`http://x/?format=csv&${new URLSearchParams(filter)}`);
   const download = await serveInstances(request, { actor, prisma, pool, requestId: "test" });
@@ -102,9 +112,9 @@ it("erases by a field of the input and by an exact address, with the digest", as
     planErasure(sql, { field, value, endRunning: true, actor: "ada" });
   // Instances that await indexing are judged by their snapshots.
   await database.pool.query("UPDATE sagascope.instance SET revision = revision");
-  expect((await plan("customer", "ines okafor")).subjects).toEqual(["order-1"]);
-  const { id, hash, subjects } = await plan("email", "anna@x.org");
-  expect(subjects).toEqual(["order-2"]);
+  expect((await plan("customer", "ines okafor")).plan?.subjects).toEqual(["order-1"]);
+  const { id, hash, plan: found } = await plan("email", "anna@x.org");
+  expect(found?.subjects).toEqual(["order-2"]);
   await runErasure(sql, { id, hash, actor: "ada", reason: "request 17" });
   expect(await owners("anna@x.org")).toEqual([]);
   expect(await digests()).toBe(2);

@@ -36,7 +36,11 @@ export async function findByField(
     [field, ...field.split(".")].some((one) => fieldKeyOf(one) === fieldKeyOf(name));
   const lookups = fields
     .flatMap(({ id, field }) =>
-      (isNamed(field) ? [text, rest] : [text]).map((value) => ({ id, field, key: fieldKeyOf(value) })),
+      (isNamed(field) ? [text, rest] : [text]).map((value) => ({
+        id,
+        field,
+        key: fieldKeyOf(value),
+      })),
     )
     .filter(({ key }) => key !== "");
   if (lookups.length === 0) return [];
@@ -52,8 +56,12 @@ export async function findByField(
       WHERE field_id = l.id AND key >= l.key ORDER BY key LIMIT ${ENTRIES_MAX}) v
     WHERE v.key < l.before
     ORDER BY exact DESC LIMIT ${ENTRIES_MAX}`;
-  const byAddress = (value: string) => findInstancesByAddress(fromPrisma(prisma), value, ENTRIES_MAX);
-  const digested = [...(await byAddress(text)), ...(await byAddress(rest)).filter(({ field }) => isNamed(field))];
+  const byAddress = (value: string) =>
+    findInstancesByAddress(fromPrisma(prisma), value, ENTRIES_MAX);
+  const digested = [
+    ...(await byAddress(text)),
+    ...(await byAddress(rest)).filter(({ field }) => isNamed(field)),
+  ];
   // The last of a subject's equal matches is shown, which for an unmasked address is the one with its value.
   return [...digested.map((match) => ({ ...match, value: MASK, exact: true })), ...plain];
 }
