@@ -66,6 +66,12 @@ describe("the configuration for a sample", () => {
     });
   });
 
+  it("distinguishes a reply's failure that was not sampled", () => {
+    const reply = (status: string) => keyed("payment.result", { orderId: 1, status });
+    const { read } = configure([keyed("order.placed", { orderId: 1 }), reply("SUCCESS")]);
+    expect(read(reply("FAILED"))).toMatchObject({ type: "payment.result.FAILED" });
+  });
+
   it("does not take a customer's serial number for an order's", () => {
     const { read } = configure(
       numbers(9).flatMap((id) => [

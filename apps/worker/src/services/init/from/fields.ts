@@ -29,6 +29,8 @@ export interface Row {
   readonly values: ReadonlyMap<Field, string>;
   /** Whether the body begins with a Schema Registry id. */
   readonly hasSchemaId: boolean;
+  /** Whether the body is JSON inside a JSON string, as when a serialiser is given text that is JSON already. */
+  readonly isQuoted?: boolean;
   readonly cloudEvent?: { readonly type: string; readonly source: string } | undefined;
 }
 
@@ -36,7 +38,10 @@ export interface Row {
 export function rowOf(sample: Sample): Row | undefined {
   const { body, headers, properties } = sample.message;
   const hasSchemaId = body[0] === 0;
-  const json = bodyJson(hasSchemaId ? body.subarray(SCHEMA_ID_BYTES) : body);
+  const outer = bodyJson(hasSchemaId ? body.subarray(SCHEMA_ID_BYTES) : body);
+  const inner =
+    typeof outer === "string" && outer.startsWith("{") ? bodyJson(Buffer.from(outer)) : undefined;
+  const json = inner ?? outer;
   const arrival = readArrival({ body, headers }, {});
   const event = arrival.kind === "envelope" ? arrival.envelope : undefined;
   if (json === undefined && event === undefined) return undefined;
@@ -65,7 +70,7 @@ export function rowOf(sample: Sample): Row | undefined {
   const cloudEvent = event && { type: event.type, source: event.source };
   // An event's own subject is never replaced, so no other field of it can be the order id.
   const own = event?.subject === undefined ? values : new Map([[SUBJECT, event.subject]]);
-  return { sample, values: own, hasSchemaId, cloudEvent };
+  return { sample, values: own, hasSchemaId, isQuoted: inner !== undefined, cloudEvent };
 }
 
 function hasKeys(json: unknown, ...keys: readonly string[]): boolean {

@@ -113,7 +113,9 @@ function idAt({ values }: Row, field: Field): string {
 
 function nameOf({ sample, values, cloudEvent }: Row): string {
   const key = values.get(ROUTING_KEY)?.replace(/[\w-]*\d[\w-]*/g, "*");
-  const types = [...values].filter(([field]) => /(type|typeid__|event)$/i.test(leafOf(field)));
+  const types = [...values].filter(([field]) =>
+    /(type|typeid__|event|source|service)$/i.test(leafOf(field)),
+  );
   return [sample.address, key, cloudEvent?.type, ...types.map(([, type]) => type)].join(" ");
 }
 

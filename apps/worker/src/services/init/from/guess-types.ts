@@ -13,6 +13,7 @@ const TYPE_NAME = /^(@|x-)?((event|message|msg|command)[_-]?(type|name)?|type|pa
 const CLASS_HEADER: Field = "header:__TypeId__";
 const STATUS_NAME = /(status|state|stage|step|phase|action|result|outcome)$|^op$/i;
 const FLAG_NAME = /^(is_?)?(success(ful)?|approved|accepted|ok)$/i;
+const SUCCESS = /^(success(ful)?|succeeded|accept(ed)?|approved|ok)$/i;
 const WORD = /^[A-Za-z](?!.*\d{3})[\w.:+ -]{0,199}$/;
 const VALUES_MAX = 100;
 const UNNAMED_VALUES_MAX = 20;
@@ -91,25 +92,30 @@ function guessRule(
     ...words.filter((field) => TYPE_NAME.test(leafOf(field))),
     ...[ROUTING_KEY, CLASS_HEADER].filter((field) => words.includes(field)),
   ].filter(isCommon);
-  const name = best(names, stepsWith);
-  const base = name === undefined ? [] : [name];
-
   const isStatus = (field: Field) =>
     STATUS_NAME.test(leafOf(field)) || (FLAG_NAME.test(leafOf(field)) && typesWith(field) > 1);
+  const statuses = words.filter(isStatus);
+  const withStatus = (...base: Field[]) =>
+    best(statuses, (field) => stepsWith(...base, field) + typesWith(...base, field));
+  // A field with any name will do, such as a reply's `source`, if it distinguishes clearly more steps than the known ones.
+  const known = distinct([best(names, stepsWith)]);
+  const knownWithStatus = [...known, ...distinct([withStatus(...known)])];
   const isStep = (field: Field) =>
     isCommon(field) &&
+    !isStatus(field) &&
     typesWith(field) <= UNNAMED_VALUES_MAX &&
-    stepsWith(...base, field) >= 1.5 * stepsWith(...base);
-  const named = words.filter(isStatus);
-  const status = best(
-    named.length > 0 ? named : words.filter(isStep),
-    (field) => stepsWith(...base, field) + typesWith(...base, field),
-  );
+    stepsWith(...knownWithStatus, field) >= 1.2 * stepsWith(...knownWithStatus);
+  const other = best(words.filter(isStep), stepsWith);
+  const base = distinct([...(typesWith(...known) > 1 || !other ? known : []), other]);
+  const [name] = base;
+  const status = withStatus(...base);
   if (status === undefined) return { isQualified: false, fields: base };
 
   // A class or routing key that is always the same is no type. The status may then have values that were not sampled.
   const isBaseIdle = typesWith(...base) === 1 && !TYPE_NAME.test(leafOf(name ?? "/"));
-  if (!isBaseIdle && typesWith(...base, status) === typesWith(...base))
+  // A reply that says SUCCESS can also fail, although a short sample shows no failure.
+  const isReply = valuesAt(status).some((value) => SUCCESS.test(value));
+  if (!isBaseIdle && !isReply && typesWith(...base, status) === typesWith(...base))
     return { isQualified: false, fields: base };
   // YES and NO need a name before them, but the stages of a whole process do not.
   const isEnough =

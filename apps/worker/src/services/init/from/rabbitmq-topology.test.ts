@@ -41,7 +41,17 @@ it("copies the keys of services' queues, and of no temporary or own queue", () =
       "shop # sagascope.shop.bus",
     ],
   );
-  expect([keysOf(found), found.unobserved]).toEqual([{ shop: ["order.*", "paid"] }, []]);
+  expect(keysOf(found)).toEqual({ shop: ["order.*", "paid"] });
+  expect(found.unobserved).toMatchObject([{ kind: "exchange", name: "unused" }]);
+});
+
+it("copies the binding of Spring's anonymous queue, but names no receiver after it", () => {
+  const found = survey(
+    { orders: "topic" },
+    { "orders.anonymous.x1": {} },
+    "orders # orders.anonymous.x1",
+  );
+  expect([keysOf(found), found.consumers, found.unobserved]).toEqual([{ orders: ["#"] }, [], []]);
 });
 
 it.each([

@@ -46,7 +46,9 @@ interface Failure {
 }
 
 /** Temporary queues, our own, and NServiceBus's delays and audit copies. */
-const IGNORED = /^(amq\.gen-|sagascope\.|spring\.gen-|nsb\.|audit$)|\.anonymous\./;
+const IGNORED = /^(amq\.gen-|sagascope\.|nsb\.|audit$)/;
+/** Spring's queues for a consumer without a group. Their bindings are a service's, but their names change. */
+const ANONYMOUS = /^spring\.gen-|\.anonymous\./;
 const DEAD_LETTER_NAME = /(^|[._-])(dl[qx]|dead[._-]?letters?)([._-]|$)|(^|_)(error|skipped)$/i;
 /** Other types, such as consistent hash, may give a message to our queue instead of the service's. */
 const COPYING_TYPES = ["direct", "topic", "fanout"];
@@ -150,6 +152,8 @@ export function readTopology(topology: Topology): Omit<Survey, "samples"> {
     const used = (bySource.get(name) ?? []).filter((one) =>
       (isToQueue(one) ? [one.destination] : route(one.destination)).some((to) => services.has(to)),
     );
+    if (!bySource.has(name) && !/^(amq\.|$)/.test(name) && !IGNORED.test(name))
+      unobserved.push({ kind: "exchange", name, reason: "no service's queue is bound to it" });
     if (used.length === 0 || internal || alternates.includes(name)) return [];
     if (!COPYING_TYPES.includes(types.get(name) ?? "")) {
       const reason = `an intake cannot bind to a ${types.get(name)} exchange`;
@@ -161,11 +165,12 @@ export function readTopology(topology: Topology): Omit<Survey, "samples"> {
   });
   for (const name of services) {
     if (bindings.some((one) => isToQueue(one) && one.destination === name)) continue;
+    if (ANONYMOUS.test(name)) continue;
     const reason = "only the default exchange reaches it, and that cannot be bound";
     unobserved.push({ kind: "queue", name, reason });
   }
   const consumers = serviceQueues
-    .filter((queue) => !isDelay(queue))
+    .filter((queue) => !isDelay(queue) && !ANONYMOUS.test(queue.name))
     .map(({ name }) => ({ name, receives: receiverOf(name) }));
   return { broker: "rabbitmq", addresses, consumers, deadLetterQueues, unobserved };
 }

@@ -9,6 +9,11 @@ import type { Intake, Plan } from "./plan.ts";
 /** Functions that the configuration defines only if an intake needs them. */
 const HELPERS = {
   dotted: `const dotted = (...parts: unknown[]) => parts.filter((part) => (part ?? "") !== "").join(".");`,
+  unquoted: `// These messages hold their JSON in a JSON string.
+const unquoted = (decode: Decode): Decode => (message) => {
+  const text = Buffer.from(message.body).toString();
+  return decode(text.startsWith('"{') ? { ...message, body: Buffer.from(JSON.parse(text)) } : message);
+};`,
   withoutSchemaId: `// Schema Registry puts five bytes before the JSON.
 const withoutSchemaId = (decode: Decode): Decode => (message) =>
   decode(message.body[0] === 0 ? { ...message, body: message.body.subarray(5) } : message);`,
@@ -38,6 +43,7 @@ export function renderConfig(plan: Plan, options: RenderOptions): string {
   const fields = [idField, ...[...intakes, ...plan.deadLetterSources].map((one) => one.idField)];
   const needs = {
     dotted: intakes.some(isComposite),
+    unquoted: intakes.some(hasQuoted),
     withoutSchemaId: intakes.some(hasSchemaIds),
     withoutTombstones: intakes.some(({ hasTombstones }) => hasTombstones),
     publishedTo: intakes.some(({ getsForwarded }) => getsForwarded),
@@ -172,6 +178,7 @@ function decodeCode(intake: Intake, plan: Plan): string {
     isAlwaysFound || (type.isQualified && field !== undefined) ? [] : [`type: ${literal(name)}`];
   const settings = [`source: ${literal(name)}`, ...typeSettings, ...fallback, ...subjectFrom];
   let code = `decodeJson(${object(["...order", ...settings])})`;
+  if (hasQuoted(intake)) code = `unquoted(${code})`;
   if (hasSchemaIds(intake)) code = `withoutSchemaId(${code})`;
   if (intake.hasTombstones) code = `withoutTombstones(${code})`;
   return intake.getsForwarded ? `publishedTo(${literal(name)}, ${code})` : code;
@@ -207,6 +214,10 @@ function subjectByType(intake: Intake, usual: Field): string {
 
 function isComposite({ type: { isQualified, fields } }: Intake): boolean {
   return fields.length + Number(isQualified) > 1;
+}
+
+function hasQuoted({ rows }: Intake): boolean {
+  return rows.some(({ isQuoted }) => isQuoted);
 }
 
 function hasSchemaIds({ rows }: Intake): boolean {

@@ -23,6 +23,7 @@ export const systems = fc.record({
       "type field",
     ] as const),
     ...(["MassTransit", "NServiceBus", "NestJS", "CloudEvents", "Schema Registry"] as const),
+    ...(["quoted JSON", "source and status"] as const),
   ),
   idName: fc.constantFrom("orderId", "order_id", "OrderNumber", "bookingId", "ticket"),
   /** Whether the first service calls the order's id just `id`. */
@@ -124,6 +125,10 @@ function wrap({ style }: System, service: string, outcome: string, body: object,
         { ...body, status },
         { headers: { __TypeId__: "com.example.Message" } },
       );
+    case "quoted JSON":
+      return sample(service, JSON.stringify({ ...body, status }));
+    case "source and status":
+      return sample("replies", { ...body, source: `${service}_service`, status });
     case "topic":
       return sample(`${service}-${outcome}`, body);
     case "type field":
