@@ -56,6 +56,7 @@ export {
 } from "./asyncapi/with-other-projects.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { isMisread } from "./brokers/broker-server.ts";
+export { findMappedSubject } from "./brokers/json-mapping.ts";
 export { openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
 export { isKafkaUrl, parseKafkaUrl } from "./brokers/kafka/kafka-url.ts";
 export { bodyJson, propertyText } from "./brokers/message-field.ts";

@@ -27,7 +27,11 @@ export {
   type DoomedConsumer,
   startDoomedConsumer,
 } from "./fixtures/brokers/doomed-consumer.ts";
-export { isKafkaMissing, loadTestKafka } from "./fixtures/brokers/kafka-installation.ts";
+export {
+  isKafkaMissing,
+  loadTestKafka,
+  testKafkaFile,
+} from "./fixtures/brokers/kafka-installation.ts";
 export { type MockKafka, startMockKafka } from "./fixtures/brokers/mock-kafka.ts";
 export {
   type TestBrokerServer,

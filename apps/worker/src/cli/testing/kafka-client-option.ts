@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import { testKafkaFile } from "../../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
+import { testKafkaFile } from "@sagascope/core/testing";
 
 /** NODE_OPTIONS that make the Kafka client importable. A user installs it beside Sagascope, but a checkout keeps it elsewhere. */
 export function kafkaClientOption(): string {

@@ -1,13 +1,16 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { eventually, skipReason } from "@sagascope/core/testing";
-import { type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   isRabbitMissing,
   type OwnRabbit,
   startOwnRabbit,
 } from "../../../../../../packages/core/src/testing/fixtures/brokers/own-rabbitmq.ts";
+import {
+  type RabbitTopology,
+  rabbitTopology,
+} from "../../../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-topology.ts";
 import { freePort } from "../../../../../../packages/core/src/testing/fixtures/network/free-port.ts";
 import { hasProgram } from "../../../../../../packages/core/src/testing/fixtures/network/own-server.ts";
 import { runHere } from "../../../cli/testing/run-here.ts";
@@ -24,8 +27,8 @@ describe.skipIf(isMissing)(
   () => {
     let rabbit: OwnRabbit;
     let management: string;
-    let connection: ChannelModel;
-    let channel: ConfirmChannel;
+    let connection: RabbitTopology;
+    let channel: RabbitTopology["channel"];
     const urlOf = (user = "ada", password = PASSWORD) =>
       `amqp://${user}:${encodeURIComponent(password)}@127.0.0.1:${rabbit.port}/${VHOST}`;
     const init = (url = urlOf()) => ["init", "--from", url, "--management", management];
@@ -85,8 +88,8 @@ describe.skipIf(isMissing)(
         await api(`users/${user}`, { password: PASSWORD, tags });
         await api(`permissions/${VHOST}/${user}`, least);
       }
-      connection = await connect(urlOf("guest", "guest"));
-      channel = await connection.createConfirmChannel();
+      connection = await rabbitTopology(urlOf("guest", "guest"));
+      channel = connection.channel;
       for (const name of ["rest", "dlx", "Shop:Shipped", "mailer", "secret"])
         await channel.assertExchange(name, "fanout");
       await channel.assertExchange("shop", "direct", { alternateExchange: "rest" });

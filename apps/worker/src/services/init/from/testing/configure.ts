@@ -1,7 +1,7 @@
 import * as core from "@sagascope/core";
-import { readArrival, type Sample } from "@sagascope/core/internal";
+import { findMappedSubject, readArrival, type Sample } from "@sagascope/core/internal";
 import { transformSync } from "esbuild";
-import { findMappedSubject } from "../../../../../../../packages/core/src/brokers/json-mapping.ts";
+
 import type { UrlSetting } from "../broker-url.ts";
 import { distinct } from "../collections.ts";
 import { rowOf } from "../fields.ts";
