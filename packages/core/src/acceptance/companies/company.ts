@@ -56,6 +56,11 @@ export interface Machine {
   readonly canEnd?: boolean;
   /** For a shared machine: whether a partner opens it before its first order. */
   readonly isOpenedOutside?: boolean;
+  /**
+   * For a shared machine without a call: it holds each request until a partner releases it. The list has the fault of each
+   * customer's releases.
+   */
+  readonly releases?: readonly ("withheld" | "invalid" | undefined)[];
 }
 
 /**
@@ -88,6 +93,8 @@ export interface Order {
   readonly isDirect: boolean;
   /** Whether the partner of a looping machine declines once. */
   readonly isDeclinedOnce: boolean;
+  /** Whether its partners send their events again once it has stopped or finished. */
+  readonly isRepeated: boolean;
   readonly fault: Fault | undefined;
 }
 

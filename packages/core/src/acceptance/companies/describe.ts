@@ -37,6 +37,7 @@ export function describeCompany(company: Company, variant: Variant): string[] {
       defers: machine.defers,
       cancellable: findCancellation(company, machine),
       loops: machine.loops,
+      holds: machine.releases,
       "can end": machine.canEnd,
       "opened outside": machine.isOpenedOutside,
     });
@@ -73,6 +74,7 @@ function describeObstacle({ kind, above, at, step, isAhead }: Obstacle): string 
 function describeDiagnosis(diagnosis: Diagnosis | undefined): string[] {
   if (diagnosis === undefined) return ["said: nothing"];
   return [
+    `lead: ${diagnosis.lead}`,
     `said: ${diagnosis.status}: ${diagnosis.summary}`,
     ...diagnosis.causes.map(describeCause),
   ];

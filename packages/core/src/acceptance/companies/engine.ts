@@ -25,7 +25,8 @@ const BY = { project: PROJECT, actor: "operator", reason: "the fault is fixed", 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
 const INSTANCES = `SELECT machine_id AS "machineId", subject, status = 'active' AS "isActive", states FROM sagascope.instance`;
-const LETTERS = `SELECT id, consumer AS "machineId", subject FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
+const LETTERS = `SELECT id, consumer AS "machineId", subject, envelope_id AS "envelopeId"
+  FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
 /** The worker counts as alive however long the orders take to judge. */
 const STAY_ALIVE = "UPDATE sagascope.worker SET heartbeat_at = now() + interval '1 day'";
 const PROJECTS = "SELECT FROM sagascope.project_revision LIMIT 1";
@@ -36,6 +37,7 @@ export interface Message {
   readonly type: string;
   readonly subject: string;
   readonly data: JsonObject;
+  readonly isRepeat?: true;
 }
 
 /** The engine's rows, read without any code of the diagnosis. */
@@ -44,8 +46,10 @@ export interface Rows {
     readonly isActive: boolean;
     readonly states: readonly string[];
   })[];
-  /** The open dead letters. */
+  /** The open dead letters, other than `repeats`. */
   readonly letters: readonly (Place & { readonly id: string })[];
+  /** The dead letters of repeated events. */
+  readonly repeats: Rows["letters"];
 }
 
 export interface Engine {
@@ -76,12 +80,15 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
   await stores.workers.register({ host: "test", pid: 0, version: "0", machines: [] });
   const options = { project, charts, stores, clock: systemClock, logger, keys: KEYS };
   const context = createRoundContext(options, () => undefined);
+  const repeated = new Set<string>();
   return {
     sql,
     async send(messages) {
-      const envelopes = messages.map((one) =>
-        createEnvelope({ ...one, source: `/${partnerOf(one.type)}` }),
-      );
+      const envelopes = messages.map(({ isRepeat, ...one }) => {
+        const envelope = createEnvelope({ ...one, source: `/${partnerOf(one.type)}` });
+        if (isRepeat) repeated.add(envelope.id);
+        return envelope;
+      });
       await publishEvents(sql, { topic: PARTNER_TOPIC, envelopes, direction: "received" });
     },
     async request(command) {
@@ -95,7 +102,11 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
       }
       await pool.query(STAY_ALIVE);
       const [instances, letters] = [await pool.query(INSTANCES), await pool.query(LETTERS)];
-      return { instances: instances.rows, letters: letters.rows };
+      return {
+        instances: instances.rows,
+        letters: letters.rows.filter(({ envelopeId }) => !repeated.has(envelopeId)),
+        repeats: letters.rows.filter(({ envelopeId }) => repeated.has(envelopeId)),
+      };
     },
     async close() {
       await context.parts.sources.close();

@@ -25,6 +25,8 @@ export function featuresOf(company: Company): string[] {
       [findAwaitingStep(company, machine) ? "shared that answers" : "shared that listens"]:
         isShared,
       "shared that an order starts and that can end": isShared && canEnd && !isOpenedOutside,
+      "shared that holds": machine.releases,
+      "shared that holds, with computed events": machine.releases && styles.includes("computed"),
       loop: machine.loops,
       deadline: steps.some((step) => "hasDeadline" in step && step.hasDeadline),
       cancellation: findCancellation(company, machine),
@@ -32,12 +34,13 @@ export function featuresOf(company: Company): string[] {
     return namesOf(flags);
   };
   const hasCart = company.machines.some(({ role }) => role === "cart");
-  const faults = company.orders.flatMap(({ fault, isDirect }) => {
+  const faults = company.orders.flatMap(({ fault, isDirect, isRepeated }) => {
     if (fault === undefined) return "no fault";
     const { role, loops, isKeyed } = getMachine(company, fault.machineId);
     const isFromCart = hasCart && !isDirect && getMachine(company, ORDER).isKeyed;
     return namesOf({
       [fault.kind]: true,
+      [`${fault.kind} with repeats`]: isRepeated,
       [`fault in ${role}`]: true,
       "wait in a loop": loops && fault.kind === "withheld",
       "failed follower of a cart's order":

@@ -8,6 +8,7 @@ import {
   findCancellation,
   partnerEvent,
   progressEvent,
+  releaseEvent,
   retryEvent,
   shopEvent,
   startEvent,
@@ -18,8 +19,8 @@ export const DEADLINE_MS: number = 30 * 86_400_000;
 
 export interface Move {
   readonly target?: string;
-  /** `keep` stores the event's data, and `take` the next row of a batch. */
-  readonly action?: "keep" | "take";
+  /** `keep` stores the event's data, `hold` appends it as a row, and `take` takes the next row. */
+  readonly action?: "keep" | "hold" | "take";
   readonly guard?: "hasRows";
   readonly publishes?: string | undefined;
 }
@@ -98,11 +99,15 @@ function sharedFlow(company: Company, machine: Machine): Flow {
   const [call] = machine.steps;
   const serve: Move = { action: "keep", ...(call ? { target: call.name } : { publishes }) };
   const close = machine.canEnd && { [shopEvent(machine, "Closed")]: { target: "closed" } };
+  const holding = machine.releases && {
+    [request]: { action: "hold" } as const,
+    [releaseEvent(machine)]: { action: "take", publishes } as const,
+  };
   return {
     ...(machine.isOpenedOutside && {
       new: { on: { [shopEvent(machine, "Opened")]: { target: "open" } } },
     }),
-    open: { on: { [request]: serve, ...close } },
+    open: { on: { [request]: serve, ...close, ...holding } },
     ...(call && {
       [call.name]: {
         invoke: { src: call.name, onDone: { target: "open", publishes } },

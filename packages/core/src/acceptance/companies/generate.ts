@@ -8,7 +8,8 @@ const ORDERS_PER_BATCH = 3;
 /** The company of a seed, with one fault per order or none. */
 export function generateCompany(seed: number): Company {
   const dice = createDice(`company ${seed}`);
-  const machines = generateMachines(dice, seed % 4 === 3);
+  const noise = createDice(`noise ${seed}`);
+  const machines = withReleases(noise, generateMachines(dice, seed % 4 === 3));
   const faults = machines.flatMap(faultsOf);
   const orders = Array.from(
     { length: ORDERS_PER_COMPANY },
@@ -18,10 +19,23 @@ export function generateCompany(seed: number): Company {
       batch: Math.floor(index / ORDERS_PER_BATCH),
       isDirect: dice.chance(0.2),
       isDeclinedOnce: dice.chance(0.5),
+      isRepeated: noise.chance(0.8),
       fault: dice.chance(0.75) ? drawFault(dice, machines, faults) : undefined,
     }),
   );
   return { seed, machines, orders };
+}
+
+/** Let the shared machines that answer without a call wait for a partner instead. */
+function withReleases(dice: Dice, machines: readonly Machine[]): readonly Machine[] {
+  const faults = ["withheld", "invalid", undefined] as const;
+  const first = dice.between(0, 2);
+  const releases = faults.map((_, customer) => faults[(first + customer) % faults.length]);
+  return machines.map((one) =>
+    one.role === "shared" && one.steps.length === 0 && one.id !== "loyalty"
+      ? { ...one, releases }
+      : one,
+  );
 }
 
 /** A looping machine resembles a shared one, and a shared one stops other orders too, so both get extra faults. */

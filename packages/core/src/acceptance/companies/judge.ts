@@ -1,4 +1,4 @@
-// Compares an answer with the truth. It reads structured fields only, and imports no code of the diagnosis.
+// Compares an answer with the truth. Apart from the lead, it reads structured fields only. It imports no code of the diagnosis.
 
 import type { Answer, Cause, Diagnosis } from "./answer.ts";
 import { isSamePlace, nameOf, type Place } from "./company.ts";
@@ -39,6 +39,8 @@ export function judge(truth: Truth, answer: Answer): Verdict {
   const findings = [
     ...verdict.findings,
     ...diagnosis.causes.flatMap((cause, at) => judgeCause(truth, cause, at === 0)),
+    ...judgeRepeats(truth, diagnosis),
+    ...judgeLead(diagnosis, verdict.named),
     ...judgeStory(truth, answer),
     ...judgeChoices(truth, answer),
   ];
@@ -64,7 +66,9 @@ function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle)
   );
 }
 
-function judgeFirstCause({ obstacles }: Truth, { status, causes }: Diagnosis): Verdict {
+function judgeFirstCause({ obstacles, repeats }: Truth, diagnosis: Diagnosis): Verdict {
+  const { causes } = diagnosis;
+  const status = repeats.length > 0 ? causes[0]?.status : diagnosis.status;
   const fail = (rule: string, detail = ""): Verdict => ({ findings: [{ rule, detail }] });
   const required = obstacles.filter(({ isOptional }) => !isOptional);
   if (status === "finished") {
@@ -108,6 +112,43 @@ function isAlternative(obstacle: Obstacle, first: Cause, causes: readonly Cause[
     (exits.some((event) => events.includes(event)) ||
       causes.some((one) => describes(one, obstacle)))
   );
+}
+
+/** A repeat's dead letter is mentioned, and is no cause. A program that sees `blocked` must be led to it, not to a restart. */
+function judgeRepeats({ repeats }: Truth, { status, causes }: Diagnosis): Finding[] {
+  const ids = repeats.map(({ id }) => id);
+  const mentioned = causes.flatMap(({ lateEvents = [] }) => lateEvents.map((one) => one.letterId));
+  const [first] = causes;
+  const faults = {
+    "a repeated event is a cause": causes.some(({ letterId = "" }) => ids.includes(letterId)),
+    "the late events are not the repeated ones": String(mentioned.sort()) !== String(ids.sort()),
+    "a repeat's dead letter does not make the status blocked":
+      ids.length > 0 && status !== "blocked",
+    "the first action does not unblock the order":
+      ids.length > 0 && first?.status !== "blocked" && first?.actions[0]?.kind !== "resolve",
+  };
+  return Object.entries(faults).flatMap(([rule, isSo]) => (isSo ? { rule, detail: "" } : []));
+}
+
+const LEAD_LENGTH_MAX = 160;
+
+/** The lead is one short sentence about the planted fault, and about no other event of a partner. */
+function judgeLead({ lead = "", causes: [first] }: Diagnosis, named?: Obstacle): Finding[] {
+  const fail = (rule: string): Finding[] => [{ rule, detail: lead }];
+  if (lead.length > LEAD_LENGTH_MAX || !lead.endsWith(".") || /\.\s/.test(lead))
+    return fail("the lead is not one short sentence");
+  if (first?.status === "finished" && !lead.endsWith(" completed."))
+    return fail("the lead does not say that the order has completed");
+  if (named === undefined) return [];
+  const { kind, at, step, events, above } = named;
+  const isTrue =
+    (above.length === 0 || lead.includes(at.machineId)) &&
+    (events.length > 0
+      ? events.some((event) => lead.includes(event))
+      : lead.includes(step) && lead.includes("the provider cannot serve")) &&
+    /retrying/i.test(lead) === (kind === "retried") &&
+    (kind === "early" || /waiting|waited/.test(lead) === (kind === "withheld"));
+  return isTrue ? [] : fail("the lead does not state the planted fault");
 }
 
 /** The links must be the instances that wait for the obstacle, and all of them if the order itself does. */

@@ -3,6 +3,7 @@
 import type { JsonObject } from "../../kernel/json.ts";
 import {
   type Company,
+  findAwaitingStep,
   findStarter,
   getMachine,
   isSamePlace,
@@ -13,9 +14,8 @@ import {
   type Place,
 } from "./company.ts";
 import type { Message, Rows } from "./engine.ts";
-import type { Ids } from "./ids.ts";
-import type { Variant } from "./styles.ts";
-import { partnerEvent, shopEvent } from "./wiring.ts";
+import type { Run } from "./run.ts";
+import { partnerEvent, releaseEvent, shopEvent } from "./wiring.ts";
 import { nestingOf } from "./write-project.ts";
 
 export interface Partners {
@@ -25,6 +25,8 @@ export interface Partners {
   place(orders: readonly Order[]): Message[];
   /** The answers that are due. Each is returned once. */
   answer(rows: Rows): Message[];
+  /** The answers that were taken, once more, for the orders that are repeated. */
+  repeat(): Message[];
   /** The valid event that an order's fault has replaced. */
   makeUp(order: Order): Message[];
 }
@@ -38,7 +40,16 @@ export function isAtStep({ instances }: Rows, place: Place, step: string): boole
   );
 }
 
-export function createPartners(company: Company, variant: Variant, ids: Ids): Partners {
+/** Whether a shared machine holds an order's request. */
+export function isHeld({ company, ids }: Run, rows: Rows, machine: Machine, order: Order): boolean {
+  const [asker, step] = [findStarter(company, machine), findAwaitingStep(company, machine)];
+  if (!machine.releases || !asker || !step) return false;
+  return isAtStep(rows, ids.placeOf(asker, order), step.name);
+}
+
+export function createPartners(run: Run): Partners {
+  const { company, variant, ids, providers } = run;
+  const repeats: Message[] = [];
   const sent = new Set<string>();
   const isFirst = (...key: readonly unknown[]): boolean => sent.size < sent.add(key.join(" ")).size;
   const open = (machine: Machine, order: Order, data: JsonObject): Message[] => {
@@ -81,7 +92,15 @@ export function createPartners(company: Company, variant: Variant, ids: Ids): Pa
       sent.delete(key.join(" "));
       return planted(order);
     }
+    if (order.isRepeated) repeats.push({ ...message, isRepeat: true });
     return [message];
+  };
+  const release = (order: Order, machine: Machine): Message[] => {
+    const { subject } = ids.placeOf(machine, order);
+    const message = { type: releaseEvent(machine), subject, data: { receipt: "R-1" } };
+    const fault = !providers.restored.has(order.customer) && machine.releases?.[order.customer];
+    if (!fault) return isFirst(order.index, machine.id) ? [message] : [];
+    return fault === "invalid" && isFirst(subject, fault) ? [{ ...message, data: {} }] : [];
   };
   return {
     prologue: () =>
@@ -103,14 +122,16 @@ export function createPartners(company: Company, variant: Variant, ids: Ids): Pa
       }),
     answer: (rows) =>
       company.orders.flatMap((order) =>
-        company.machines.flatMap((machine) =>
-          machine.steps.flatMap((step) =>
+        company.machines.flatMap((machine) => [
+          ...(isHeld(run, rows, machine, order) ? release(order, machine) : []),
+          ...machine.steps.flatMap((step) =>
             step.kind === "outside" && isAtStep(rows, ids.placeOf(machine, order), step.name)
               ? answerStep(order, machine, step)
               : [],
           ),
-        ),
+        ]),
       ),
+    repeat: () => repeats.splice(0),
     makeUp: planted,
   };
 }

@@ -17,6 +17,8 @@ export interface Providers {
   readonly books: readonly Attempt[];
   /** The orders whose fault has been undone. */
   readonly fixed: Set<Order>;
+  /** The customers whose releases work again. */
+  readonly restored: Set<number>;
   /** @param data - what the instance has kept of the event that gave it the order */
   call(place: Place, step: string, data: unknown): Promise<null>;
 }
@@ -42,6 +44,7 @@ export function createProviders(company: Company, ids: Ids): Providers {
   return {
     books,
     fixed,
+    restored: new Set(),
     async call({ machineId, subject }, step, data) {
       const order = findOrder({ machineId, subject }, data);
       if (order === undefined) return null;

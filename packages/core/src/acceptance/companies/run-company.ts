@@ -6,8 +6,9 @@ import { type Engine, type Message, openEngine, type Rows } from "./engine.ts";
 import { createIds } from "./ids.ts";
 import { createPartners } from "./partners.ts";
 import { createProviders } from "./providers.ts";
+import type { Run } from "./run.ts";
 import type { Variant } from "./styles.ts";
-import { type Obstacle, type Run, type Truth, truthOf } from "./truth.ts";
+import { type Obstacle, type Truth, truthOf } from "./truth.ts";
 import { writeProject } from "./write-project.ts";
 
 /** Orders arrive in pairs, so that some overlap and some follow each other. */
@@ -36,10 +37,10 @@ export async function runCompany(
 ): Promise<RunningCompany> {
   const ids = createIds(company, variant.ids);
   const providers = createProviders(company, ids);
-  const partners = createPartners(company, variant, ids);
   const run = { company, variant, ids, providers };
+  const partners = createPartners(run);
   const engine = await openEngine(url, writeProject(company, variant, providers));
-  let rows: Rows = { instances: [], letters: [] };
+  let rows: Rows = { instances: [], letters: [], repeats: [] };
   const play = async (messages: readonly Message[]): Promise<void> => {
     if (messages.length > 0) await engine.send(messages);
     rows = await engine.settle();
@@ -54,6 +55,7 @@ export async function runCompany(
     await play([...partners.answer(rows), ...placed]);
   }
   await answerAll();
+  await play(partners.repeat());
   return {
     ...run,
     sql: engine.sql,
@@ -67,12 +69,17 @@ export async function runCompany(
         .filter((name) => names.includes(name))
         .concat(own.length === 0 ? ["the order has not started"] : []);
     },
-    async undo(order, { kind, at, letterIds }, offered) {
-      providers.fixed.add(order);
+    async undo(order, { kind, at, letterIds, isRelease }, offered) {
       const onLetters = async (action: "replay" | "resolve"): Promise<void> => {
         for (const letterId of letterIds)
           await engine.request({ kind: action, target: { letterId } });
       };
+      if (isRelease) {
+        if (!providers.restored.has(order.customer)) await onLetters("resolve");
+        providers.restored.add(order.customer);
+        return;
+      }
+      providers.fixed.add(order);
       if (kind === "withheld" || kind === "early" || kind === "invalid") {
         await onLetters("resolve");
         await engine.send(partners.makeUp(order));

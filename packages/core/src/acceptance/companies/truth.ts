@@ -1,7 +1,6 @@
 // What is true of an order. It follows from the company, the providers' books and the engine's rows.
 
 import {
-  type Company,
   type Fault,
   findAwaitingStep,
   findStarter,
@@ -13,11 +12,10 @@ import {
   type Place,
 } from "./company.ts";
 import type { Rows } from "./engine.ts";
-import type { Ids } from "./ids.ts";
-import { isAtStep } from "./partners.ts";
-import type { Providers } from "./providers.ts";
-import { styleOf, type Variant } from "./styles.ts";
-import { CANCELLED, findCancellation, partnerEvent } from "./wiring.ts";
+import { isAtStep, isHeld } from "./partners.ts";
+import type { Run } from "./run.ts";
+import { styleOf } from "./styles.ts";
+import { CANCELLED, findCancellation, partnerEvent, releaseEvent } from "./wiring.ts";
 
 /** A planted fault that has taken effect. */
 export interface Obstacle {
@@ -37,6 +35,8 @@ export interface Obstacle {
   readonly isTied?: boolean;
   /** Set if it is another order's call, behind which this order waits in a shared instance. */
   readonly isAhead?: true;
+  /** Set if a shared instance holds the order, because the partner's release is withheld or invalid. */
+  readonly isRelease?: true;
   /** Set if the order has ended, and only its notice to a shared instance waits. The order may then count as finished. */
   readonly isOptional?: true;
   /** Set for a premature event whose instance has not reached the step, so that a replay would be early too. */
@@ -57,14 +57,8 @@ export interface Truth {
   readonly foreign: readonly Place[];
   readonly instances: readonly Place[];
   readonly letters: Rows["letters"];
-}
-
-/** One company in one variant. */
-export interface Run {
-  readonly company: Company;
-  readonly variant: Variant;
-  readonly ids: Ids;
-  readonly providers: Providers;
+  /** The dead letters of the order's repeated events, which stop nothing. */
+  readonly repeats: Rows["letters"];
 }
 
 export function truthOf(run: Run, rows: Rows, order: Order): Truth {
@@ -81,7 +75,7 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
   const allowed = [...own, ...common, ...carts, ...called];
   return {
     order: ids.placeOf(getMachine(company, ORDER), order),
-    obstacles: [...ownObstacles(run, rows, order), ...obstaclesAhead(run, rows, order)],
+    obstacles: [...ownObstacles(run, rows, order), ...obstaclesAhead(run, rows, order), ...missingReleases(run, rows, order)],
     own: own.filter(exists),
     carts: carts.filter(exists),
     common: common.filter(exists),
@@ -89,7 +83,8 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
       (place) => !allowed.some((one) => isSamePlace(one, place)),
     ),
     instances: rows.instances,
-    letters: rows.letters,
+    letters: [...rows.letters, ...rows.repeats],
+    repeats: rows.repeats.filter((letter) => own.some((one) => isSamePlace(one, letter))),
   };
 }
 
@@ -117,6 +112,18 @@ function ownObstacles(run: Run, rows: Rows, order: Order): Obstacle[] {
   const obstacle = { ...obstacleAt(run, rows, order, fault, at), events, isTied };
   if (isAtStep(rows, at, step.name)) return [obstacle];
   return fault.kind === "premature" ? [{ ...obstacle, isAwaited: false, isUnreached: true }] : [];
+}
+
+/** The partner's event is the only one that helps, so computed events get no exemption here. */
+function missingReleases(run: Run, rows: Rows, order: Order): Obstacle[] {
+  if (run.providers.restored.has(order.customer)) return [];
+  return run.company.machines.flatMap((machine) => {
+    const kind = machine.releases?.[order.customer];
+    if (kind === undefined || !isHeld(run, rows, machine, order)) return [];
+    const fault = { kind, machineId: machine.id, step: "open" };
+    const obstacle = obstacleAt(run, rows, order, fault, run.ids.placeOf(machine, order));
+    return { ...obstacle, events: [releaseEvent(machine)], isComputed: false, isRelease: true };
+  });
 }
 
 /** The failed calls of other orders in the shared instances that this order has asked, and that have not served it. */

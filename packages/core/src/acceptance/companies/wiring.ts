@@ -30,6 +30,8 @@ export const doneEvent = ({ id }: Machine): string => `${id}.completed`;
 export const failedEvent = ({ id }: Machine): string => `${id}.failed`;
 export const retryEvent = ({ id }: Machine): string => `${id}.declined`;
 
+export const releaseEvent = ({ id }: Machine): string => `depot.${id}.released`;
+
 /** The event with which a partner starts, opens or closes an instance. */
 export function shopEvent({ id }: Machine, what: "Opened" | "Closed"): string {
   return `shop.${id}${what}`;

@@ -21,6 +21,9 @@ const CODE = {
       const { rows = [], ...data } = unwrap(payload ?? fields);
       return { data, rows };
     }),
+    hold: assign(({ context, event: { type: _type, payload, ...fields } }: LogicArgs) => ({
+      rows: [...context.rows, unwrap(payload ?? fields)],
+    })),
     take: assign(({ context }: LogicArgs) => ({
       data: context.rows[0],
       rows: context.rows.slice(1),

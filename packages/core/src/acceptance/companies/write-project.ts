@@ -7,6 +7,7 @@ import {
   CANCELLED,
   findCancellation,
   partnerEvent,
+  releaseEvent,
   shopEvent,
   startEvent,
   type Wire,
@@ -96,6 +97,7 @@ function partnerRoutes(company: Company, machine: Machine): Route[] {
   if (machine.role === "order" || machine.starter === undefined)
     routes.push(route(opened, { starts: true, event: startEvent(company, machine) }));
   if (machine.isOpenedOutside) routes.push(route(opened, { starts: true }));
+  if (machine.releases) routes.push(route(releaseEvent(machine), { validate: true }));
   if (machine.canEnd) routes.push(route(shopEvent(machine, "Closed")));
   if (findCancellation(company, machine) === CANCELLED) routes.push(route(CANCELLED));
   return routes;
