@@ -4,7 +4,7 @@ import { placing } from "../fixtures/till.ts";
 import { type InstancePage, instancePage } from "../pages/instance-page.ts";
 
 const ROOT_CAUSE =
-  /payment has stopped in capturing: capturePayment failed 4 times \(card answered 503.*\)\. order is waiting for payment\.captured from payment\./;
+  /payment has stopped at capturePayment: card answered 503.* \(4 attempts\)\.order is waiting for payment\.captured from payment\.payment has stopped in capturing/;
 
 test.describe("finding an order", () => {
   test("search leads to a stuck order's root cause, and its dead letter can be replayed in three clicks", async ({

@@ -25,9 +25,9 @@ export {
   headlineOf,
   hiddenText,
   namesItsMachine,
-  storySentences,
 } from "./diagnosis/diagnosis-text.ts";
 export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
+export { type Outline, outlineOf } from "./diagnosis/lead-text.ts";
 export { ownActionsOf } from "./diagnosis/own-actions.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
 export { PEERS_MIN } from "./diagnosis/usually-next.ts";

@@ -2,11 +2,13 @@ import type { DiagnosedCause, Diagnosis, PathLevel } from "@sagascope/core/inter
 import {
   because,
   cancellationNote,
+  outlineOf as causeOutline,
   headlineOf as causeText,
   endClause,
   fullNameOf,
+  type Outline,
   stepText,
-  storySentences,
+  type Wording,
   withFailedItem,
 } from "@sagascope/core/internal/words";
 import { formatAge, formatDuration } from "@/lib/format-duration.ts";
@@ -42,27 +44,43 @@ export function isHidden(
   return isRefused && hiddenMachines.length > 0;
 }
 
+/** A cause in the CLI's words, without what the page shows beside it. */
+export function headlineOf(cause: Cause, cancellation: Cancellation = {}): string {
+  if (!isOwnCancellation(cause)) return causeText(cause, wordingAt(new Date()));
+  const { lead, notes } = outlineOf(cause, cancellation, new Date());
+  return `${lead} ${notes}`.trim();
+}
+
 /**
- * A cause in the CLI's words, without what the page shows beside it.
+ * The same, as a lead with the chain below it.
  *
  * @param cancellation - of the saga that the page shows, which the diagnosis does not know
  */
-export function headlineOf(
+export function outlineOf(
   cause: Cause,
-  cancellation: Cancellation = {},
-  now = new Date(),
-): string {
+  cancellation: Cancellation | undefined,
+  now: Date,
+): Outline {
+  const outline = causeOutline(cause, wordingAt(now));
+  return isOwnCancellation(cause)
+    ? { ...outline, lead: cancelledText(cause.at.machineId, cancellation ?? {}) }
+    : outline;
+}
+
+function isOwnCancellation(cause: Cause): boolean {
   const { links, at, problem, isElsewhere } = cause;
   const isOwnEnd = problem.kind === "ended" && links.length === 0 && !isElsewhere;
-  if (isOwnEnd && isInSaga(cause) && at.ending?.kind === "cancelled")
-    return [cancelledText(at.machineId, cancellation), ...storySentences(cause)].join(" ");
+  return isOwnEnd && isInSaga(cause) && at.ending?.kind === "cancelled";
+}
+
+function wordingAt(now: Date): Wording {
   const when = (time: Date): string => {
     const leftMs = time.getTime() - now.getTime();
     if (leftMs < 1_000) return "now";
     // In whole days, a deadline could be off by almost one.
     return `in ${leftMs < DAY_MS ? formatAge(leftMs) : formatDuration(leftMs)}`;
   };
-  return causeText(cause, { now, when, pivot: PIVOT_LABEL });
+  return { now, when, pivot: PIVOT_LABEL };
 }
 
 /** Why a saga began to compensate, or that it will, if the headline is about something else. */

@@ -15,12 +15,13 @@ import { TONE_TEXT, type Tone } from "@/ui/state-table.ts";
 import { AskNow } from "../command/ask-now.tsx";
 import { PendingTimes } from "../saga/pending-times.tsx";
 import { AttemptsList } from "./attempts-list.tsx";
+import { CauseOutline, FamilyPath } from "./cause-outline.tsx";
 import {
   backgroundOf,
   effectScopeOf,
-  headlineOf,
   isHidden,
   isInSaga,
+  outlineOf,
   pathText,
 } from "./cause-words.ts";
 import { InEffectList } from "./in-effect-list.tsx";
@@ -70,7 +71,9 @@ interface DiagnosisPanelProps {
 /** What went wrong, what is still in effect, and what to do. Where all is well, it is one sentence. */
 export function DiagnosisPanel(props: DiagnosisPanelProps) {
   const { diagnosis, run, isBrief = false } = props;
-  const { status, causes, inEffect, hiddenMachines } = diagnosis;
+  const { causes, inEffect, hiddenMachines } = diagnosis;
+  // A late event makes the diagnosis `blocked`, but not the order.
+  const status = causes[0]?.status ?? diagnosis.status;
   const repair = useRepair();
   const permissions = useMe().data?.permissions;
   const [showsAll, setShowsAll] = useState(false);
@@ -83,7 +86,7 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
     if (offer && cause !== chosen) repair.setDraft(begin(repair.draft, offer));
   };
   const hasFailed = causes.some(({ isFailedSaga }) => isFailedSaga);
-  const { tone, glyph, box } = props.isOverdue ? APPEARANCES.unknown : appearanceOf(diagnosis);
+  const { tone, glyph, box } = props.isOverdue ? APPEARANCES.unknown : appearanceOf(status, causes);
   const isRolledBack =
     status === "finished" &&
     (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
@@ -191,7 +194,10 @@ export function DiagnosisPanel(props: DiagnosisPanelProps) {
 }
 
 /** A saga that has only stopped has the colour of its status, Stuck. */
-function appearanceOf({ status, causes }: Diagnosis): {
+function appearanceOf(
+  status: Diagnosis["status"],
+  causes: Diagnosis["causes"],
+): {
   tone: Tone;
   glyph: GlyphName;
   box: string;
@@ -232,7 +238,7 @@ function CauseRow(
 ) {
   const { cause, run, hasForm } = props;
   const { letterId, machineId, subject, isFailedSaga, canRetryNow, status, path, actions } = cause;
-  const now = useNow();
+  const { lead, ...outline } = outlineOf(cause, run, useNow());
   const offersDryRun = !hasForm && !isHidden(cause, props.diagnosis.hiddenMachines);
   // Asking also ends the backoff of the instance's other calls, which needs a dry run.
   const alsoRetries = props.diagnosis.causes.some(
@@ -242,12 +248,18 @@ function CauseRow(
   return (
     <div className="flex min-h-7.5 flex-wrap items-center gap-x-3 gap-y-2">
       <div className={cx("min-w-0", hasForm ? "flex-1" : "flex-[1_1_20rem]")}>
-        <p className={cx("text-14 wrap-anywhere", props.isChosen && "font-medium")}>
+        <p
+          className={cx(
+            "text-14 wrap-anywhere",
+            (props.isChosen || props.diagnosis.causes.length === 1) && "font-medium",
+          )}
+        >
           {props.isOverdue && <b className="font-strong">Overdue: </b>}
-          {headlineOf(cause, run, now)}
+          {lead}
         </p>
+        <CauseOutline {...outline} />
         <div className="flex flex-wrap gap-x-3 text-12 text-ink-2 wrap-anywhere empty:hidden">
-          {path.length > 1 && <span>{pathText(path)}</span>}
+          {path.length > 1 && <FamilyPath path={path} />}
           {cause.problem.kind === "pending" && <PendingTimes {...cause.problem} />}
           <ItemData path={path} stepKey={cause.problem.key} />
           {!offersDryRun && letterId !== undefined && (
@@ -255,6 +267,11 @@ function CauseRow(
               Open dead letter
             </Link>
           )}
+          {cause.lateEvents?.slice(0, CAUSES_SHOWN).map((one) => (
+            <Link key={one.letterId} href={paths.deadLetter(one.letterId)} className="link">
+              Open the dead letter for {one.event}
+            </Link>
+          ))}
           {cause.otherFailures?.map((one) => (
             <Link key={one.letterId} href={paths.deadLetter(one.letterId)} className="link">
               Open the dead letter of {one.service}

@@ -92,16 +92,21 @@ export function statusText({
   return displayStatus ? shownStatusOf({ ...facts, displayStatus }) : phase;
 }
 
-/** Format a diagnosis, followed by each cause's dead letter and the commands that would help. */
-export function diagnosisText({ summary, causes }: Diagnosis): string {
+const LATE_LETTERS_MAX = 3;
+
+/** Format a diagnosis with its lead, followed by each cause's dead letter and the commands that would help. */
+export function diagnosisText({ lead = "", summary, causes }: Diagnosis): string {
   // A console before 0.5 sends no actions.
   const commands = causes.flatMap(({ letterId, ...cause }) => [
     ...(letterId === undefined ? [] : [`dead letter: sagascope dlq show ${letterId}`]),
     ...ownActionsOf(cause).map(
       (action, at) => `${at === 0 ? "next" : "or"}: ${suggestionText(action)}`,
     ),
+    ...(cause.lateEvents ?? [])
+      .slice(0, LATE_LETTERS_MAX)
+      .map((one) => `dead letter: sagascope dlq show ${one.letterId}`),
   ]);
-  return [summary, ...commands].join("\n");
+  return [...(summary.startsWith(lead) ? [] : [lead]), summary, ...commands].join("\n");
 }
 
 function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {

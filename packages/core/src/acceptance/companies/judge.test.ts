@@ -32,6 +32,7 @@ const truth = (...obstacles: Obstacle[]): Truth => ({
   common: [wallet],
   foreign: [namesake],
   instances: [order, payment, wallet, namesake],
+  repeats: [],
   letters: [
     { id: "own", ...payment },
     { id: "shared", ...wallet },
@@ -61,8 +62,15 @@ const stopped = (place: Place, letterId: string, more?: object) =>
 const finished = cause("finished", order, { kind: "ended" });
 const right = waits("bank.settled");
 
+const LEADS: Record<string, string> = {
+  finished: "order completed.",
+  waiting: "payment is waiting for bank.settled.",
+  blocked: "payment or wallet is paused at settle: the provider cannot serve it.",
+  unknown: "order is in paying, and the cause is unknown.",
+};
+
 const answer = (...causes: { status: string }[]): Answer => ({
-  diagnosis: { status: causes[0]?.status, causes } as never,
+  diagnosis: { status: causes[0]?.status, lead: LEADS[causes[0]?.status ?? ""], causes } as never,
   instances: [order, payment, wallet],
   letterIds: [],
 });
@@ -157,6 +165,38 @@ it.each<[string, Obstacle[], Answer, string]>([
   ],
 ])("rejects %s", (_title, obstacles, said, rule) => {
   expect(rulesOf(truth(...obstacles), said)).toContain(rule);
+});
+
+const amended = (said: Answer, fields: object): Answer => ({
+  ...said,
+  diagnosis: { ...said.diagnosis, ...fields } as never,
+});
+
+it.each([
+  ["payment is waiting for bank.settled. order waits for it.", "not one short sentence"],
+  [
+    `payment is waiting for bank.settled${" or bank.declined".repeat(9)}.`,
+    "not one short sentence",
+  ],
+  ["payment is waiting for bank.declined.", "does not state the planted fault"],
+  ["order is waiting for bank.settled.", "does not state the planted fault"],
+  ["payment could not process bank.settled.", "does not state the planted fault"],
+])("rejects the lead '%s'", (lead, rule) => {
+  expect(rulesOf(truth(withheld), amended(answer(right), { lead }))).toContain(rule);
+});
+
+it("requires a repeated event to be mentioned, and resolved first, without becoming the answer", () => {
+  const repeat = { id: "late", ...order };
+  const known = { ...truth(withheld), letters: [repeat], repeats: [repeat] };
+  const mention = { lateEvents: [{ letterId: "late" }] };
+  const actions = [{ kind: "resolve", ...replay("late") }];
+  const rulesFor = (more: object, status = "blocked") =>
+    rulesOf(known, amended(answer({ ...right, ...more }), { status }));
+  expect(rulesFor({ ...mention, actions })).toBe("");
+  expect(rulesFor({ actions })).toContain("not the repeated ones");
+  expect(rulesFor(mention)).toContain("does not unblock");
+  expect(rulesFor({ ...mention, actions }, "waiting")).toContain("status blocked");
+  expect(rulesOf(known, answer(stopped(order, "late")))).toContain("is a cause");
 });
 
 describe("another order's failure in a shared instance", () => {

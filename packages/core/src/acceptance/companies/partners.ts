@@ -2,7 +2,6 @@
 
 import type { JsonObject } from "../../kernel/json.ts";
 import {
-  type Company,
   findAwaitingStep,
   findStarter,
   getMachine,

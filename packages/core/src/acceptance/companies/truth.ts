@@ -75,7 +75,11 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
   const allowed = [...own, ...common, ...carts, ...called];
   return {
     order: ids.placeOf(getMachine(company, ORDER), order),
-    obstacles: [...ownObstacles(run, rows, order), ...obstaclesAhead(run, rows, order), ...missingReleases(run, rows, order)],
+    obstacles: [
+      ...ownObstacles(run, rows, order),
+      ...obstaclesAhead(run, rows, order),
+      ...missingReleases(run, rows, order),
+    ],
     own: own.filter(exists),
     carts: carts.filter(exists),
     common: common.filter(exists),

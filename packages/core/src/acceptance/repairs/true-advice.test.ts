@@ -163,9 +163,15 @@ it("a parent's diagnosis includes the payment that came too late for its child",
   const { engine, diagnose, run, summary } = await startIncident(createBank(), [order, payment]);
   await engine.client.send("payment", "order/o-1/pay/1", { type: "PAID" });
   await engine.advance(HOUR_MS);
-  expect(diagnose().causes).toMatchObject([
-    { machineId: "payment", problem: { reason: "instance_done" } },
-  ]);
+  expect(diagnose()).toMatchObject({
+    status: "blocked",
+    causes: [
+      {
+        problem: { kind: "step-failed" },
+        lateEvents: [{ machineId: "payment", event: "PAID", reason: "instance_done" }],
+      },
+    ],
+  });
   await run("resolve");
   expect(await summary()).toMatchObject({ letters: 0 });
 });

@@ -65,21 +65,38 @@ export function awaitedEvents(chart: Chart, states: readonly string[], wanted?: 
 
 /**
  * {@link awaitedEvents}, in this order: those that lead on, those that end the instance at once, those that make it start over
- * or stay, and those that end it from other states too, as a cancellation does.
+ * or stay, and those that end it from other states too, as a cancellation does. One that makes it stay leads on if it may publish `wanted`.
  */
 export function progressFirst(chart: Chart, states: readonly string[], wanted?: string): string[] {
-  const rankOf = rankerOf(chart, states);
+  const rankOf = rankerOf(chart, states, wanted);
   return awaitedEvents(chart, states, wanted).sort((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** The first group of {@link progressFirst}: the events that an instance needs, without its exceptions. */
 export function neededEvents(chart: Chart, states: readonly string[], wanted?: string): string[] {
-  const rankOf = rankerOf(chart, states);
+  const rankOf = rankerOf(chart, states, wanted);
   const events = progressFirst(chart, states, wanted);
   return events.filter((event) => rankOf(event) === rankOf(events[0] ?? event));
 }
 
-function rankerOf(chart: Chart, states: readonly string[]): (event: string) => number {
+/** Whether the chart does not say where it publishes a type, as for one that an XState machine lists in `emits`. */
+export function isComputed(chart: Chart, type: string): boolean {
+  return publicationsOfType(chart, type).some(
+    (one) =>
+      one.source === "transition" && one.event === null && declaringPathOf(chart, one) === "",
+  );
+}
+
+/** An action that is not built in may emit anything. */
+function mayEmit(action: string): boolean {
+  return !/^(assign|log|cancel|stopChild|emit\(.*\))$/.test(action);
+}
+
+function rankerOf(
+  chart: Chart,
+  states: readonly string[],
+  wanted?: string,
+): (event: string) => number {
   const graph = graphOf(chart);
   const isEnd = (path: string): boolean =>
     graph.states.some((one) => one.path === path && one.kind === "final" && one.parent === "");
@@ -92,6 +109,14 @@ function rankerOf(chart: Chart, states: readonly string[]): (event: string) => n
     const isGeneral = all.some(({ from }) => !states.includes(from));
     if (endsAtOnce) return isGeneral ? 3 : 1;
     const own = all.filter(({ from }) => states.includes(from));
+    if (wanted !== undefined && own.length > 0 && own.every(({ to }) => to.length === 0))
+      return own.some(({ publishes, actions }) =>
+        isComputed(chart, wanted)
+          ? actions.some(mayEmit)
+          : publishes?.type === wanted || actions.includes(`emit(${wanted})`),
+      )
+        ? 0
+        : 2;
     return hasBegun && own.length > 0 && own.every(({ to }) => to.every(isBack)) ? 2 : 0;
   };
 }

@@ -8,6 +8,7 @@ import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diag
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses } from "./follow-causes.ts";
+import { isLate, toLateEvent } from "./late-events.ts";
 import { letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
@@ -47,12 +48,15 @@ export interface SubjectDiagnosis {
 }
 
 /** Diagnose a subject and each of its instances. The console's pages and the CLI all show this result. */
-export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
+export function diagnose(read: SubjectFacts): SubjectDiagnosis {
+  // Late events take no part in the search, so they cannot change its result.
+  const late = read.letters.filter((letter) => isLate(letter, read.instances));
+  const facts = { ...read, letters: read.letters.filter((letter) => !late.includes(letter)) };
   const inquiry = inquiryOf(facts);
   const { subject } = facts;
-  const letters = facts.letters.filter(
-    (letter) => letter.subject === subject && !isByChance(facts, letter),
-  );
+  const isOwn = (letter: LetterFacts): boolean =>
+    letter.subject === subject && !isByChance(facts, letter);
+  const letters = facts.letters.filter(isOwn);
   const own = facts.instances
     .filter((instance) => instance.subject === subject && !isByChance(facts, instance))
     .map((instance) => ({
@@ -99,12 +103,17 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
       facts,
       [...found.map(withContinuation), ...lateHarmOf(inquiry, instance), ...below],
       effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
+      late.filter((letter) => isBelow(facts, instance, letter)).map(toLateEvent),
     ),
   }));
   const consequences = facts.letters.filter(
     (one) => one.subject !== subject && isConsequence(facts, one),
   );
   const reported = withOtherFailures(mostUrgent(all), [...letters, ...consequences]);
+  const isReported = (letter: LetterFacts): boolean =>
+    isOwn(letter) ||
+    isConsequence(facts, letter) ||
+    sources.some((instance) => isBelow(facts, instance, letter));
   return {
     diagnosis:
       all.length === 0
@@ -113,10 +122,17 @@ export function diagnose(facts: SubjectFacts): SubjectDiagnosis {
             facts,
             reported,
             effectsOf(facts, [...sources, ...blockedElsewhere(facts, all)]),
+            late.filter(isReported).map(toLateEvent),
           ),
     instances,
-    letters,
+    letters: read.letters.filter(isOwn),
   };
+}
+
+function isBelow(facts: SubjectFacts, parent: InstanceFacts, letter: LetterFacts): boolean {
+  return childrenOf(facts, parent).some(
+    ({ instance }) => isAt(instance)(letter) || isBelow(facts, instance, letter),
+  );
 }
 
 /** The active instance at which the most urgent of a subject's consequences begins, unless it serves other stories too. */

@@ -1,5 +1,6 @@
 // The wording of a diagnosis, for the console and the CLI. Nothing reads these sentences back. Browser-safe.
 
+import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
@@ -27,7 +28,8 @@ import {
 } from "./problem-text.ts";
 import { intakeBehindText, usuallySentences } from "./usually-text.ts";
 
-type Worded = Explanation & { readonly status?: string };
+export type Worded = Explanation & { readonly status?: string };
+type EventLink = Extract<Link, { readonly kind: "awaits-event" }>;
 type ChildLink = Extract<Link, { readonly kind: "child" }>;
 
 /** One or more causes as text. The sentences with which all of them begin or end are stated once. */
@@ -84,17 +86,13 @@ export function fullNameOf(at: Position): string {
 }
 
 /** The answer first, then each instance that waits for the one before it, and last the other ways out of that wait. */
-function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
+export function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   const { links, deadEnd } = cause;
   // A parent that has ended is itself the answer, so its family is told from the top down.
   const families: string[][] = [[]];
   for (const [index, link] of links.entries()) {
     if (link.kind === "awaits-event") {
-      const sender = link.services?.join(" or ") ?? situationAt(cause, index + 1).machineId;
-      const from = sender ? `${link.event} from ${sender}` : link.event;
-      families[0]?.push(
-        `${nameAt(cause, index)} ${waitText(link.at)} for ${from}${roundNote(link.at.round)}.`,
-      );
+      families[0]?.push(waitSentence(cause, link, index));
       families.unshift([]);
     } else if (!wording.isBrief && links[index - 1]?.kind !== "child") {
       families[0]?.push(...parentSentences(cause, link, index));
@@ -105,6 +103,19 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
   return [
     ...(deadEnd ? sentencesOf(deadEnd, wording) : []),
     ...families.flat(),
+    ...closingSentences(cause, wording),
+  ].filter(Boolean);
+}
+
+export function waitSentence(cause: Explanation, link: EventLink, index: number): string {
+  const sender = link.services?.join(" or ") ?? situationAt(cause, index + 1).machineId;
+  const from = sender ? `${link.event} from ${sender}` : link.event;
+  return `${nameAt(cause, index)} ${waitText(link.at)} for ${from}${roundNote(link.at.round)}.`;
+}
+
+/** What follows the chain. */
+export function closingSentences(cause: Explanation, wording: Wording): readonly string[] {
+  return [
     exitsSentence(cause, wording),
     ...storySentences(cause),
     ...doubtSentences(cause),
@@ -112,7 +123,21 @@ function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
     ...(cause.otherFailures ?? []).map(
       ({ service, event }) => `${service} has an open dead letter${event && ` for ${event}`}.`,
     ),
-  ].filter(Boolean);
+    ...lateSentences(cause),
+  ];
+}
+
+const LATE_EVENTS_MAX = 3;
+
+function lateSentences({ lateEvents = [] }: Explanation): string[] {
+  const all = new Set(
+    lateEvents.map(
+      (one) =>
+        `${fullNameOf(one)} has an open dead letter for ${one.event}: ${reasonTextsOf(one.reason).label}.`,
+    ),
+  );
+  const named = [...all].slice(0, LATE_EVENTS_MAX);
+  return all.size > named.length ? [...named, "Further events came too late as well."] : named;
 }
 
 function silenceSentence({ silent = [] }: Explanation): string {
@@ -145,7 +170,7 @@ function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen
 }
 
 /** What the rest of the story adds to an ending, and the ending of a subject whose story goes on. */
-export function storySentences({ at, problem, subjectEnd, continuesIn }: Explanation): string[] {
+function storySentences({ at, problem, subjectEnd, continuesIn }: Explanation): string[] {
   const ended = subjectEnd ?? (problem.kind === "ended" ? at : undefined);
   const sender = ended?.ending?.failedSender;
   return [
@@ -161,7 +186,7 @@ function situationAt({ links, at }: Explanation, index: number): Situation {
 }
 
 /** An instance's machine, with its subject unless that is the diagnosed one or is named as a child's. */
-function nameAt(cause: Explanation, index: number): string {
+export function nameAt(cause: Explanation, index: number): string {
   const at = situationAt(cause, index);
   const known = cause.links.slice(0, index).findLastIndex(({ kind }) => kind === "child") + 1;
   if (at.subject === situationAt(cause, known).subject && !(cause.isElsewhere && index === 0))
@@ -199,7 +224,7 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
   return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at, cause.links[index - 1])];
 }
 
-function problemSentences(cause: Worded, wording: Wording): readonly string[] {
+export function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const { links, at, problem, isAside } = cause;
   const { isBrief } = wording;
   const name = nameAt(cause, links.length);
@@ -228,6 +253,9 @@ function problemSentences(cause: Worded, wording: Wording): readonly string[] {
       return [
         `${name} ${waitText(at, wording.now)} ${awaitedText(at, problem)}${roundNote(at.round)}.`,
         producerSentence(problem),
+        problem.alternatives && last?.kind === "awaits-event"
+          ? `It computes ${last.event}, so its chart does not show whether it needs this event or ${problem.alternatives.join(" or ")}.`
+          : "",
       ];
     case "awaits-timer":
       return [

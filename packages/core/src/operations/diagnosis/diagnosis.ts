@@ -1,9 +1,10 @@
 import { actionsOf, onLetter, type SuggestedAction } from "./advice.ts";
 import { contradictionActions } from "./contradiction-advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
-import type { Explanation } from "./explanation.ts";
+import type { Explanation, LateEvent } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import { withKeyAdvice } from "./key-advice.ts";
+import { leadOf } from "./lead-text.ts";
 import { offer } from "./offer.ts";
 import type { PathLevel } from "./place.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
@@ -51,13 +52,16 @@ export interface DiagnosedCause extends FoundCause {
   readonly canRetryNow?: true;
   /** From the top of the family that has the problem, down to the step that threw its error. */
   readonly path: readonly PathLevel[];
-  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary, and it ends with the repairs of `otherFailures`. */
+  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary, and it ends with the repairs of `otherFailures`. Those of `lateEvents` then come first. */
   readonly actions: readonly SuggestedAction[];
 }
 
 /** Why an instance or subject is in its current state. */
 export interface Diagnosis {
+  /** That of the causes, or `blocked` if they have `lateEvents`. */
   readonly status: DiagnosisStatus;
+  /** The first cause in one short sentence. Absent from a console before 0.10. */
+  readonly lead?: string;
   /** The whole diagnosis as text. */
   readonly summary: string;
   /** Whether there are several independent failures, any of which may be the cause. */
@@ -87,11 +91,16 @@ export function toDiagnosis(
   facts: SubjectFacts,
   found: readonly FoundCause[],
   effects: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
+  lateEvents: readonly LateEvent[],
 ): Diagnosis {
-  const causes = mostUrgent(found);
+  const causes = mostUrgent(found).map((cause, at, all) =>
+    at === all.length - 1 && lateEvents.length > 0 ? { ...cause, lateEvents } : cause,
+  );
+  const [first] = causes;
   const hidden = effects.hiddenMachines;
   return {
-    status: causes[0]?.status ?? "unknown",
+    status: lateEvents.length > 0 ? "blocked" : (first?.status ?? "unknown"),
+    ...(first && { lead: leadOf(first, { now: facts.readAt }) }),
     summary: summaryOf(causes, { now: facts.readAt }) + (hidden ? ` ${hiddenText(hidden)}` : ""),
     isAmbiguous: causes.length > 1,
     causes: causes.map((cause) => toCause(facts, cause)),
@@ -109,6 +118,10 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
     onLetter("replay", one.letterId),
     onLetter("resolve", one.letterId),
   ]);
+  // A program that takes the first action while the status is `blocked` must not restart a saga, or send it an event.
+  const late = (cause.status === "blocked" ? [] : (cause.lateEvents ?? [])).map((one) =>
+    onLetter("resolve", one.letterId),
+  );
   return {
     ...cause,
     text: summaryOf([found], { now: facts.readAt }),
@@ -118,7 +131,7 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
     ...(isFailedSaga(cause) && { isFailedSaga: true }),
     ...(actions.some(({ kind }) => kind === "retry") && { canRetryNow: true }),
     path: pathOf(cause),
-    actions: [...actions, ...others],
+    actions: [...late, ...actions, ...others],
   };
 }
 

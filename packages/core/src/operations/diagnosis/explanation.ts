@@ -260,6 +260,8 @@ export type Problem = ProblemBase &
         readonly services: readonly string[];
         /** With `none`: the machines that publish it, but have no known instance in the story. */
         readonly machines?: readonly string[] | undefined;
+        /** If the instance computes the event that the last link waits for: the other events that may lead to it. */
+        readonly alternatives?: readonly string[] | undefined;
         /** With `unrouted`: the name under which a route delivers the type that the chart uses as its event. */
         readonly routedAs?: string | undefined;
       }
@@ -304,6 +306,15 @@ export interface Explanation {
   readonly doubt?: Doubt | undefined;
   /** On the last cause: the subject's imported dead letters that, by its documents or chart, do not hold it up. */
   readonly otherFailures?: readonly (ServiceEvent & { readonly letterId: string })[] | undefined;
+  /** On the last cause: the dead letters of events that came too late. They need an operator, but hold nothing up. */
+  readonly lateEvents?: readonly LateEvent[] | undefined;
+}
+
+/** An event that its instance could no longer take. `reason` is that of its dead letter. */
+export interface LateEvent extends Position {
+  readonly event: string;
+  readonly reason: string;
+  readonly letterId: string;
 }
 
 /** Why it is unknown whether a subject depends on a service, and which of the subject's events have been seen. */

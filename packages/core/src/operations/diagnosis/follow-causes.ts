@@ -8,11 +8,13 @@ import {
   canPublish,
   declaresType,
   initialStatesOf,
+  isComputed,
   neededEvents,
   progressFirst,
 } from "./awaited-events.ts";
 import type { DiagnosisStatus, FoundCause } from "./diagnosis.ts";
 import type { Link, Problem, ProblemOf, Situation } from "./explanation.ts";
+import { letterCause } from "./letter-causes.ts";
 import { type Inquiry, locate, ownCauses } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { awaitedRequest, sagaWaitCause } from "./saga-waits.ts";
@@ -112,9 +114,18 @@ function examine(facts: Inquiry, visit: Visit): Examined {
   if (wait !== undefined) return { causes: [reached(visit, locate(at, wait))], producers: [] };
   if (instance !== undefined && isStuck(instance))
     return { causes: [causeOf(visit, at, "blocked", { kind: "stuck" })], producers: [] };
-  const found = events.flatMap((event) => {
+  const useful = withoutRequests(facts, visit, events);
+  const needed = neededEvents(chart, states, wanted).filter((event) => useful.includes(event));
+  const isOpen = wanted !== undefined && isComputed(chart, wanted);
+  const found = useful.flatMap((event) => {
     const routes = routesOf(event);
-    if (routes.length > 0) return routes.map((route) => examineRoute(facts, visit, at, route));
+    const others = useful.flatMap((one) => (isOpen && one !== event ? routesOf(one) : []));
+    const alternatives = [...new Set(others.map(({ type }) => type))];
+    const isNeeded = needed.length === 0 || needed.includes(event);
+    if (routes.length > 0)
+      return routes.map((route) =>
+        examineRoute(facts, visit, at, route, { isNeeded, alternatives }),
+      );
     const renaming = facts.routes.find((one) => one.machineId === machineId && one.type === event);
     const problem = { ...awaitsEvent(at, event, "unrouted"), routedAs: renaming?.event };
     const cause = causeOf(visit, at, "unknown", problem);
@@ -128,6 +139,21 @@ function examine(facts: Inquiry, visit: Visit): Examined {
     ],
     producers: found.flatMap(({ producers }) => producers),
   };
+}
+
+/** A shared instance that has received the request of the one that waits for it does not need another, unless it takes nothing else. */
+function withoutRequests(facts: SubjectFacts, visit: Visit, events: string[]): string[] {
+  const asker = visit.links.at(-1)?.at;
+  const taken = (facts.story?.arrivals ?? []).filter(
+    (one) => isAt(visit)(one) && asker && one.sender && isAt(asker)(one.sender),
+  );
+  const others = events.filter(
+    (event) =>
+      !routesTo(facts, visit.machineId, event).some(({ type }) =>
+        taken.some((one) => one.type === type),
+      ),
+  );
+  return others.length > 0 && facts.story?.shared.some(isAt(visit)) ? others : events;
 }
 
 function isDeadLetterState({ problem }: FoundCause): boolean {
@@ -165,10 +191,22 @@ function examineRoute(
   visit: Visit,
   at: Situation,
   route: RouteFacts,
+  {
+    isNeeded,
+    alternatives,
+  }: { readonly isNeeded: boolean; readonly alternatives: readonly string[] },
 ): Examined {
   const event = route.type;
   const clientEvent = event === `xsm.${route.machineId}.${route.event}` ? route.event : undefined;
-  if (wasMissed(facts, visit, route))
+  // An event that a machine sent to a shared instance belongs to that machine's story. Any other concerns all who wait.
+  const isPublished = facts.machines.some(({ chart }) => declaresType(chart, event));
+  const letter = facts.sharedLetters?.find((one) => isAt(visit)(one) && one.eventType === event);
+  if (letter && isNeeded && !isPublished)
+    return {
+      causes: [reached(visit, locate(at, letterCause(letter, visit.instance)))],
+      producers: [],
+    };
+  if ((letter === undefined || isPublished) && wasMissed(facts, visit, route))
     return {
       causes: [causeOf(visit, at, "unknown", { ...awaitsEvent(at, event, "missed"), clientEvent })],
       producers: [],
@@ -188,15 +226,19 @@ function examineRoute(
       links,
     }));
   const services = expectedSenders(facts, route);
+  const others = alternatives.length > 0 && { alternatives };
   if (untraced.length > 0 && services.length === 0) {
     const machines = [...new Set(untraced.map(({ machineId }) => machineId))];
-    const problem = { ...awaitsEvent(at, event, "none"), machines };
+    const problem = { ...awaitsEvent(at, event, "none"), machines, ...others };
     return { causes: [causeOf(visit, at, "waiting", problem)], producers };
   }
   if (producers.length > 0 && services.length === 0) return { causes: [], producers };
   const unseen = facts.isPartial ? "hidden" : "none";
   const problem = awaitsEvent(at, event, services.length > 0 ? "external" : unseen, services);
-  return { causes: [causeOf(visit, at, "waiting", { ...problem, clientEvent })], producers };
+  return {
+    causes: [causeOf(visit, at, "waiting", { ...problem, clientEvent, ...others })],
+    producers,
+  };
 }
 
 function awaitsEvent(

@@ -238,6 +238,8 @@ export interface SubjectFacts {
   /** The subject's instances, those of its story and the `children` that exist, oldest first. */
   readonly instances: readonly InstanceFacts[];
   readonly letters: readonly LetterFacts[];
+  /** The dead-lettered events of shared instances that are not part of the story. They count only if it needs one. */
+  readonly sharedLetters?: readonly LetterFacts[];
   readonly deliveries: readonly DeliveryFacts[];
   /** The most recent events for the subjects of `instances`. */
   readonly events: readonly {

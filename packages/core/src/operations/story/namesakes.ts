@@ -77,11 +77,14 @@ export function sharesIds(
   );
 }
 
+/** Whether a route's `keyFrom` is named after its machine, as `/data/orderId` is. */
+export function isNamedKey({ keyFrom, machineId }: StoryRoute): boolean {
+  const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z]/g, "");
+  return lettersOf(keyFrom?.split("/").at(-1) ?? "") === `${lettersOf(machineId)}id`;
+}
+
 /** `/data/orderId` has the ids of the machine `order` in every event. `/data/reference` is the same thing only within one type. */
 function selectsSameKey(one: StoryRoute, other: StoryRoute): boolean {
   if (one.keyFrom !== other.keyFrom) return false;
-  const lettersOf = (name: string): string => name.toLowerCase().replace(/[^a-z]/g, "");
-  const field = lettersOf(one.keyFrom?.split("/").at(-1) ?? "");
-  const isNamed = [one, other].some(({ machineId }) => field === `${lettersOf(machineId)}id`);
-  return isNamed || (one.topic === other.topic && one.type === other.type);
+  return [one, other].some(isNamedKey) || (one.topic === other.topic && one.type === other.type);
 }

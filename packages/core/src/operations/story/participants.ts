@@ -2,7 +2,7 @@
 // and payment 42 are then two, each named by the subject and the machine of its oldest instance.
 
 import type { Position } from "../diagnosis/place.ts";
-import { groupNamesakes, isSerial, sharesIds } from "./namesakes.ts";
+import { groupNamesakes, isNamedKey, isSerial, sharesIds } from "./namesakes.ts";
 import type { StoryEnvelope } from "./story.ts";
 import type {
   Frontier,
@@ -81,11 +81,18 @@ export function readParticipants(store: StoredStories): Participants {
     return nameOf(subject, others.length === 0 ? group?.[0]?.machineId : undefined);
   }
 
-  /** An event from outside belongs to the machine that it reached under its subject, or would have reached. */
-  function ownerOf({ machineId, subject, topic, type, consumers }: StoryEnvelope): string {
+  /** An event from outside belongs to the machine that it reached under its subject, or would have reached, or whose id its data gives. */
+  function ownerOf(envelope: StoryEnvelope): string {
+    const { machineId, subject, topic, type, consumers, subjectPaths = [] } = envelope;
     if (machineId !== null) return participantAt({ machineId, subject });
     const reached = consumers.filter(({ isMachine }) => isMachine);
-    const own = reached.find((one) => one.subject === subject)?.name;
+    const named = (routes ?? []).filter(
+      (one) => isNamedKey(one) && subjectPaths.includes(one.keyFrom ?? ""),
+    );
+    const [meant, ...rivals] = new Set(named.map((one) => one.machineId));
+    const own =
+      reached.find((one) => one.subject === subject)?.name ??
+      (rivals.length === 0 ? meant : undefined);
     if (reached.length > 0) return own ? participantAt({ machineId: own, subject }) : subject;
     const route = routes?.find((one) => one.topic === topic && one.type === type && !one.keyFrom);
     return route ? participantAt({ machineId: route.machineId, subject }) : soleOf(subject);

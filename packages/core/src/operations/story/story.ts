@@ -29,6 +29,8 @@ export interface StoryEnvelope {
   /** The time of its Kafka record, or else `atMs`. */
   readonly sentAtMs?: number;
   readonly consumers: readonly StoryConsumer[];
+  /** For an event from outside that has a number as its subject, and started another: the routes' `keyFrom` paths at which its data repeats that number. */
+  readonly subjectPaths?: readonly string[];
 }
 
 /**

@@ -178,6 +178,16 @@ const CONSUMERS = `
    FROM (SELECT * FROM sagascope.dead_letter WHERE envelope_id = e.id OFFSET 0) l
    WHERE l.resolved_at IS NULL AND (e.is_unique OR l.subject = e.subject) LIMIT ${MACHINES_MAX})`;
 
+/** The data is read only for an event from outside that has a number as its subject, and has started another subject. */
+const SUBJECT_PATHS = `
+  CASE WHEN e.machine_id IS NULL AND e.subject ~ '^[0-9][0-9./-]*$' AND EXISTS (
+    SELECT FROM sagascope.history h
+    WHERE h.cause_kind = 'event' AND h.cause_id = e.id AND h.revision = 1 AND h.subject <> e.subject OFFSET 0)
+  THEN ARRAY(
+    SELECT key_from FROM (SELECT DISTINCT key_from FROM sagascope.subscription WHERE key_from ~* 'id$') k,
+      (SELECT envelope FROM sagascope.event WHERE seq = e.seq AND recorded_at = e.recorded_at LIMIT 1) whole
+    WHERE sagascope.event_key(whole.envelope, key_from) = e.subject) ELSE '{}' END`;
+
 const CHILDREN = `
   SELECT child.subject, json_build_object('machineId', i.machine_id, 'subject', i.subject) AS parent FROM members i CROSS JOIN LATERAL (
     SELECT ${childOfCall("e")} ->> 'subject' AS subject FROM sagascope.effect e
@@ -205,7 +215,8 @@ export const ADVANCE = `
   SELECT ${list(`
     SELECT e.seq::text, e.id, e.type, e.topic, e.source, e.subject, e.machine_id AS "machineId", e.correlation_id AS "correlationId",
            e.causation_id AS "causationId", floor(extract(epoch FROM e.recorded_at) * 1000) AS "atMs",
-           floor(extract(epoch FROM ${sentAtOf("e")}) * 1000) AS "sentAtMs", ${list(CONSUMERS)} AS consumers
+           floor(extract(epoch FROM ${sentAtOf("e")}) * 1000) AS "sentAtMs", ${list(CONSUMERS)} AS consumers,
+           ${SUBJECT_PATHS} AS "subjectPaths"
     FROM (SELECT *, ${hasUniqueId("e")} AS is_unique
           FROM (SELECT DISTINCT ON (seq) * FROM met ORDER BY seq DESC LIMIT ${ENVELOPES}) e OFFSET 0) e`)} AS envelopes,
     ${list(CHILDREN)} AS children,

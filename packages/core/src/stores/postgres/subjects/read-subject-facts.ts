@@ -1,6 +1,7 @@
 import { findRejectedBy } from "../../../dead-letters/failed-consumer.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { isLate } from "../../../operations/diagnosis/late-events.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import {
@@ -133,14 +134,10 @@ export async function readSubjectFacts(
       )
       .map(({ id }) => id),
   ]);
-  // A shared instance's failed call stops every story, but an event that it could not handle concerns only one.
-  const relevant = row.letters.filter(
-    ({ id, source }) => letterIds.has(id) || source !== "envelope",
-  );
   const services = await listImportedServices(sql);
-  const receivers = relevant.some((one) => one.failedConsumer) ? await listReceivers(sql) : [];
+  const receivers = row.letters.some((one) => one.failedConsumer) ? await listReceivers(sql) : [];
   const names = [...row.observers, ...receivers, ...services].map(({ name }) => name);
-  const letters = relevant.map(
+  const allLetters = row.letters.map(
     ({ errors, title, workKey, occurrences, failedConsumer, ...letter }) => ({
       ...letter,
       rejectedBy: findRejectedBy(letter.consumer, failedConsumer, names),
@@ -157,6 +154,10 @@ export async function readSubjectFacts(
       lastSeenAt: new Date(letter.lastSeenAt),
     }),
   );
+  // A shared instance's failed call stops every story, but an event that it could not handle may concern only one.
+  const isRelevant = ({ id, source }: LetterFacts): boolean =>
+    letterIds.has(id) || source !== "envelope";
+  const letters = allLetters.filter(isRelevant);
   const isSaga = (at: Position): boolean => {
     const chart = chartOf(at);
     return chart !== undefined && sagaModelOf(chart) !== undefined;
@@ -175,7 +176,9 @@ export async function readSubjectFacts(
       (parent === undefined &&
         (instance.subject !== story.startedBy || story.subjects.has(instance.subject)));
     const isInvoked = parent !== undefined && !isSaga(parent);
-    const family = letters.filter((letter) => isWithin(letter.subject, instance.subject));
+    const family = letters.filter(
+      (letter) => isWithin(letter.subject, instance.subject) && !isLate(letter, row.instances),
+    );
     const isFollowing = row.instances.some(
       (one) => one.isFollowing && isWithin(one.subject, instance.subject),
     );
@@ -199,6 +202,7 @@ export async function readSubjectFacts(
     children,
     letterOwners: await readLetterOwners(sql, instances),
     letters,
+    sharedLetters: allLetters.filter((letter) => !isRelevant(letter)),
     events: row.events,
     observers: row.observers,
     services,

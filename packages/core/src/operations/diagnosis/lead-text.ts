@@ -1,0 +1,178 @@
+// The one short sentence that leads a diagnosis, and the lines that a page shows below it. Browser-safe.
+
+import { reasonTextsOf } from "../../dead-letters/reasons.ts";
+import { retriedName } from "../../kernel/display-status.ts";
+import { plural } from "../../kernel/plural.ts";
+import {
+  closingSentences,
+  nameAt,
+  problemSentences,
+  sentencesOf,
+  type Worded,
+  waitSentence,
+} from "./diagnosis-text.ts";
+import type { ProblemOf, Situation } from "./explanation.ts";
+import { endClause, withFailedItem } from "./failure-text.ts";
+import {
+  capitalised,
+  needsReport,
+  outcomeClause,
+  stepText,
+  type Wording,
+  whereText,
+} from "./problem-text.ts";
+import { usuallySentences } from "./usually-text.ts";
+
+const LEAD_LENGTH_MAX = 160;
+const ERROR_LENGTH_MAX = 70;
+
+/** One instance of a chain. `text` begins with its `name`. */
+export interface Hop {
+  readonly at: Situation;
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A cause, laid out for a page that shows a saga's path, effects, times and repairs itself. */
+export interface Outline {
+  readonly lead: string;
+  /** From the diagnosed instance to the one that has the problem. Empty if they are in one family. */
+  readonly hops: readonly Hop[];
+  /** The remaining sentences. */
+  readonly notes: string;
+}
+
+export function outlineOf(cause: Worded, given: Wording = {}): Outline {
+  const { links, at, deadEnd, isElsewhere } = cause;
+  const wording = { ...given, isBrief: at.steps !== undefined && deadEnd === undefined };
+  const lead = leadOf(cause, wording);
+  const join = (sentences: readonly string[]): string =>
+    sentences.filter((one) => one !== "" && one !== lead).join(" ");
+  const waits = links.flatMap((link, index) =>
+    link.kind === "awaits-event"
+      ? { at: link.at, name: nameAt(cause, index), text: waitSentence(cause, link, index) }
+      : [],
+  );
+  if (waits.length === 0 && !isElsewhere)
+    return { lead, hops: [], notes: join(sentencesOf(cause, wording)) };
+  const name = nameAt(cause, links.length);
+  const own = join(problemSentences(cause, wording));
+  const text = own.startsWith(`${name} `) ? own : `${name} ${standingText(cause)}. ${own}`.trim();
+  const stranded = deadEnd ? sentencesOf(deadEnd, wording) : [];
+  const notes = join([...stranded, ...closingSentences(cause, wording)]);
+  return { lead, hops: [...waits, { at, name, text }], notes };
+}
+
+/** The answer in one short sentence: `Paused at charge: bank answered 503 (2 attempts).` */
+export function leadOf(cause: Worded, wording: Wording = {}): string {
+  if (cause.deadEnd) return leadOf(cause.deadEnd, wording);
+  const name = nameAt(cause, cause.links.length);
+  const sentenceWith = (length: number): string =>
+    firstSentence(withShortErrors(cause, length), name, { ...wording, isBrief: true });
+  const sentences = [ERROR_LENGTH_MAX, ERROR_LENGTH_MAX / 2].map(sentenceWith);
+  return (
+    sentences.find(({ length }) => length > 0 && length <= LEAD_LENGTH_MAX) ??
+    `${name} ${standingText(cause)}.`
+  );
+}
+
+function standingText({ at, status, isAside, problem }: Worded): string {
+  if (problem.kind === "last-seen") return `has sent ${problem.event}`;
+  if (problem.letterId && (isAside || !at.isStarted)) return "has an open dead letter";
+  if (at.ending) return endClause(at, { ...at.ending, error: undefined, round: undefined }, true);
+  if (!at.isStarted) return "has not started";
+  return `${status === "blocked" ? "has stopped" : "is"} ${whereText(at)}`;
+}
+
+function firstSentence(cause: Worded, name: string, wording: Wording): string {
+  const { at, problem, links, isElsewhere } = cause;
+  const isOwnSaga = links.length === 0 && !isElsewhere && at.steps !== undefined;
+  switch (problem.kind) {
+    case "stopped": {
+      const {
+        isPaused,
+        isCompensation = false,
+        step,
+        call,
+        attempts,
+        hold,
+        afterSuccess,
+      } = problem;
+      const verb = isPaused ? ["Paused", "is paused"] : ["Stopped", "has stopped"];
+      const work = step === undefined ? call?.src : stepText(problem);
+      const place = work ? `at ${retriedName({ step: work, isCompensation })}` : whereText(at);
+      const head = `${isOwnSaga ? verb[0] : `${name} ${verb[1]}`} ${place}`;
+      if (hold) return `${head}, which was not started.`;
+      if (afterSuccess) return `${head}, which succeeded, but the ${afterSuccess} after it failed.`;
+      return failure(head, problem.error, attempts);
+    }
+    case "retries": {
+      const [retry] = problem.retries;
+      if (retry === undefined || cause.status !== "retrying") return "";
+      const head = `${isOwnSaga ? "Retrying" : `${name} is retrying`} ${retriedName(retry)}`;
+      return failure(head, problem.error);
+    }
+    case "dead-letter":
+      return letterSentence(cause, name, problem);
+    case "unknown-outcome":
+      return problem.step === undefined || needsReport(problem)
+        ? `${name} needs an operator to check ${problem.step ? stepText(problem) : problem.src}.`
+        : `${capitalised(outcomeClause(problem, problem.error))}.`;
+    case "held":
+      return `${name} is held ${whereText(at)}, because its worker lacks the code of its version.`;
+    case "stuck":
+      return `${name} is stuck ${whereText(at)}.`;
+    case "unexplained":
+      return `${name} is ${whereText(at)}, and the cause is unknown.`;
+    case "child-missing":
+      return `${name} waits for its child saga ${problem.child.machineId}, which no longer exists.`;
+    case "awaits-event":
+      if (problem.producer !== "missed") break;
+      return `${name} still needs ${problem.clientEvent ?? problem.event}, which was recorded but caused no transition.`;
+    case "last-seen":
+      if (problem.usually?.verdict !== "quiet") break;
+      return usuallySentences(at.subject, problem.usually)[0] ?? "";
+  }
+  return problemSentences(cause, wording).find(Boolean) ?? "";
+}
+
+function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-letter">): string {
+  const { source, reason = "", error, attempts } = problem;
+  const work = problem.work || "a message";
+  if (source === "external") return problemSentences(cause, {}).join(" ");
+  if (problem.isEarly) return `${work} reached ${name} before it had started.`;
+  const { isFailure, label } = reasonTextsOf(reason);
+  if (reason === "dead_letter_state" && !problem.hasMovedOn)
+    return failure(`${name} entered a dead-letter state`, error);
+  if (!isFailure || problem.hasMovedOn || source === "effect")
+    return failure(`${name} has an open dead letter for ${work}`, isFailure ? error : label);
+  return failure(`${name} could not process ${work}`, error, attempts);
+}
+
+function failure(head: string, error: string | undefined, attempts = 1): string {
+  const count = attempts > 1 ? ` (${plural(attempts, "attempt")})` : "";
+  return `${head}${error ? `: ${error}` : ""}${count}.`;
+}
+
+function withShortErrors(cause: Worded, length: number): Worded {
+  const { at, problem } = cause;
+  const ending = at.ending && withFailedItem(at.ending);
+  return {
+    ...cause,
+    problem: { ...problem, error: shorten(problem.error, length) },
+    at: {
+      ...at,
+      ending: ending && { ...ending, failedItem: undefined, error: shorten(ending.error, length) },
+    },
+  };
+}
+
+/** An error's first sentence, cut after a word. */
+function shorten(error: string | undefined, length: number): string | undefined {
+  const first = error?.split(/\.?\n|\.\s|\.$/)[0];
+  if (first === undefined || first.length <= length) return first;
+  return `${[...first]
+    .slice(0, length)
+    .join("")
+    .replace(/[\s:,]+\S*$/, "")}…`;
+}
