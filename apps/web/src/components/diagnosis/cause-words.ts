@@ -47,7 +47,7 @@ export function isHidden(
 /** A cause in the CLI's words, without what the page shows beside it. */
 export function headlineOf(cause: Cause, cancellation: Cancellation = {}): string {
   if (!isOwnCancellation(cause)) return causeText(cause, wordingAt(new Date()));
-  const { lead, notes } = outlineOf(cause, cancellation, new Date());
+  const { lead, notes } = outlineOf(cause, cancellation);
   return `${lead} ${notes}`.trim();
 }
 
@@ -59,7 +59,7 @@ export function headlineOf(cause: Cause, cancellation: Cancellation = {}): strin
 export function outlineOf(
   cause: Cause,
   cancellation: Cancellation | undefined,
-  now: Date,
+  now = new Date(),
 ): Outline {
   const outline = causeOutline(cause, wordingAt(now));
   return isOwnCancellation(cause)

@@ -10,6 +10,7 @@ const order = (index: number, customer: number, fault?: Fault): Order => ({
   batch: 0,
   isDirect: true,
   isDeclinedOnce: false,
+  isRepeated: false,
   fault,
 });
 
