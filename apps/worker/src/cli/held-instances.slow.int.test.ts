@@ -73,7 +73,7 @@ it("doctor and diagnose report instances whose chart version no worker can run, 
   expect((await cli("doctor")).code).toBe(1);
   const { stdout } = await cli("diagnose", "old-1");
   expect(stdout.split(" in this deployment")[0]).toBe(
-    `held: walker has stopped in a: it is held ${why}`,
+    `held: walker is held in a, because its worker lacks the code of its version.\nwalker has stopped in a: it is held ${why}`,
   );
   expect(stdout).toMatch(/^walker +1 +a +held /m);
 

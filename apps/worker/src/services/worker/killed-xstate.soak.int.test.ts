@@ -69,6 +69,6 @@ it("project check fails for XState instances that a worker could not run, and th
     client.result("bakery", "old-1", { timeoutMs: 0 }).catch((error: Error) => error.message);
   await eventually("the reason", async () => String(await why()).includes("it is held because"));
   expect((await runInProcess(database.url, ["diagnose", "old-1"])).out).toMatch(
-    /^held: bakery has stopped in its root state: it is held because /,
+    /^held: bakery is held .*\nbakery has stopped in its root state: it is held because /,
   );
 });

@@ -49,7 +49,9 @@ describe("a subject that is stuck in a running engine", () => {
   it("gets the same diagnosis from the command line", async () => {
     const { diagnosis, instances } = await viewer().subjects.diagnosis({ subject });
     const cli = (...argv: string[]) => runHere({ DATABASE_URL: database.url }, argv);
-    expect((await cli("diagnose", subject)).stdout).toContain(`stuck: ${diagnosis?.summary}`);
+    expect((await cli("diagnose", subject)).stdout).toContain(
+      `stuck: ${diagnosis?.lead}\n${diagnosis?.summary}`,
+    );
     const shown = JSON.parse((await cli("instances", "show", "payment", subject, "--json")).stdout);
     expect(shown.diagnosis).toEqual(instances[1]?.diagnosis);
     expect((await cli("diagnose", "order-0")).stderr).toContain(

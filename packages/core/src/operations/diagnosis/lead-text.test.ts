@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import type { Worded } from "./diagnosis-text.ts";
+import { leadOf, outlineOf } from "./lead-text.ts";
+
+const order = { machineId: "order", subject: "order-4", isStarted: true, states: ["paying"] };
+const payout = { ...order, machineId: "payout", subject: "payout-9", steps: ["charge"] };
+
+const paused = (error: string, more?: Partial<Worded>): Worded => ({
+  status: "blocked",
+  links: [],
+  at: payout,
+  problem: {
+    kind: "stopped",
+    step: "charge",
+    call: { ref: "charge", src: "charge" },
+    letterId: "l-1",
+    attempts: 2,
+    error,
+    isPaused: true,
+    isInDoubt: true,
+  },
+  ...more,
+});
+
+it.each([
+  ["bank answered 503", "bank answered 503"],
+  ["Your card was declined. Call your bank.", "Your card was declined"],
+  ["no route to 10.0.0.7\n    at connect", "no route to 10.0.0.7"],
+  ["very ".repeat(100), `${"very ".repeat(14).trim()}…`],
+])("keeps the lead to one short sentence for the error %j", (error, shown) => {
+  expect(leadOf(paused(error))).toBe(`Paused at charge: ${shown} (2 attempts).`);
+  expect(outlineOf(paused(error)).notes).toContain(error);
+});
+
+it("outlines a chain from the order down, and mentions a late event last", () => {
+  const { lead, hops, notes } = outlineOf(
+    paused("bank answered 503", {
+      links: [{ kind: "awaits-event", at: order, event: "payout.sent" }],
+      lateEvents: [{ ...order, event: "CANCEL", reason: "too_late", letterId: "l-2" }],
+    }),
+  );
+  expect(lead).toBe("payout-9 is paused at charge: bank answered 503 (2 attempts).");
+  expect(hops).toMatchObject([
+    { at: order, name: "order", text: "order is waiting for payout.sent from payout." },
+    { at: payout, name: "payout-9", text: expect.stringContaining("may have taken effect") },
+  ]);
+  expect(notes).toBe("order-4 has an open dead letter for CANCEL: the cancellation came too late.");
+});
