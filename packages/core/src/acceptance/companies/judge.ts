@@ -66,9 +66,9 @@ function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle)
   );
 }
 
-function judgeFirstCause({ obstacles, repeats }: Truth, diagnosis: Diagnosis): Verdict {
+function judgeFirstCause({ obstacles }: Truth, diagnosis: Diagnosis): Verdict {
   const { causes } = diagnosis;
-  const status = repeats.length > 0 ? causes[0]?.status : diagnosis.status;
+  const status = causes.some(({ lateEvents }) => lateEvents) ? causes[0]?.status : diagnosis.status;
   const fail = (rule: string, detail = ""): Verdict => ({ findings: [{ rule, detail }] });
   const required = obstacles.filter(({ isOptional }) => !isOptional);
   if (status === "finished") {
@@ -115,17 +115,21 @@ function isAlternative(obstacle: Obstacle, first: Cause, causes: readonly Cause[
 }
 
 /** A repeat's dead letter is mentioned, and is no cause. A program that sees `blocked` must be led to it, not to a restart. */
-function judgeRepeats({ repeats }: Truth, { status, causes }: Diagnosis): Finding[] {
+function judgeRepeats({ repeats, carts, order }: Truth, { status, causes }: Diagnosis): Finding[] {
   const ids = repeats.map(({ id }) => id);
   const mentioned = causes.flatMap(({ lateEvents = [] }) => lateEvents.map((one) => one.letterId));
+  // A cart with a subject of its own came before the order, and the diagnosis looks forward.
+  const required = repeats.filter((one) => !among(carts, one) || one.subject === order.subject);
   const [first] = causes;
   const faults = {
     "a repeated event is a cause": causes.some(({ letterId = "" }) => ids.includes(letterId)),
-    "the late events are not the repeated ones": String(mentioned.sort()) !== String(ids.sort()),
+    "the late events are not the repeated ones":
+      mentioned.some((id) => !ids.includes(id)) ||
+      required.some(({ id }) => !mentioned.includes(id)),
     "a repeat's dead letter does not make the status blocked":
-      ids.length > 0 && status !== "blocked",
+      mentioned.length > 0 && status !== "blocked",
     "the first action does not unblock the order":
-      ids.length > 0 && first?.status !== "blocked" && first?.actions[0]?.kind !== "resolve",
+      mentioned.length > 0 && first?.status !== "blocked" && first?.actions[0]?.kind !== "resolve",
   };
   return Object.entries(faults).flatMap(([rule, isSo]) => (isSo ? { rule, detail: "" } : []));
 }

@@ -57,7 +57,7 @@ export interface Truth {
   readonly foreign: readonly Place[];
   readonly instances: readonly Place[];
   readonly letters: Rows["letters"];
-  /** The dead letters of the order's repeated events, which stop nothing. Its cart's count if that has its subject. */
+  /** The dead letters of the repeated events of the order and its cart, which stop nothing. */
   readonly repeats: Rows["letters"];
 }
 
@@ -73,7 +73,6 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
   const called = providers.books.filter((attempt) => attempt.order === order);
   const carts = placesOf("cart");
   const allowed = [...own, ...common, ...carts, ...called];
-  const reported = getMachine(company, ORDER).isKeyed ? own : [...own, ...carts];
   return {
     order: ids.placeOf(getMachine(company, ORDER), order),
     obstacles: [
@@ -89,7 +88,9 @@ export function truthOf(run: Run, rows: Rows, order: Order): Truth {
     ),
     instances: rows.instances,
     letters: [...rows.letters, ...rows.repeats],
-    repeats: rows.repeats.filter((letter) => reported.some((one) => isSamePlace(one, letter))),
+    repeats: rows.repeats.filter((letter) =>
+      [...own, ...carts].some((one) => isSamePlace(one, letter)),
+    ),
   };
 }
 
