@@ -6,6 +6,7 @@ import { plural } from "../../kernel/plural.ts";
 import {
   closingSentences,
   nameAt,
+  namesItsMachine,
   problemSentences,
   sentencesOf,
   type Worded,
@@ -86,7 +87,8 @@ function standingText({ at, status, isAside, problem }: Worded): string {
 
 function firstSentence(cause: Worded, name: string, wording: Wording): string {
   const { at, problem, links, isElsewhere } = cause;
-  const isOwnSaga = links.length === 0 && !isElsewhere && at.steps !== undefined;
+  // Several machines can have the subject, so only the one that it names goes without saying.
+  const isOwnSaga = links.length === 0 && !isElsewhere && at.steps && namesItsMachine(at);
   switch (problem.kind) {
     case "stopped": {
       const {
