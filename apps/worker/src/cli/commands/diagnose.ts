@@ -104,7 +104,7 @@ export function diagnosisText({ lead = "", summary, causes }: Diagnosis): string
     ),
     ...(cause.lateEvents ?? [])
       .slice(0, LATE_LETTERS_MAX)
-      .map((one) => `dead letter: sagascope dlq show ${one.letterId}`),
+      .map((one) => `late event: sagascope dlq show ${one.letterId}`),
   ]);
   return [...(summary.startsWith(lead) ? [] : [lead]), summary, ...commands].join("\n");
 }

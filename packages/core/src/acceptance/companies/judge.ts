@@ -139,7 +139,7 @@ const LEAD_LENGTH_MAX = 160;
 /** The lead is one short sentence about the planted fault, and about no other event of a partner. */
 function judgeLead({ lead = "", causes: [first] }: Diagnosis, named?: Obstacle): Finding[] {
   const fail = (rule: string): Finding[] => [{ rule, detail: lead }];
-  if (lead.length > LEAD_LENGTH_MAX || !lead.endsWith(".") || /\.\s/.test(lead))
+  if (lead.length > LEAD_LENGTH_MAX || !/[.…]$/.test(lead) || /\.\s/.test(lead))
     return fail("the lead is not one short sentence");
   if (first?.status === "finished" && !lead.endsWith(" completed."))
     return fail("the lead does not say that the order has completed");

@@ -143,6 +143,7 @@ function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-le
   const work = problem.work || "a message";
   if (source === "external") return problemSentences(cause, {}).join(" ");
   if (problem.isEarly) return `${work} reached ${name} before it had started.`;
+  if (reason === "no_instance") return `${work} reached ${name}, which has not started.`;
   const { isFailure, label } = reasonTextsOf(reason);
   if (reason === "dead_letter_state" && !problem.hasMovedOn)
     return failure(`${name} entered a dead-letter state`, error);
@@ -153,7 +154,8 @@ function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-le
 
 function failure(head: string, error: string | undefined, attempts = 1): string {
   const count = attempts > 1 ? ` (${plural(attempts, "attempt")})` : "";
-  return `${head}${error ? `: ${error}` : ""}${count}.`;
+  const text = `${head}${error ? `: ${error}` : ""}${count}`;
+  return text.endsWith("…") ? text : `${text}.`;
 }
 
 function withShortErrors(cause: Worded, length: number): Worded {
