@@ -12,9 +12,9 @@ export function conversationPage(page: Page) {
     boxes: graph.locator("button[data-box]"),
     box,
     /** The button that switches to a view. */
-    view: (name: "Graph" | "Sequence" | "Time") => graph.getByRole("button", { name, exact: true }),
+    view: (name: "Graph" | "Sequence") => graph.getByRole("button", { name, exact: true }),
     /** The drawing, located by its ARIA role description. */
-    drawing: (kind: "causation graph" | "sequence" | "waterfall") =>
+    drawing: (kind: "causation graph" | "sequence") =>
       graph.locator(`[aria-roledescription="${kind}"]`),
     /** The event types of the rendered boxes or rows, from top to bottom. */
     types: () =>

@@ -42,7 +42,6 @@ const PAGES = {
   conversations: "/conversations",
   conversation: "/conversations/till-order-43",
   "conversation-sequence": "/conversations/till-order-43?view=sequence",
-  "conversation-time": "/conversations/till-order-43?view=time",
   machines: "/machines",
   choreography: "/choreography",
   "dead-letters": "/dead-letters",

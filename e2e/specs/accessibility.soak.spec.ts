@@ -51,7 +51,6 @@ const ADDRESSES = [
   "/conversations",
   `/conversations/till-${ORDER}`,
   `/conversations/till-${ORDER}?view=sequence`,
-  `/conversations/till-${ORDER}?view=time`,
   `/conversations/till-${ORDER}?event=${ORDER}`,
   "/conversations/no-such-conversation",
   "/machines",

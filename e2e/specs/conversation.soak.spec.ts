@@ -16,7 +16,8 @@ test.describe("the conversation of an order", () => {
     await expect(page).toHaveURL(`/conversations/${placed.correlationid}?subject=order-440`);
 
     await expect(conversation.boxes).toHaveCount(CHAIN.length);
-    await expect(conversation.dockTitle, "it opens on the newest").toHaveText("order.completed");
+    await expect(conversation.selected, "it opens on the whole chain").toHaveCount(0);
+    for (const type of CHAIN) await expect(conversation.box(type)).toBeInViewport({ ratio: 1 });
     const lefts = await Promise.all(CHAIN.map((type) => conversation.leftOf(type)));
     expect(lefts, "each is drawn to the right of what caused it").toEqual(
       lefts.toSorted((a, b) => a - b),
@@ -34,7 +35,7 @@ test.describe("the conversation of an order", () => {
     await expect(conversation.dockTitle).toHaveText("order.placed");
   });
 
-  test("keeps the selected envelope when the keyboard switches between the graph, sequence and time views", async ({
+  test("keeps the selected envelope when the keyboard switches between the graph and sequence views", async ({
     page,
     instance,
     conversation,
@@ -53,13 +54,6 @@ test.describe("the conversation of an order", () => {
     await expect(page).toHaveURL(/view=sequence/);
     await expect.poll(conversation.types, "effects stand under their causes").toEqual(CHAIN);
 
-    await page.keyboard.press("3");
-    await expect(conversation.drawing("waterfall")).toBeVisible();
-    await expect.poll(conversation.types).toEqual(CHAIN);
-    await expect(conversation.box("order.placed")).toHaveAccessibleName(
-      /consumed by payment after/,
-    );
-
     await conversation.box("shop.order.place").focus();
     await page.keyboard.press("ArrowRight");
     await expect(conversation.box("order.placed")).toBeFocused();
@@ -75,7 +69,7 @@ test.describe("the conversation of an order", () => {
     await expect(conversation.dockTitle).toHaveText("order.placed");
     await expect(conversation.counts).toContainText("3 behind 1 collapsed box");
     await page.reload();
-    await expect(conversation.drawing("waterfall")).toBeVisible();
+    await expect(conversation.drawing("sequence")).toBeVisible();
     await expect(conversation.boxes).toHaveCount(2);
     await conversation.box("order.placed").focus();
     await page.keyboard.press("e");
@@ -84,7 +78,10 @@ test.describe("the conversation of an order", () => {
     await page.keyboard.press("1");
     await expect(conversation.drawing("causation graph")).toBeVisible();
     await page.goBack();
-    await expect(conversation.drawing("waterfall")).toBeVisible();
+    await expect(conversation.drawing("sequence")).toBeVisible();
+
+    await conversation.open(placed.correlationid, "?view=time");
+    await expect(conversation.drawing("causation graph")).toBeVisible();
   });
 });
 

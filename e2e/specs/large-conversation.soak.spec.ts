@@ -16,10 +16,10 @@ test.describe("a conversation of ten thousand envelopes", () => {
     page,
     conversation,
   }) => {
-    test.slow(); // the soak loads nine pages; other runs load each view and each grouping once
+    test.slow(); // the soak loads six pages; other runs load each view and each grouping once
     const groups = ["none", "lane", "type"];
-    for (const [at, view] of ["graph", "sequence", "time"].entries()) {
-      for (const group of sized(groups.slice(at, at + 1), groups)) {
+    for (const [at, view] of ["graph", "sequence"].entries()) {
+      for (const group of sized(groups.slice(at * 2, at * 2 + 2), groups)) {
         await conversation.open(LARGE, `?view=${view}&group=${group}`);
         await expect(conversation.boxes.first()).toBeVisible();
         await expect(page.getByText(/^10,000 envelopes, 4 services/)).toBeVisible();
@@ -43,8 +43,8 @@ test.describe("a conversation of ten thousand envelopes", () => {
     });
     await conversation.open(LARGE);
     await expect(conversation.boxes.first()).toBeVisible();
-    await conversation.view("Time").click();
-    await expect(conversation.drawing("waterfall")).toBeVisible();
+    await conversation.view("Sequence").click();
+    await expect(conversation.drawing("sequence")).toBeVisible();
     expect(sizes).toHaveLength(1);
     expect(await sizes[0]).toBeLessThan(100 * ENVELOPES);
   });

@@ -12,6 +12,8 @@ export interface PaletteItem {
   readonly tone?: Tone;
   /** Text at the end of the row: "active", "yesterday". */
   readonly aside?: string;
+  /** A time to show below `aside`. */
+  readonly at?: Date | undefined;
   /** A keyboard shortcut that selects the item directly: "Alt D". */
   readonly keys?: string;
   readonly href: string;

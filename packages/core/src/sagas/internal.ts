@@ -42,6 +42,7 @@ export {
   SAGA_STATES,
   serviceOfGroup,
   stepOfCompensation,
+  stepEventType,
 } from "./saga-names.ts";
 export {
   hasAcceptedCancellation,

@@ -6,6 +6,7 @@ import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
@@ -46,12 +47,14 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
     { anyCorrelation: true, deadLetters: true },
     { intervalMs: REFRESH_MS },
   );
+  const generated = useGeneratedTypes();
   if (isNotFound(document.error)) return <NoDocument name={name} />;
   return (
     <QueryView query={document} what="the document" consequence="It may still exist." rows={12}>
-      {(read) => (
+      {(read) => generated && (
         <DocumentView
           document={read}
+          generated={generated}
           changes={changes.data}
           traffic={traffic.data}
           trafficError={traffic.isError && !traffic.data}
@@ -63,17 +66,22 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
 
 interface ShownProps {
   readonly document: Document;
+  readonly generated: readonly string[];
   readonly changes: Changes | undefined;
   readonly traffic: Traffic | undefined;
   readonly trafficError: boolean;
 }
 
-function DocumentView({ document, changes, traffic, trafficError }: ShownProps) {
+function DocumentView({ document, generated, changes, traffic, trafficError }: ShownProps) {
   const url = useUrlParams();
   const hash = useHash();
   const text = url.get("q") ?? "";
-  const found = findMessages(document.messages, text);
-  const opening = useInitialMessage(found, traffic);
+  const matches = findMessages(document.messages, text);
+  const folded = matches.filter(
+    ({ direction, type }) => text === "" && direction === "sends" && generated.includes(type),
+  );
+  const found = matches.filter((one) => !folded.includes(one));
+  const opening = useInitialMessage(found.length > 0 ? found : folded, traffic);
   const other = renderPartForHash(document, hash);
   const message = document.messages.find(({ key }) => key === hash) ?? opening;
   return (
@@ -84,6 +92,7 @@ function DocumentView({ document, changes, traffic, trafficError }: ShownProps) 
           document={document}
           changes={changes}
           found={found}
+          folded={folded}
           traffic={traffic}
           text={text}
           onText={(q) => url.set({ q })}

@@ -9,6 +9,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -45,6 +46,7 @@ export interface GraphSlot {
     };
   };
   readonly activity: readonly ConversationActivity[];
+  readonly generatedTypes: readonly string[];
   readonly selected: string | undefined;
   readonly onSelect: (id: string) => void;
   readonly onDrawn: (drawn: DrawnEnvelopes) => void;
@@ -140,6 +142,7 @@ function Chain(props: ChainProps) {
   const { correlationId } = conversation;
   const url = useUrlParams();
   const { drawn, setDrawn, activity, source } = useGraph(props);
+  const generatedTypes = useGeneratedTypes();
   const opening = useOpeningEnvelope(props);
   const selected = url.get("event") ?? opening;
   const onSelect = (id: string) => url.set({ event: id });
@@ -159,7 +162,7 @@ function Chain(props: ChainProps) {
           rows={8}
           grows
         >
-          {() => source && renderGraph({ source, activity, selected, onSelect, onDrawn: setDrawn })}
+          {() => source && generatedTypes && renderGraph({ source, activity, generatedTypes, selected, onSelect, onDrawn: setDrawn })}
         </QueryView>
       </Card>
       {selected && (

@@ -5,7 +5,7 @@ import { openingEnvelopeOf } from "./opening-envelope.ts";
 const PAGES = [["a", "b"], ["c", "d"], []].map((ids) => ({ ...encodeSkeleton([], false), ids }));
 
 it.each([
-  ["its newest envelope", [], "d"],
+  ["no envelope if nothing has failed", [], undefined],
   ["its oldest failure", ["b", "c"], "b"],
   ["a failure whose envelope is still recorded", [null, "expired", "c"], "c"],
 ])("a conversation opens on %s", (_name, failed, expected) => {

@@ -1,7 +1,7 @@
 import type { SkeletonPage } from "@/lib/conversation-skeleton.ts";
 
 /**
- * The id of the envelope that a conversation opens on: that of its oldest open dead letter, or else its newest.
+ * The id of the envelope that a conversation opens on: that of its oldest open dead letter. Without one, it opens on the whole chain.
  *
  * @param letters - oldest first
  */
@@ -12,5 +12,5 @@ export function openingEnvelopeOf(
   const ids = pages.flatMap((page) => page.ids);
   const outside = pages.flatMap(({ outsideCauses = [] }) => outsideCauses.map(({ id }) => id));
   const recorded = new Set<string | null>([...ids, ...outside]);
-  return letters.find(({ envelopeId }) => recorded.has(envelopeId))?.envelopeId ?? ids.at(-1);
+  return letters.find(({ envelopeId }) => recorded.has(envelopeId))?.envelopeId ?? undefined;
 }

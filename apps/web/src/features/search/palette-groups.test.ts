@@ -20,3 +20,25 @@ it.each<[Pick<Hit, "kind" | "displayStatus" | "attention">, string | undefined]>
     expect(first?.items.map(({ aside }) => aside)).toEqual([status]);
   },
 );
+
+const titlesOf = (...hits: Partial<Hit>[]) =>
+  toGroups({
+    groups: hits.map((hit) => ({ kind: hit.kind, hits: [{ ...HIT, ...hit }], more: false })),
+  } as unknown as Answer).map(({ title }) => title);
+const PARTS = (["instance", "conversation", "letter", "envelope"] as const).map((kind) => ({
+  kind,
+  subject: "a",
+  exact: kind === "instance",
+}));
+
+it("shows an order as one row", () => {
+  expect(titlesOf({ kind: "subject", displayStatus: "stuck" }, ...PARTS)).toEqual(["Subjects"]);
+});
+
+it("keeps the rows that no subject's row stands for", () => {
+  const order = { kind: "subject", displayStatus: "active" } as const;
+  expect(titlesOf(...PARTS)).toHaveLength(4);
+  expect(titlesOf({ ...order, id: "b" }, ...PARTS)).toHaveLength(5);
+  expect(titlesOf({ kind: "subject" }, ...PARTS)).toEqual(["Subjects", "Instances"]);
+  expect(titlesOf(order, { kind: "envelope", subject: "a", exact: true })).toHaveLength(2);
+});

@@ -26,14 +26,29 @@ const GROUPS = {
   machine: { title: "Machines", glyph: "map" },
 } as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
 
-/** Convert a search response to palette groups. */
+/** Convert a search response to palette groups, with one row for each subject. */
 export function toGroups({ groups }: Answer): PaletteGroup[] {
-  return groups.map((group) => ({
+  return withoutRepeats(groups).map((group) => ({
     title: GROUPS[group.kind].title,
     note: noteOf(group),
     items: group.hits.map(toItem),
     hasExact: group.hits.some(({ exact }) => exact),
   }));
+}
+
+/**
+ * Leaves out what a subject's row leads to, unless it was found by its own id. Instances that may be unrelated keep
+ * their rows, because their subject's has no status.
+ */
+function withoutRepeats(groups: readonly Group[]): readonly Group[] {
+  const subjects = groups.find(({ kind }) => kind === "subject")?.hits ?? [];
+  const isRepeat = ({ kind, subject, exact }: Hit): boolean => {
+    const row = subjects.find(({ id }) => id === subject);
+    return row !== undefined && (kind === "instance" ? row.displayStatus !== undefined : !exact);
+  };
+  return groups
+    .map((group) => ({ ...group, hits: group.hits.filter((hit) => !isRepeat(hit)) }))
+    .filter(({ hits }) => hits.length > 0);
 }
 
 function noteOf({ kind, hits, more }: Group): string | undefined {
@@ -49,6 +64,7 @@ function toItem(hit: Hit): PaletteItem {
     subtitle,
     href,
     ...searchHitIcon(hit),
+    at: hit.kind === "subject" ? hit.at : undefined,
     aside:
       displayStatus &&
       SHOWN_STATUS_TEXTS[shownStatusOf({ displayStatus, retries, remains, shownAs })].label,

@@ -13,6 +13,7 @@ import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import { TONE_TEXT } from "@/ui/state-table.ts";
+import { Time } from "@/ui/time.tsx";
 import { toGroups } from "./palette-groups.ts";
 import { useSiblingSearch } from "./use-sibling-search.ts";
 
@@ -116,7 +117,10 @@ function HitLink({ item }: { readonly item: PaletteItem }) {
         <b className="line-clamp-2 font-strong wrap-anywhere">{item.title}</b>
         <span className="line-clamp-3 text-12 wrap-anywhere text-ink-2">{item.subtitle}</span>
       </span>
-      {item.aside && <span className="text-11 text-ink-3">{item.aside}</span>}
+      <span className="text-right text-11 text-ink-3 empty:hidden">
+        {item.aside}
+        {item.at && <Time at={item.at} className="block" />}
+      </span>
     </Link>
   );
 }

@@ -28,6 +28,7 @@ const hit = z.object({
   subtitle: z.string(),
   href: z.string().startsWith("/"),
   exact: z.boolean(),
+  subject: z.string().optional(),
   displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
   shownAs: z.enum(["paused", "stuck", "needs_decision"]).optional().catch(undefined),
   remains: z.enum(["in-doubt", "in-effect"]).optional().catch(undefined),

@@ -51,6 +51,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "asyncapi.setPublic": "administer",
   "asyncapi.traffic": "view",
   "asyncapi.types": "view",
+  "asyncapi.generatedTypes": "view",
   "asyncapi.validity": "view",
   "audit.check": "readAudit",
   "audit.export": "readAudit",

@@ -12,6 +12,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "asyncapi.list": 2_000,
   "asyncapi.traffic": 2_000,
   "asyncapi.types": 2_000,
+  "asyncapi.generatedTypes": 2_000,
   "audit.facets": 500,
   "audit.list": 500,
   "audit.verification": 5_000,

@@ -18,11 +18,14 @@ import {
 } from "../document.ts";
 import { hashLink } from "../use-hash.ts";
 import { ChangeMark } from "./change-mark.tsx";
+import { GeneratedFold } from "./generated-fold.tsx";
 
 interface OperationsProps {
   readonly document: Document;
   readonly changes: Changes | undefined;
   readonly found: readonly Message[];
+  /** The generated messages that nothing consumes, which are not among `found`. */
+  readonly folded: readonly Message[];
   readonly traffic: Traffic | undefined;
   readonly text: string;
   readonly onText: (text: string | undefined) => void;
@@ -36,10 +39,11 @@ const DIRECTION_LABELS = { receives: "in", sends: "out" } as const satisfies Rec
 
 /** The document's navigation: messages by direction, schemas, channels and servers. */
 export function OperationsCard(props: OperationsProps) {
-  const { document, changes, found, traffic, text, onText, current } = props;
+  const { document, changes, found, folded, traffic, text, onText, current } = props;
   const receives = found.filter(({ direction }) => direction === "receives");
   const sends = found.filter(({ direction }) => direction === "sends");
-  useMessageKeys(found, current);
+  const isInFold = folded.some(({ key }) => key === current);
+  useMessageKeys(isInFold ? [...found, ...folded] : found, current);
   const linkOf = (message: (typeof sends)[number]) => (
     <MessageLink
       key={message.key}
@@ -80,8 +84,9 @@ export function OperationsCard(props: OperationsProps) {
         <Group glyph="enter" hue="text-teal" title="Receives" count={receives.length}>
           {receives.map(linkOf)}
         </Group>
-        <Group glyph="send" hue="text-blue" title="Sends" count={sends.length}>
+        <Group glyph="send" hue="text-blue" title="Sends" count={sends.length + folded.length}>
           {sends.map(linkOf)}
+          <GeneratedFold isOpen={isInFold}>{folded.map(linkOf)}</GeneratedFold>
         </Group>
         <Group glyph="db" title="Schemas" count={Object.keys(document.schemas).length} isApart>
           {Object.keys(document.schemas).map((name) => (

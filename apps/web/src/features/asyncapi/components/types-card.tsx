@@ -8,6 +8,8 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { Link } from "@/ui/link.tsx";
+import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
+import { GeneratedFold } from "./generated-fold.tsx";
 import { DottedName } from "./operations-card.tsx";
 
 /** The searchable list of all event types. */
@@ -17,6 +19,22 @@ export function TypesCard({ current }: { readonly current: string }) {
   const text = url.get("q") ?? "";
   const query = useQuery(trpc.asyncapi.types.queryOptions());
   const isWanted = (type: string) => type.toLowerCase().includes(text.trim().toLowerCase());
+  const generated = useGeneratedTypes();
+  const isFolded = (type: string) => text === "" && generated?.includes(type) === true;
+  const itemOf = (type: string) => (
+              <li key={type} ref={type === current ? revealInList : undefined}>
+                <Link
+                  href={paths.eventType(type, { q: text })}
+                  aria-current={type === current ? "page" : undefined}
+                  className={cx(
+                    "mono block px-3.5 py-1 text-12 wrap-anywhere hover:bg-surface-2",
+                    type === current && "bg-surface-2 shadow-[inset_2px_0_0_var(--ink)]",
+                  )}
+                >
+                  <DottedName name={type} />
+                </Link>
+              </li>
+);
   return (
     <Card
       label="Event types"
@@ -33,20 +51,8 @@ export function TypesCard({ current }: { readonly current: string }) {
       <QueryView query={query} what="the event types" consequence="There may be others." rows={8}>
         {(types) => (
           <ul className="min-h-0 flex-1 overflow-y-auto pb-2 max-wide:max-h-120">
-            {types.filter(isWanted).map((type) => (
-              <li key={type} ref={type === current ? revealInList : undefined}>
-                <Link
-                  href={paths.eventType(type, { q: text })}
-                  aria-current={type === current ? "page" : undefined}
-                  className={cx(
-                    "mono block px-3.5 py-1 text-12 wrap-anywhere hover:bg-surface-2",
-                    type === current && "bg-surface-2 shadow-[inset_2px_0_0_var(--ink)]",
-                  )}
-                >
-                  <DottedName name={type} />
-                </Link>
-              </li>
-            ))}
+            {types.filter((type) => isWanted(type) && !isFolded(type)).map(itemOf)}
+            <GeneratedFold isOpen={isFolded(current)}>{types.filter(isFolded).map(itemOf)}</GeneratedFold>
           </ul>
         )}
       </QueryView>
@@ -56,6 +62,6 @@ export function TypesCard({ current }: { readonly current: string }) {
 
 /** Scrolls only the list. `scrollIntoView` would also move a narrow page away from its message. */
 function revealInList(item: HTMLLIElement | null): void {
-  const list = item?.parentElement;
+  const list = item?.closest<HTMLElement>("ul.overflow-y-auto");
   if (item && list) list.scrollTop = item.offsetTop - list.offsetTop - list.clientHeight / 2;
 }

@@ -1,14 +1,14 @@
 import type { ConversationLayout } from "./conversation-layout.ts";
 import type { DrawnActivity } from "./envelope-activity.ts";
-import { type ExpectedEnvelope, laneOf } from "./envelope-facts.ts";
+import { type EnvelopeFacts, type ExpectedEnvelope, laneOf } from "./envelope-facts.ts";
+import { findGenerated } from "./find-generated.ts";
 import { type Folding, foldEnvelopes, type GraphItem } from "./fold-envelopes.ts";
 import { layoutConversation } from "./layout-conversation.ts";
 import { layoutSequence, type SequenceLayout } from "./layout-sequence.ts";
-import { layoutTime, type TimeLayout } from "./layout-time.ts";
-import type { Causation } from "./read-causation.ts";
+import { type Causation, readCausation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";
 
-export type ConversationViewName = "graph" | "sequence" | "time";
+export type ConversationViewName = "graph" | "sequence";
 
 /** How many services, and how many columns of the graph, a laptop's screen shows. */
 const FITTING_LANES_MAX = 4;
@@ -21,6 +21,9 @@ export interface DrawingOptions {
   /** How the drawn envelopes were published and processed. May be incomplete while loading. */
   readonly activity: readonly DrawnActivity[];
   readonly expected?: readonly ExpectedEnvelope[];
+  /** The generated types that nothing consumes. Their envelopes are left out, unless `showsGenerated` is set. */
+  readonly generatedTypes?: readonly string[];
+  readonly showsGenerated?: boolean;
 }
 
 /** How many of a conversation's envelopes are drawn, stacked or hidden. */
@@ -40,6 +43,8 @@ export interface DrawingCounts {
   readonly shut: number;
   /** Causes that are referenced but were not recorded. */
   readonly gaps: number;
+  /** Generated envelopes that can be left out. */
+  readonly generated: number;
 }
 
 /** A conversation's boxes and their layout in one view. */
@@ -48,20 +53,23 @@ export interface Drawing {
   readonly counts: DrawingCounts;
   readonly layout:
     | ({ readonly view: "graph" } & ConversationLayout)
-    | ({ readonly view: "sequence" } & SequenceLayout)
-    | ({ readonly view: "time" } & TimeLayout);
+    | ({ readonly view: "sequence" } & SequenceLayout);
 }
 
 /**
  * Groups a conversation's envelopes into boxes and lays them out. Pure. Runs in time linear in the number of envelopes,
  * and returns at most a few hundred boxes.
  */
-export function drawConversation(causation: Causation, options: DrawingOptions): Drawing {
+export function drawConversation(whole: Causation, options: DrawingOptions): Drawing {
+  const generated = findGenerated(whole, options.generatedTypes ?? []);
+  const isShown = ({ id }: EnvelopeFacts) => !generated.has(id) || id === options.folding.reveal;
+  const causation =
+    generated.size === 0 || options.showsGenerated ? whole : readCausation(whole.inOrder.filter(isShown));
   const folded = foldEnvelopes(causation, options.folding);
   const items = [...folded, ...expectedItems(folded, options.expected ?? [])];
   return {
     items,
-    counts: countsOf(causation, items),
+    counts: { ...countsOf(whole, items), generated: generated.size },
     layout: layoutOf(causation, items, options),
   };
 }
@@ -73,17 +81,16 @@ function layoutOf(
 ): Drawing["layout"] {
   const bySeq = new Map(activity.map((one) => [one.seq, one]));
   if (view === "graph") return { view, ...layoutConversation(items, causation) };
-  if (view === "sequence") return { view, ...layoutSequence(items, causation, bySeq) };
-  return { view, ...layoutTime(items, causation, bySeq) };
+  return { view, ...layoutSequence(items, causation, bySeq) };
 }
 
-/** The graph needs room for hops and services, and the sequence for services. The time view only grows downwards. */
+/** The sequence suits a long chain among a few services, because it grows downwards. */
 function fittingViewOf(items: readonly GraphItem[]): ConversationViewName {
-  if (new Set(items.map(({ lane }) => lane)).size > FITTING_LANES_MAX) return "time";
+  if (new Set(items.map(({ lane }) => lane)).size > FITTING_LANES_MAX) return "graph";
   return items.every(({ hop }) => hop < FITTING_HOPS_MAX) ? "graph" : "sequence";
 }
 
-function countsOf(causation: Causation, items: readonly GraphItem[]): DrawingCounts {
+function countsOf(causation: Causation, items: readonly GraphItem[]): Omit<DrawingCounts, "generated"> {
   const sum = (list: readonly GraphItem[], of: (item: GraphItem) => number) =>
     list.reduce((total, item) => total + of(item), 0);
   const stacks = items.filter(({ kind }) => kind === "stack");

@@ -68,9 +68,8 @@ export interface GraphItem {
   readonly dead: EnvelopeFacts | undefined;
   readonly laterFailure?: EnvelopeFacts["laterFailure"];
   readonly attempts: number;
-  /** When the box's first and last envelopes were recorded. */
+  /** When the box's first envelope was recorded. */
   readonly fromMs: number;
-  readonly toMs: number;
   /** The number of direct and indirect descendants, whether drawn or not. */
   readonly after: number;
   /** Whether the box is collapsed, which hides its descendants. */
@@ -225,7 +224,6 @@ function makeItem(
     laterFailure: members.find(({ laterFailure }) => laterFailure)?.laterFailure,
     attempts: most(({ attempts }) => attempts ?? 1, 1),
     fromMs: -most(({ atMs }) => -atMs, Number.NEGATIVE_INFINITY),
-    toMs: most(({ atMs }) => atMs, Number.NEGATIVE_INFINITY),
     after: sum((each) => causation.afterOf.get(each.id) ?? 0),
     isCollapsed: false,
   };
@@ -275,7 +273,6 @@ function gapItem(
     dead: undefined,
     laterFailure: undefined,
     attempts: 1,
-    toMs: item.fromMs,
     rank: item.rank - 0.5, // the gap sorts before the envelopes that it caused
     after: item.after + hanging.length,
   };

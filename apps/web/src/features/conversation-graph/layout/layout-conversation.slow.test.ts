@@ -119,13 +119,34 @@ describe("layoutConversation", () => {
   it.each([
     [6, 4, "graph"],
     [7, 4, "sequence"],
-    [6, 5, "time"],
+    [7, 5, "graph"],
   ])("opens a chain of %i envelopes from %i services in the %s view", (length, services, view) => {
     const chain = Array.from({ length }, (_, at) =>
       envelope(`${at}`, at === 0 ? undefined : `${at - 1}`, { source: `/${at % services}` }),
     );
     const options = { view: undefined, folding: DEFAULT_FOLDING, activity: [] };
     expect(drawConversation(readCausation(chain), options).layout.view).toBe(view);
+  });
+
+  it("leaves out generated envelopes that led to nothing, but no cause, failure, service or selection", () => {
+    const all = [
+      envelope("start"),
+      ...["idle", "cause", "failed", "chosen"].map((id) => envelope(id, "start")),
+      envelope("effect", "cause"),
+      envelope("dead", "start", { status: "dead-letter" }),
+      envelope("step", "start", { source: "/payout" }),
+      envelope("wrap-up", "start", { source: "/payout" }),
+    ];
+    const generatedTypes = all.map(({ type }) => type).filter((type) => type !== "shop.effect");
+    const missing = (showsGenerated: boolean) => {
+      const folding = { ...DEFAULT_FOLDING, reveal: "chosen" };
+      const options = { view: undefined, folding, activity: [], generatedTypes, showsGenerated };
+      const { items, counts } = drawConversation(readCausation(all), options);
+      expect(counts).toMatchObject({ envelopes: all.length, services: 2 });
+      return all.map(({ id }) => id).filter((id) => !items.some((item) => item.id === id));
+    };
+    expect(missing(false)).toEqual(["idle", "step"]);
+    expect(missing(true)).toEqual([]);
   });
 
   it("captions a dead letter with its error, and an envelope that has not arrived yet with 'expected next'", () => {

@@ -23,7 +23,7 @@ export function nextBox(
 }
 
 /**
- * The row that an arrow key moves to in the sequence and time views: left to the cause, right to the first effect, and
+ * The row that an arrow key moves to in the sequence view: left to the cause, right to the first effect, and
  * up and down to the adjacent row.
  */
 export function nextRow(

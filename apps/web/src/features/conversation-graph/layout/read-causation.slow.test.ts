@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import type { EnvelopeFacts } from "./envelope-facts.ts";
 import { BOXES_MAX, type Folding, foldEnvelopes } from "./fold-envelopes.ts";
 import { layoutSequence } from "./layout-sequence.ts";
-import { layoutTime } from "./layout-time.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope } from "./testing/make-envelopes.ts";
 
@@ -80,7 +79,7 @@ describe("readCausation", () => {
   });
 });
 
-describe("the graph, sequence and time views", () => {
+describe("the graph and sequence views", () => {
   it("account for every envelope exactly once under any grouping, including those behind collapsed boxes", {
     timeout: 120_000,
   }, () => {
@@ -114,17 +113,12 @@ describe("the graph, sequence and time views", () => {
       fc.property(conversations, foldings, (envelopes, folding) => {
         const causation = readCausation(envelopes);
         const items = foldEnvelopes(causation, folding);
-        const none = new Map();
-        for (const { rows } of [
-          layoutSequence(items, causation, none),
-          layoutTime(items, causation, none),
-        ]) {
+        const { rows } = layoutSequence(items, causation, new Map());
           const yOf = new Map(rows.map(({ item, y }) => [item.id, y]));
           expect(yOf.size).toBe(items.length);
           for (const { id, cause } of items) {
             if (cause !== undefined) expect(yOf.get(cause)).toBeLessThan(yOf.get(id) ?? -1);
           }
-        }
       }),
     );
   });

@@ -26,9 +26,8 @@ export interface Causation {
   /** Each envelope's number of direct and indirect descendants. */
   readonly afterOf: ReadonlyMap<string, number>;
   readonly lanes: ReadonlyMap<string, LaneFacts>;
-  /** The earliest and latest timestamps. */
+  /** The earliest timestamp. */
   readonly firstAtMs: number;
-  readonly lastAtMs: number;
 }
 
 interface Ranked {
@@ -75,7 +74,6 @@ export function readCausation(envelopes: readonly EnvelopeFacts[]): Causation {
     afterOf: countAfter(inOrder, causeOf),
     lanes: lanesOf(inOrder),
     firstAtMs: times.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY),
-    lastAtMs: times.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY),
   };
 }
 

@@ -10,7 +10,6 @@ import type { Grouping } from "../layout/fold-envelopes.ts";
 const VIEWS: readonly Segment<ConversationViewName>[] = [
   { value: "graph", label: "Graph", glyph: "conversation" },
   { value: "sequence", label: "Sequence", glyph: "updown" },
-  { value: "time", label: "Time", glyph: "st-waiting" },
 ];
 
 /** The toolbar: view switch, counts of drawn and stacked envelopes, grouping and zoom. */
@@ -22,6 +21,8 @@ export function ConversationBar(props: {
   readonly onGroup: (by: Grouping) => void;
   readonly showPath: boolean;
   readonly onShowPath: (show: boolean) => void;
+  readonly showsGenerated: boolean;
+  readonly onShowGenerated: (show: boolean) => void;
   readonly onZoomIn: () => void;
   readonly onZoomOut: () => void;
   readonly onFit: () => void;
@@ -33,7 +34,7 @@ export function ConversationBar(props: {
         {props.counts && `${describeCounts(props.counts)}. `}
         Order comes from causation, not from clocks.
       </span>
-      <div className="ml-auto flex flex-none items-center gap-4">
+      <div className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-1">
         <Select
           label="Group repeats"
           value={props.by}
@@ -43,6 +44,13 @@ export function ConversationBar(props: {
           <option value="lane">group by service</option>
           <option value="none">ungrouped</option>
         </Select>
+        {props.counts !== undefined && props.counts.generated > 0 && (
+          <Checkbox
+            label={`Generated events (${formatCount(props.counts.generated)})`}
+            checked={props.showsGenerated}
+            onChange={(event) => props.onShowGenerated(event.target.checked)}
+          />
+        )}
         <Checkbox
           label="Path to root"
           checked={props.showPath}

@@ -14,16 +14,16 @@ import { pathToFirst } from "../layout/path-to-first.ts";
 import { ConversationBar } from "./conversation-bar.tsx";
 import { ConversationCanvas, LANE_HEAD } from "./conversation-canvas.tsx";
 import { SequenceCanvas } from "./sequence-canvas.tsx";
-import { TimeCanvas } from "./time-canvas.tsx";
 import type { CanvasProps } from "./use-canvas.ts";
 import { useDrawing } from "./use-drawing.ts";
 import { readViewState, toggle, unfold, type ViewChange } from "./view-state.ts";
 
 const ZOOMS = [0.4, 0.5, 0.6, 0.75, 0.9, 1, 1.2, 1.5] as const;
 const DEFAULT_ZOOM_INDEX = 5;
-const AUTO_FIT_ZOOM_MIN = 0.9;
-/** Zoom levels of the time axis, as multiples of the page width. */
-const STRETCHES = [1, 2, 4, 8, 16, 32] as const;
+/** The smallest zoom at which a graph opens. Below it, the text is illegible. */
+const OPENING_ZOOM_MIN = 0.6;
+/** The same for a graph that opens on an envelope. */
+const SELECTED_ZOOM_MIN = 0.9;
 const NO_ACTIVITY: readonly DrawnActivity[] = [];
 const NO_PATH: ReadonlySet<string> = new Set();
 
@@ -40,6 +40,8 @@ export interface ConversationGraphProps {
   readonly activity?: readonly DrawnActivity[];
   /** Envelopes that a chart predicts next. */
   readonly expected?: readonly ExpectedEnvelope[];
+  /** The generated types that nothing consumes. */
+  readonly generatedTypes?: readonly string[];
   /** Id of the envelope whose details are shown elsewhere. */
   readonly selected?: string;
   readonly onSelect: (id: string) => void;
@@ -48,7 +50,7 @@ export interface ConversationGraphProps {
 }
 
 /**
- * Shows a conversation as a causation graph, a sequence diagram or a timeline, with a shared selection. The view,
+ * Shows a conversation as a causation graph or a sequence diagram, with a shared selection. The view,
  * grouping and expanded boxes are stored in the URL. It fills its parent.
  */
 export function ConversationGraph(props: ConversationGraphProps) {
@@ -56,6 +58,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
     source,
     activity = NO_ACTIVITY,
     expected,
+    generatedTypes,
     selected,
     onSelect,
     onDrawn,
@@ -65,10 +68,10 @@ export function ConversationGraph(props: ConversationGraphProps) {
   const state = useViewState(url.get);
   // The first drawing's view is kept, so that it does not change while the conversation grows.
   const [openingView, setOpeningView] = useState<ConversationViewName>();
-  const { view = openingView, folding, showPath } = state;
+  const { view = openingView, folding, showPath, showsGenerated } = state;
   const options = useMemo(
-    () => ({ view, folding: { ...folding, reveal: selected }, activity, expected }),
-    [view, folding, selected, activity, expected],
+    () => ({ view, folding: { ...folding, reveal: selected }, activity, expected, generatedTypes, showsGenerated }),
+    [view, folding, selected, activity, expected, generatedTypes, showsGenerated],
   );
   const { drawing, error } = useDrawing(source, options);
   if (view === undefined && drawing) setOpeningView(drawing.layout.view);
@@ -80,7 +83,7 @@ export function ConversationGraph(props: ConversationGraphProps) {
     [drawing, selected, showPath],
   );
   const scroller = useRef<HTMLDivElement>(null);
-  const zoom = useZoom(drawing, scroller);
+  const zoom = useZoom(drawing, scroller, selected === undefined ? OPENING_ZOOM_MIN : SELECTED_ZOOM_MIN);
   const change = (to: ViewChange) => url.set(to, "push");
   const onToggle = (item: GraphItem) => {
     change(toggle(state, item));
@@ -95,7 +98,6 @@ export function ConversationGraph(props: ConversationGraphProps) {
   useKeys([
     { keys: "1", label: "graph", group: "Conversation", run: () => onView("graph") },
     { keys: "2", label: "sequence", group: "Conversation", run: () => onView("sequence") },
-    { keys: "3", label: "time", group: "Conversation", run: () => onView("time") },
     {
       keys: "e",
       label: "show or hide what follows the focused box",
@@ -129,6 +131,8 @@ export function ConversationGraph(props: ConversationGraphProps) {
         onGroup={(by) => change({ group: by === "type" ? undefined : by, open: undefined })}
         showPath={showPath}
         onShowPath={(show) => url.set({ path: show ? undefined : "off" })}
+        showsGenerated={showsGenerated}
+        onShowGenerated={(show) => url.set({ generated: show ? "on" : undefined })}
         onZoomIn={() => zoom.step(1)}
         onZoomOut={() => zoom.step(-1)}
         onFit={zoom.fit}
@@ -160,15 +164,14 @@ export function ConversationGraph(props: ConversationGraphProps) {
 function Canvas(props: CanvasProps) {
   const { layout } = props.drawing;
   if (layout.view === "graph") return <ConversationCanvas {...props} layout={layout} />;
-  if (layout.view === "sequence") return <SequenceCanvas {...props} layout={layout} />;
-  return <TimeCanvas {...props} layout={layout} />;
+  return <SequenceCanvas {...props} layout={layout} />;
 }
 
 /**
  * Reads the view state from the URL. Returns the same object while the parameters are unchanged, to avoid redrawing.
  */
 function useViewState(get: (name: string) => string | undefined) {
-  const key = ["view", "group", "open", "shut", "path"].map((name) => get(name) ?? "").join("|");
+  const key = ["view", "group", "open", "shut", "path", "generated"].map((name) => get(name) ?? "").join("|");
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers every parameter that is read
   return useMemo(() => readViewState(get), [key]);
 }
@@ -180,46 +183,35 @@ function drawnOf({ items, counts }: Drawing): Drawn {
   };
 }
 
-/** Manages the zoom, which scales the whole graph or sequence view, but only the time axis of the time view. */
+/** Manages the zoom. A graph opens zoomed out to fit, but no further than `openingMin`. */
 function useZoom(
   drawing: Drawing | undefined,
   scroller: React.RefObject<HTMLDivElement | null>,
+  openingMin: number,
 ): {
   readonly value: number;
   readonly step: (by: number) => void;
   readonly fit: () => void;
 } {
   const [zoom, setZoom] = useState<number>(DEFAULT_ZOOM_INDEX);
-  const [stretch, setStretch] = useState(0);
   const layout = drawing?.layout;
-  const isTime = layout?.view === "time";
-  const within = (list: readonly number[], at: number) =>
-    Math.min(list.length - 1, Math.max(0, at));
-  const step = (by: number) =>
-    isTime
-      ? setStretch((now) => within(STRETCHES, now + by))
-      : setZoom((now) => within(ZOOMS, now + by));
-  const fit = () => {
+  const within = (at: number) => Math.min(ZOOMS.length - 1, Math.max(0, at));
+  const fitBetween = (min: number, max: number) => {
     const place = scroller.current;
     if (!place || !layout) return;
-    if (layout.view === "time") return setStretch(0);
     const width = place.clientWidth / (layout.width + (layout.view === "graph" ? LANE_HEAD : 0));
     const whole =
       layout.view === "graph" ? Math.min(width, place.clientHeight / layout.height) : width;
-    setZoom(
-      within(
-        ZOOMS,
-        ZOOMS.findLastIndex((one) => one <= whole),
-      ),
-    );
+    setZoom(within(ZOOMS.findLastIndex((one) => one <= Math.min(max, Math.max(min, whole)))));
   };
-  // A graph that is only slightly too wide is zoomed out to fit.
-  const isReady = layout?.view === "graph";
+  const isGraph = layout?.view === "graph";
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs only once; after that the user controls the zoom
   useEffect(() => {
-    if (layout?.view !== "graph") return;
-    const whole = (scroller.current?.clientWidth ?? 0) / (layout.width + LANE_HEAD);
-    if (whole < 1 && whole >= AUTO_FIT_ZOOM_MIN) fit();
-  }, [isReady]);
-  return { value: isTime ? (STRETCHES[stretch] ?? 1) : (ZOOMS[zoom] ?? 1), step, fit };
+    if (isGraph) fitBetween(openingMin, 1);
+  }, [isGraph]);
+  return {
+    value: ZOOMS[zoom] ?? 1,
+    step: (by) => setZoom((now) => within(now + by)),
+    fit: () => fitBetween(0, Number.POSITIVE_INFINITY),
+  };
 }

@@ -4,7 +4,7 @@ import type { GraphItem } from "../layout/fold-envelopes.ts";
 import type { ItemProps } from "./use-canvas.ts";
 
 /**
- * The button that selects an item, in any of the views. Clicking a stack selects its first envelope, and clicking a gap
+ * The button that selects an item, in either view. Clicking a stack selects its first envelope, and clicking a gap
  * selects nothing.
  */
 export function ItemButton(

@@ -8,7 +8,7 @@ import { useRoving } from "./use-roving.ts";
 import { useSelectionInView } from "./use-selection-in-view.ts";
 import { useView } from "./use-view.ts";
 
-/** The props that all three views share. */
+/** The props that both views share. */
 export interface CanvasProps {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly drawing: Drawing;
@@ -29,7 +29,7 @@ export interface ItemProps extends Pick<CanvasProps, "onSelect" | "onUnfold" | "
   readonly onFocus: (id: string) => void;
 }
 
-/** The viewport, keyboard handling and item state that all three views share. */
+/** The viewport, keyboard handling and item state that both views share. */
 interface Canvas {
   readonly view: Box | undefined;
   readonly onKeyDown: (event: KeyboardEvent) => void;
@@ -38,7 +38,7 @@ interface Canvas {
   readonly itemProps: (item: GraphItem) => ItemProps;
 }
 
-/** `zoom` is the drawing's CSS zoom. Pass 1 for a view that scales in another way. */
+/** `zoom` is the drawing's CSS zoom. */
 export function useCanvas(props: CanvasProps, zoom: number): Canvas {
   const { scroller, drawing, path, selected, onSelect, onUnfold, onToggle } = props;
   const view = useView(scroller, zoom);

@@ -15,11 +15,14 @@ describe("a conversation's view state in the URL", () => {
       view: undefined,
       folding: { by: "type", opened: {}, shut: [] },
       showPath: true,
+      showsGenerated: false,
     });
     expect(stateOf({ view: "graph" }).view).toBe("graph");
-    const params = { view: "time", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
+    expect(stateOf({ view: "time" }).view).toBe("graph");
+    const params = { view: "sequence", generated: "on", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
     expect(stateOf(params)).toEqual({
-      view: "time",
+      view: "sequence",
+      showsGenerated: true,
       folding: { by: "lane", opened: { a1: 3, b2: 1 }, shut: ["c3"] },
       showPath: false,
     });

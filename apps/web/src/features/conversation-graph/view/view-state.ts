@@ -8,12 +8,14 @@ export interface ViewState {
   readonly view: ConversationViewName | undefined;
   readonly folding: Omit<Folding, "reveal">;
   readonly showPath: boolean;
+  readonly showsGenerated: boolean;
 }
 
 /** URL parameters to set. */
 export type ViewChange = Readonly<Record<string, string | undefined>>;
 
-const VIEWS: readonly string[] = ["graph", "sequence", "time"] satisfies ConversationViewName[];
+/** Links from earlier releases may name the time view, which no longer exists. */
+const VIEWS = new Map<string, ConversationViewName>([["graph", "graph"], ["sequence", "sequence"], ["time", "graph"]]);
 const GROUPINGS: readonly string[] = ["lane", "none"] satisfies Grouping[];
 /** The most box keys stored per URL parameter, which keeps the URL under 1,500 characters. */
 const KEYS_MAX = 100;
@@ -22,16 +24,16 @@ const ENTRY = /^([a-z0-9]{1,7})(?:~(\d{1,2}))?$/;
 
 /** Reads the view state from the URL. Invalid values fall back to their defaults. */
 export function readViewState(get: UrlParams["get"]): ViewState {
-  const view = get("view") ?? "";
   const by = get("group") ?? "";
   return {
-    view: VIEWS.includes(view) ? (view as ConversationViewName) : undefined,
+    view: VIEWS.get(get("view") ?? ""),
     folding: {
       by: GROUPINGS.includes(by) ? (by as Grouping) : "type",
       opened: Object.fromEntries(entriesOf(get("open"))),
       shut: entriesOf(get("shut")).map(([key]) => key),
     },
     showPath: get("path") !== "off",
+    showsGenerated: get("generated") === "on",
   };
 }
 

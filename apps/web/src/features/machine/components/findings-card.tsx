@@ -1,4 +1,5 @@
 import type { Finding, MachineVerification, VerificationStatus } from "@sagascope/core/internal";
+import { useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { sentence } from "@/lib/sentence.ts";
@@ -72,6 +73,12 @@ function statusText(answer: Exclude<VerificationStatus, { status: "done" }>): st
 function Findings({ result, ...choice }: Choice & { readonly result: MachineVerification }) {
   const { bounds, notes, findings, version } = result;
   const isOtherChart = result.structureHash !== choice.structureHash;
+  const [showsAll, setShowsAll] = useState(false);
+  // As in `sagascope verify` without `--all`.
+  const shown = findings.filter(
+    (one) => showsAll || one.severity !== "dead_letter" || findingKey(one) === choice.selected,
+  );
+  const hidden = findings.length - shown.length;
   return (
     <>
       {(bounds.length > 0 || notes.length > 0 || isOtherChart) && (
@@ -97,16 +104,23 @@ function Findings({ result, ...choice }: Choice & { readonly result: MachineVeri
           ))}
         </div>
       )}
-      {findings.length === 0 && (
+      {shown.length === 0 && (
         <p className="px-3.5 py-3 text-12 text-ink-2">
-          No findings in the states that were searched.
+          No {hidden > 0 && "silent "}findings {hidden > 0 && "or warnings "}in the states that were searched.
         </p>
       )}
       <ul>
-        {findings.map((finding) => (
+        {shown.map((finding) => (
           <FindingItem key={findingKey(finding)} finding={finding} {...choice} />
         ))}
       </ul>
+      {(hidden > 0 || showsAll) && (
+        <div className="border-t border-line px-3.5 py-1.5 text-12">
+          <button type="button" className="link min-h-6 text-left" onClick={() => setShowsAll(!showsAll)}>
+            {showsAll ? "Hide" : "Show"} the findings that end in a dead letter{!showsAll && ` (${hidden})`}
+          </button>
+        </div>
+      )}
       <p className="border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
         These are possible paths, not recorded ones. Silent: nothing would report it. Warning: the
         same, but it may be intended. Select a finding to see its path. For a machine that is not a

@@ -14,8 +14,11 @@ import { jobsOf } from "../list-rows.ts";
 import type { Incident, Part } from "../overview.ts";
 import { JobLine } from "./job-line.tsx";
 import { buttonText, choicesOf, describePart } from "./part-choices.ts";
-import { PartCauses, PartMembers } from "./part-members.tsx";
+import { PartCauses, PartMembers, PartOrders } from "./part-members.tsx";
 import { PartRepair } from "./part-repair.tsx";
+
+/** An incident about at most this many orders names them. */
+const NAMED_MAX = 3;
 
 interface IncidentRowProps {
   readonly incident: Incident;
@@ -73,6 +76,8 @@ export function IncidentRow({
   const path =
     parents.map((above) => [...above, incident.consumer].join(" › ")).join(" or ") ||
     incident.consumer;
+  const isOfChildren = parents.flat().length > 0;
+  const isSmall = parts.reduce((sum, { count }) => sum + count, 0) <= NAMED_MAX;
   const best = parts.find(mayRepair);
   const [schedule] = parts.flatMap((part) => (part.kind !== "letters" && part.schedule) || []);
   return (
@@ -112,6 +117,10 @@ export function IncidentRow({
                     {describePart(part).text}
                   </Link>
                   {part.fold && ` (${formatPlural(part.fold.causeCount, "cause")})`}
+                  {isSmall && !isOpen && !isOver && (
+                    // The key reads the orders again as soon as they change.
+                    <PartOrders key={`${part.count} ${incident.lastAt?.getTime()}`} part={part} isOfChildren={isOfChildren} />
+                  )}
                 </span>
               ))}
               {parts.some((part) => part.kind === "letters" && part.sharedTopic) && (
@@ -164,7 +173,7 @@ export function IncidentRow({
                 <h3 className="text-12 font-strong">{describePart(part).text}</h3>
               )}
               <div className="min-w-0 flex-[1_1_16rem]">
-                <PartMembers part={part} isOfChildren={parents.flat().length > 0} />
+                <PartMembers part={part} isOfChildren={isOfChildren} />
               </div>
               {part.id !== partId && mayRepair(part) && (
                 <Button wraps onClick={() => show(part)}>

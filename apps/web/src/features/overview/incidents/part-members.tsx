@@ -1,4 +1,5 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
+import { Fragment } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -10,29 +11,30 @@ import { describePart } from "./part-choices.ts";
 const SHOWN = 6;
 
 const PACE = { intervalMs: 2_000 };
+/** Every closed row of a small incident has its own query. */
+const SLOW_PACE = { intervalMs: 15_000 };
 
-/** A part's newest sagas or messages, each linked to the page on which it can be repaired alone. A child saga is named by its root. */
-export function PartMembers({
-  part,
-  isOfChildren,
-}: {
+interface MembersProps {
   readonly part: Part;
   readonly isOfChildren: boolean;
-}) {
+}
+
+/** A part's newest sagas or messages, each with the page on which it can be repaired alone. A child saga is named by its root. */
+function useMembers({ part, isOfChildren }: MembersProps, pace = PACE) {
   const trpc = useTRPC();
   const letters = useLiveQuery(
     trpc.deadLetters.list.queryOptions(
       part.kind === "letters" ? { filter: part.filter, limit: SHOWN } : skipToken,
     ),
     part.kind === "letters" ? { deadLetters: true } : {},
-    PACE,
+    pace,
   );
   const instances = useLiveQuery(
     trpc.instances.list.queryOptions(
       part.kind === "letters" ? skipToken : { filter: part.filter, limit: SHOWN },
     ),
     part.kind === "letters" ? {} : { anyInstance: true },
-    PACE,
+    pace,
   );
   const isOfSagas = part.kind !== "letters" || part.work.step !== undefined;
   const members = [
@@ -55,15 +57,33 @@ export function PartMembers({
         : skipToken,
     ),
   );
-  const named = members.map((member, at) => {
+  return members.map((member, at) => {
     const root = above?.[at]?.[0];
     return root
       ? { ...member, ...root, href: paths.instance(root.machineId, root.subject) }
       : member;
   });
+}
+
+/** The orders of a small part, to follow its count. */
+export function PartOrders(props: MembersProps) {
+  const orders = new Map(useMembers(props, SLOW_PACE).map((one) => [one.subject, one.href]));
+  return [...orders].map(([subject, href], at) => (
+    <Fragment key={subject}>
+      {at === 0 ? ": " : ", "}
+      <Link href={href} className="link mono">
+        {subject}
+      </Link>
+    </Fragment>
+  ));
+}
+
+export function PartMembers(props: MembersProps) {
+  const { part } = props;
+  const members = useMembers(props);
   return (
     <ul aria-label="Affected" className="flex min-h-6 flex-wrap items-center gap-x-3 text-12">
-      {named.map(({ id, subject, href }) => (
+      {members.map(({ id, subject, href }) => (
         <li key={id} className="min-w-0">
           <Link
             href={href}

@@ -5,6 +5,7 @@ import { Glyph } from "../../../ui/glyph.tsx";
 import { Kbd } from "../../../ui/kbd.tsx";
 import type { PaletteGroup, PaletteItem } from "../../../ui/palette-types.ts";
 import { TONE_TEXT } from "../../../ui/state-table.ts";
+import { Time } from "../../../ui/time.tsx";
 import { matchedPieces } from "./palette-results.ts";
 
 interface ListProps {
@@ -78,9 +79,10 @@ function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
           </span>
         )}
       </span>
-      {item.aside && (
-        <span className={cx("whitespace-nowrap text-11", on ? "text-ink-2" : "text-ink-3")}>
+      {(item.aside ?? item.at) && (
+        <span className={cx("text-right whitespace-nowrap text-11", on ? "text-ink-2" : "text-ink-3")}>
           {item.aside}
+          {item.at && <Time at={item.at} className="block" />}
         </span>
       )}
       {isPinned(item) && (

@@ -33,5 +33,6 @@ export async function findConversations(
     href: paths.conversation(correlationId),
     exact: correlationId === text,
     at: recordedAt,
+    subject,
   }));
 }

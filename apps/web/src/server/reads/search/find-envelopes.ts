@@ -48,5 +48,6 @@ export async function findEnvelopes(
     href: hrefOf(event),
     exact: event.id === text,
     at: event.recordedAt,
+    subject: event.subject,
   }));
 }

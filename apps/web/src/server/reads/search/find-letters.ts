@@ -75,6 +75,7 @@ export async function findLetters(
     href: paths.deadLetter(letter.id),
     exact: letter.id === text || letter.envelopeId === text,
     at: letter.lastSeenAt,
+    subject: letter.subject,
   }));
 }
 

@@ -11,6 +11,8 @@ export interface SearchHit {
   /** Whether the match is exact, possibly after normalization. */
   readonly exact: boolean;
   readonly at: Date | undefined;
+  /** The subject whose own hit, if there is one, also leads to this. */
+  readonly subject?: string | undefined;
   /** Set for a subject or an instance. */
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;

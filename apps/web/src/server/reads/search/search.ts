@@ -15,7 +15,7 @@ import { findTypes } from "./find-types.ts";
 import { parseQuery, type SearchKind } from "./parse-query.ts";
 import type { SearchHit } from "./search-hit.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
-import { instanceHits, subjectHit } from "./subject-hits.ts";
+import { instanceHits, subjectHit, withOverallStatus } from "./subject-hits.ts";
 import {
   findSubjectPatterns,
   listEventSubjects,
@@ -72,7 +72,13 @@ export async function search(
     return hits.length > 0 || text === literal ? hits : find(prisma, literal, patterns, limit);
   };
   const searches: Record<SearchKind, () => Promise<SearchHit[]>> = {
-    subject: async () => (await subjects).map(subjectHit),
+    subject: async () => {
+      const hits = (await subjects).map(subjectHit);
+      // In turn, so that one search does not take every connection. The last hit only shows that there are more.
+      for (const [at, hit] of hits.slice(0, HITS_MAX).entries())
+        hits[at] = await withOverallStatus(fromPrisma(prisma), hit, isLimited);
+      return hits;
+    },
     instance: async () => [
       ...(await findByKey(prisma, text)),
       ...(await subjects).flatMap(instanceHits),

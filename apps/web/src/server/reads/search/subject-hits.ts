@@ -1,3 +1,5 @@
+import { diagnoseSubject } from "@sagascope/core/internal";
+import type { Sql } from "@sagascope/core/postgres";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
 import { isSerial } from "@sagascope/core/internal/words";
@@ -8,6 +10,15 @@ import { versionSuffix } from "@/lib/version-words.ts";
 import type { InstanceRow } from "../instances/describe-instances.ts";
 import type { FoundSubject } from "./find-subjects.ts";
 import type { SearchHit } from "./search-hit.ts";
+
+/** Gives a subject's hit the status of its whole story, which its page shows. */
+export async function withOverallStatus(sql: Sql, hit: SearchHit, isPartial: boolean): Promise<SearchHit> {
+  if (hit.displayStatus === undefined) return hit;
+  const { overall } = await diagnoseSubject(sql, hit.id, { isPartial });
+  if (overall === undefined) return hit;
+  const { displayStatus, retries, remains, shownAs } = overall;
+  return { ...hit, displayStatus, retries, remains, shownAs };
+}
 
 /** A subject as a search result, with every machine's state. */
 export function subjectHit(found: FoundSubject): SearchHit {
@@ -68,6 +79,7 @@ export function instanceHits({ instances, exact }: FoundSubject): SearchHit[] {
     href: paths.instance(row.machineId, row.subject),
     exact,
     at: row.startedAt,
+    subject: row.subject,
     displayStatus: row.displayStatus,
     retries: row.retries,
     remains: row.remains,

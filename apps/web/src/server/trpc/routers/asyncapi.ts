@@ -11,6 +11,7 @@ import { getChanges } from "../../reads/asyncapi/get-changes.ts";
 import { getDocument, getMessageExample } from "../../reads/asyncapi/get-document.ts";
 import { getEventType } from "../../reads/asyncapi/get-event-type.ts";
 import { listDocuments } from "../../reads/asyncapi/list-documents.ts";
+import { listGeneratedTypes } from "../../reads/asyncapi/list-generated-types.ts";
 import { listEventTypes } from "../../reads/asyncapi/list-event-types.ts";
 import { listTraffic } from "../../reads/asyncapi/list-traffic.ts";
 import { validateDocument } from "../../reads/asyncapi/validate-document.ts";
@@ -55,6 +56,9 @@ export const asyncapiRouter = router({
 
   /** The names of all event types. */
   types: readProcedure().query(({ ctx }) => listEventTypes(ctx.prisma)),
+
+  /** The event types that the engine generates and that nothing consumes. */
+  generatedTypes: readProcedure().query(({ ctx }) => listGeneratedTypes(ctx.prisma)),
 
   /** One event type across all documents. Callers share a result only if their roles have the same machines. */
   eventType: readProcedure()
