@@ -7,9 +7,13 @@ test("the machine page lists the ways in which a saga can fail, and highlights t
   const findings = page.getByRole("region", { name: "Failure paths" });
   await expect(findings).toContainText("complete search");
 
-  const finding = findings.getByRole("button", { name: /The effect of 'charge' is not compensated/ });
+  const finding = findings.getByRole("button", {
+    name: /The effect of 'charge' is not compensated/,
+  });
   await expect(finding).toHaveCount(0);
-  await findings.getByRole("button", { name: /^Show the findings that end in a dead letter/ }).click();
+  await findings
+    .getByRole("button", { name: /^Show the findings that end in a dead letter/ })
+    .click();
   await finding.click();
   await expect(findings).toContainText("'charge' times out but takes effect");
   await page.reload();

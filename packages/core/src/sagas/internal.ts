@@ -41,8 +41,8 @@ export {
   LOOKUP_PREFIX,
   SAGA_STATES,
   serviceOfGroup,
-  stepOfCompensation,
   stepEventType,
+  stepOfCompensation,
 } from "./saga-names.ts";
 export {
   hasAcceptedCancellation,

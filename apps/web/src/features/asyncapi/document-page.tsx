@@ -51,15 +51,17 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
   if (isNotFound(document.error)) return <NoDocument name={name} />;
   return (
     <QueryView query={document} what="the document" consequence="It may still exist." rows={12}>
-      {(read) => generated && (
-        <DocumentView
-          document={read}
-          generated={generated}
-          changes={changes.data}
-          traffic={traffic.data}
-          trafficError={traffic.isError && !traffic.data}
-        />
-      )}
+      {(read) =>
+        generated && (
+          <DocumentView
+            document={read}
+            generated={generated}
+            changes={changes.data}
+            traffic={traffic.data}
+            trafficError={traffic.isError && !traffic.data}
+          />
+        )
+      }
     </QueryView>
   );
 }

@@ -162,7 +162,11 @@ function Chain(props: ChainProps) {
           rows={8}
           grows
         >
-          {() => source && generatedTypes && renderGraph({ source, activity, generatedTypes, selected, onSelect, onDrawn: setDrawn })}
+          {() =>
+            source &&
+            generatedTypes &&
+            renderGraph({ source, activity, generatedTypes, selected, onSelect, onDrawn: setDrawn })
+          }
         </QueryView>
       </Card>
       {selected && (

@@ -9,6 +9,8 @@ export interface AttentionItem {
   /** The affected thing, shown in bold. */
   readonly what: string;
   readonly detail: string;
+  /** All the instances that it is about, if they are few. They follow `detail`. */
+  readonly orders?: readonly { readonly subject: string; readonly href: string }[] | undefined;
   readonly since: Date | undefined;
   readonly action: { readonly label: string; readonly href: string };
 }

@@ -30,8 +30,13 @@ describe("listAttentionItems", () => {
   it("names an overdue state and its first subjects", () => {
     const group = { machineId: "order", state: "picking.late", byMs: 1, subjects: ["o-1", "o-2"] };
     expect([2, 5].flatMap((count) => read({ overdueByMachine: [{ ...group, count }] }))).toEqual([
-      "2 instances of order are overdue in picking.late: o-1, o-2",
+      "2 instances of order are overdue in picking.late",
       "5 instances of order are overdue in picking.late: o-1, o-2 and 3 more",
+    ]);
+    const [few] = listAttentionItems(overview({ overdueByMachine: [{ ...group, count: 2 }] }));
+    expect(few?.orders).toEqual([
+      { subject: "o-1", href: "/instances/order/o-1" },
+      { subject: "o-2", href: "/instances/order/o-2" },
     ]);
   });
 

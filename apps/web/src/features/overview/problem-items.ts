@@ -24,12 +24,16 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
     const names = line.slice(0, LINES_MAX).map(({ name }) => name);
     const more = line.length > LINES_MAX ? ` and ${formatCount(line.length - LINES_MAX)} more` : "";
     const ages = line.flatMap(({ ageMs }) => ageMs ?? []);
+    const orders = line.length === 1 ? ordersOf(first) : undefined;
     return {
       key,
       state: stateOf(first),
       ...(kind === "held" && { isBlocking: true }),
       what: `${label} ${names.join(", ")}${more}`.trim(),
-      detail: [detail, line.length === 1 && particularsOf(first)].filter(Boolean).join(": "),
+      detail: [detail, line.length === 1 && !orders && particularsOf(first)]
+        .filter(Boolean)
+        .join(": "),
+      ...(orders && { orders }),
       since: ages.length > 0 ? new Date(at.getTime() - Math.max(...ages)) : undefined,
       action:
         first.kind === "held"
@@ -37,6 +41,14 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
           : { label: link.label, href: link.path },
     };
   });
+}
+
+function ordersOf(problem: Problem): AttentionItem["orders"] {
+  if (problem.kind !== "overdue-state" || problem.count > problem.subjects.length) return undefined;
+  return problem.subjects.map((subject) => ({
+    subject,
+    href: paths.instance(problem.name, subject),
+  }));
 }
 
 function particularsOf(problem: Problem): string | undefined {

@@ -5,10 +5,10 @@ import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { FilterInput } from "@/ui/filter-input.tsx";
 import { Link } from "@/ui/link.tsx";
-import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { GeneratedFold } from "./generated-fold.tsx";
 import { DottedName } from "./operations-card.tsx";
 
@@ -22,19 +22,19 @@ export function TypesCard({ current }: { readonly current: string }) {
   const generated = useGeneratedTypes();
   const isFolded = (type: string) => text === "" && generated?.includes(type) === true;
   const itemOf = (type: string) => (
-              <li key={type} ref={type === current ? revealInList : undefined}>
-                <Link
-                  href={paths.eventType(type, { q: text })}
-                  aria-current={type === current ? "page" : undefined}
-                  className={cx(
-                    "mono block px-3.5 py-1 text-12 wrap-anywhere hover:bg-surface-2",
-                    type === current && "bg-surface-2 shadow-[inset_2px_0_0_var(--ink)]",
-                  )}
-                >
-                  <DottedName name={type} />
-                </Link>
-              </li>
-);
+    <li key={type} ref={type === current ? revealInList : undefined}>
+      <Link
+        href={paths.eventType(type, { q: text })}
+        aria-current={type === current ? "page" : undefined}
+        className={cx(
+          "mono block px-3.5 py-1 text-12 wrap-anywhere hover:bg-surface-2",
+          type === current && "bg-surface-2 shadow-[inset_2px_0_0_var(--ink)]",
+        )}
+      >
+        <DottedName name={type} />
+      </Link>
+    </li>
+  );
   return (
     <Card
       label="Event types"
@@ -52,7 +52,9 @@ export function TypesCard({ current }: { readonly current: string }) {
         {(types) => (
           <ul className="min-h-0 flex-1 overflow-y-auto pb-2 max-wide:max-h-120">
             {types.filter((type) => isWanted(type) && !isFolded(type)).map(itemOf)}
-            <GeneratedFold isOpen={isFolded(current)}>{types.filter(isFolded).map(itemOf)}</GeneratedFold>
+            <GeneratedFold isOpen={isFolded(current)}>
+              {types.filter(isFolded).map(itemOf)}
+            </GeneratedFold>
           </ul>
         )}
       </QueryView>

@@ -64,7 +64,9 @@ export function drawConversation(whole: Causation, options: DrawingOptions): Dra
   const generated = findGenerated(whole, options.generatedTypes ?? []);
   const isShown = ({ id }: EnvelopeFacts) => !generated.has(id) || id === options.folding.reveal;
   const causation =
-    generated.size === 0 || options.showsGenerated ? whole : readCausation(whole.inOrder.filter(isShown));
+    generated.size === 0 || options.showsGenerated
+      ? whole
+      : readCausation(whole.inOrder.filter(isShown));
   const folded = foldEnvelopes(causation, options.folding);
   const items = [...folded, ...expectedItems(folded, options.expected ?? [])];
   return {
@@ -90,7 +92,10 @@ function fittingViewOf(items: readonly GraphItem[]): ConversationViewName {
   return items.every(({ hop }) => hop < FITTING_HOPS_MAX) ? "graph" : "sequence";
 }
 
-function countsOf(causation: Causation, items: readonly GraphItem[]): Omit<DrawingCounts, "generated"> {
+function countsOf(
+  causation: Causation,
+  items: readonly GraphItem[],
+): Omit<DrawingCounts, "generated"> {
   const sum = (list: readonly GraphItem[], of: (item: GraphItem) => number) =>
     list.reduce((total, item) => total + of(item), 0);
   const stacks = items.filter(({ kind }) => kind === "stack");

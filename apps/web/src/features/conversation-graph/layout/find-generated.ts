@@ -12,7 +12,11 @@ export function findGenerated(
   const generated = new Set(types);
   const idle = inOrder.filter(
     ({ id, type, status, laterFailure }) =>
-      generated.has(type) && !/[fF]ailed$/.test(type) && status === "recorded" && !laterFailure && !effectsOf.has(id),
+      generated.has(type) &&
+      !/[fF]ailed$/.test(type) &&
+      status === "recorded" &&
+      !laterFailure &&
+      !effectsOf.has(id),
   );
   const ids = new Set(idle.map(({ id }) => id));
   const lanes = new Set(inOrder.filter(({ id }) => !ids.has(id)).map(laneOf));

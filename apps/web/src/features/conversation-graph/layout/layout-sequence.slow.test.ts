@@ -5,12 +5,7 @@ import { layoutSequence } from "./layout-sequence.ts";
 import { readCausation } from "./read-causation.ts";
 import { at, envelope, many } from "./testing/make-envelopes.ts";
 
-const NO_ACTIVITY: Omit<DrawnActivity, "seq"> = {
-  publishedBy: null,
-  taken: [],
-  calls: [],
-  timers: [],
-};
+const NO_ACTIVITY: Omit<DrawnActivity, "seq"> = { taken: [] };
 
 describe("layoutSequence", () => {
   const causation = readCausation([
@@ -31,7 +26,7 @@ describe("layoutSequence", () => {
     }),
     ...many(30, "charge", { source: "/warehouse", ...at(12) }),
   ]);
-  const taken = [{ machineId: "ledger", atMs: 0 }];
+  const taken = [{ machineId: "ledger" }];
   const activity = new Map([["placed", { ...NO_ACTIVITY, seq: "placed", taken }]]);
   const { rows, lifelines } = layoutSequence(foldEnvelopes(causation), causation, activity);
   const row = (id: string) => rows.find(({ item }) => item.id === id);

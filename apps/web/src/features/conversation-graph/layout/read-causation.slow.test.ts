@@ -114,11 +114,11 @@ describe("the graph and sequence views", () => {
         const causation = readCausation(envelopes);
         const items = foldEnvelopes(causation, folding);
         const { rows } = layoutSequence(items, causation, new Map());
-          const yOf = new Map(rows.map(({ item, y }) => [item.id, y]));
-          expect(yOf.size).toBe(items.length);
-          for (const { id, cause } of items) {
-            if (cause !== undefined) expect(yOf.get(cause)).toBeLessThan(yOf.get(id) ?? -1);
-          }
+        const yOf = new Map(rows.map(({ item, y }) => [item.id, y]));
+        expect(yOf.size).toBe(items.length);
+        for (const { id, cause } of items) {
+          if (cause !== undefined) expect(yOf.get(cause)).toBeLessThan(yOf.get(id) ?? -1);
+        }
       }),
     );
   });

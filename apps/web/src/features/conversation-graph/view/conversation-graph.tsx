@@ -70,7 +70,14 @@ export function ConversationGraph(props: ConversationGraphProps) {
   const [openingView, setOpeningView] = useState<ConversationViewName>();
   const { view = openingView, folding, showPath, showsGenerated } = state;
   const options = useMemo(
-    () => ({ view, folding: { ...folding, reveal: selected }, activity, expected, generatedTypes, showsGenerated }),
+    () => ({
+      view,
+      folding: { ...folding, reveal: selected },
+      activity,
+      expected,
+      generatedTypes,
+      showsGenerated,
+    }),
     [view, folding, selected, activity, expected, generatedTypes, showsGenerated],
   );
   const { drawing, error } = useDrawing(source, options);
@@ -83,7 +90,11 @@ export function ConversationGraph(props: ConversationGraphProps) {
     [drawing, selected, showPath],
   );
   const scroller = useRef<HTMLDivElement>(null);
-  const zoom = useZoom(drawing, scroller, selected === undefined ? OPENING_ZOOM_MIN : SELECTED_ZOOM_MIN);
+  const zoom = useZoom(
+    drawing,
+    scroller,
+    selected === undefined ? OPENING_ZOOM_MIN : SELECTED_ZOOM_MIN,
+  );
   const change = (to: ViewChange) => url.set(to, "push");
   const onToggle = (item: GraphItem) => {
     change(toggle(state, item));
@@ -171,7 +182,9 @@ function Canvas(props: CanvasProps) {
  * Reads the view state from the URL. Returns the same object while the parameters are unchanged, to avoid redrawing.
  */
 function useViewState(get: (name: string) => string | undefined) {
-  const key = ["view", "group", "open", "shut", "path", "generated"].map((name) => get(name) ?? "").join("|");
+  const key = ["view", "group", "open", "shut", "path", "generated"]
+    .map((name) => get(name) ?? "")
+    .join("|");
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` covers every parameter that is read
   return useMemo(() => readViewState(get), [key]);
 }

@@ -19,7 +19,14 @@ describe("a conversation's view state in the URL", () => {
     });
     expect(stateOf({ view: "graph" }).view).toBe("graph");
     expect(stateOf({ view: "time" }).view).toBe("graph");
-    const params = { view: "sequence", generated: "on", group: "lane", open: "a1~3.b2", shut: "c3", path: "off" };
+    const params = {
+      view: "sequence",
+      generated: "on",
+      group: "lane",
+      open: "a1~3.b2",
+      shut: "c3",
+      path: "off",
+    };
     expect(stateOf(params)).toEqual({
       view: "sequence",
       showsGenerated: true,

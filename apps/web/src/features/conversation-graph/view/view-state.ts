@@ -15,7 +15,11 @@ export interface ViewState {
 export type ViewChange = Readonly<Record<string, string | undefined>>;
 
 /** Links from earlier releases may name the time view, which no longer exists. */
-const VIEWS = new Map<string, ConversationViewName>([["graph", "graph"], ["sequence", "sequence"], ["time", "graph"]]);
+const VIEWS = new Map<string, ConversationViewName>([
+  ["graph", "graph"],
+  ["sequence", "sequence"],
+  ["time", "graph"],
+]);
 const GROUPINGS: readonly string[] = ["lane", "none"] satisfies Grouping[];
 /** The most box keys stored per URL parameter, which keeps the URL under 1,500 characters. */
 const KEYS_MAX = 100;

@@ -106,7 +106,8 @@ function Findings({ result, ...choice }: Choice & { readonly result: MachineVeri
       )}
       {shown.length === 0 && (
         <p className="px-3.5 py-3 text-12 text-ink-2">
-          No {hidden > 0 && "silent "}findings {hidden > 0 && "or warnings "}in the states that were searched.
+          No {hidden > 0 && "silent "}findings {hidden > 0 && "or warnings "}in the states that were
+          searched.
         </p>
       )}
       <ul>
@@ -116,8 +117,13 @@ function Findings({ result, ...choice }: Choice & { readonly result: MachineVeri
       </ul>
       {(hidden > 0 || showsAll) && (
         <div className="border-t border-line px-3.5 py-1.5 text-12">
-          <button type="button" className="link min-h-6 text-left" onClick={() => setShowsAll(!showsAll)}>
-            {showsAll ? "Hide" : "Show"} the findings that end in a dead letter{!showsAll && ` (${hidden})`}
+          <button
+            type="button"
+            className="link min-h-6 text-left"
+            onClick={() => setShowsAll(!showsAll)}
+          >
+            {showsAll ? "Hide" : "Show"} the findings that end in a dead letter
+            {!showsAll && ` (${hidden})`}
           </button>
         </div>
       )}

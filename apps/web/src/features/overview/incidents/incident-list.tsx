@@ -11,6 +11,7 @@ import type { Row } from "../list-rows.ts";
 import type { Situation } from "../overview.ts";
 import { IncidentRow } from "./incident-row.tsx";
 import { JobLine } from "./job-line.tsx";
+import { OrderLinks } from "./order-links.tsx";
 
 interface IncidentListProps {
   readonly query: UseQueryResult<Situation, unknown>;
@@ -70,7 +71,7 @@ export function IncidentList({ query, rowsOf, shownMax, linkedId, children }: In
 }
 
 function Item({
-  item: { key, state, what, detail, since, action },
+  item: { key, state, what, detail, orders = [], since, action },
 }: {
   readonly item: AttentionItem;
 }) {
@@ -80,6 +81,7 @@ function Item({
         <StateGlyph state={state} size="md" decorative className="mt-1 flex-none" />
         <p data-row={key} className="line-clamp-5 min-w-0 text-14 leading-6 wrap-anywhere">
           <b className="font-strong">{what}</b> <span className="text-ink-2">{detail}</span>
+          <OrderLinks orders={orders} />
           {since && (
             <span className="text-12 text-ink-2">
               <span className="px-1.5">·</span>since <Time at={since} />

@@ -119,7 +119,11 @@ export function IncidentRow({
                   {part.fold && ` (${formatPlural(part.fold.causeCount, "cause")})`}
                   {isSmall && !isOpen && !isOver && (
                     // The key reads the orders again as soon as they change.
-                    <PartOrders key={`${part.count} ${incident.lastAt?.getTime()}`} part={part} isOfChildren={isOfChildren} />
+                    <PartOrders
+                      key={`${part.count} ${incident.lastAt?.getTime()}`}
+                      part={part}
+                      isOfChildren={isOfChildren}
+                    />
                   )}
                 </span>
               ))}

@@ -1,11 +1,11 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
-import { Fragment } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Link } from "@/ui/link.tsx";
 import type { Part } from "../overview.ts";
+import { OrderLinks } from "./order-links.tsx";
 import { describePart } from "./part-choices.ts";
 
 const SHOWN = 6;
@@ -67,15 +67,7 @@ function useMembers({ part, isOfChildren }: MembersProps, pace = PACE) {
 
 /** The orders of a small part, to follow its count. */
 export function PartOrders(props: MembersProps) {
-  const orders = new Map(useMembers(props, SLOW_PACE).map((one) => [one.subject, one.href]));
-  return [...orders].map(([subject, href], at) => (
-    <Fragment key={subject}>
-      {at === 0 ? ": " : ", "}
-      <Link href={href} className="link mono">
-        {subject}
-      </Link>
-    </Fragment>
-  ));
+  return <OrderLinks orders={useMembers(props, SLOW_PACE)} />;
 }
 
 export function PartMembers(props: MembersProps) {

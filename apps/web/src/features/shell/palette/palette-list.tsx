@@ -80,7 +80,9 @@ function PaletteOption(props: ListProps & { readonly item: PaletteItem }) {
         )}
       </span>
       {(item.aside ?? item.at) && (
-        <span className={cx("text-right whitespace-nowrap text-11", on ? "text-ink-2" : "text-ink-3")}>
+        <span
+          className={cx("text-right whitespace-nowrap text-11", on ? "text-ink-2" : "text-ink-3")}
+        >
           {item.aside}
           {item.at && <Time at={item.at} className="block" />}
         </span>

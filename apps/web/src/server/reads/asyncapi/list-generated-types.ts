@@ -15,7 +15,9 @@ function generatedTypesOf(chart: Chart): readonly string[] {
   );
   return publicationsOf(chart)
     .filter(({ type }) => !commands?.includes(type))
-    .filter(({ type, source }) => source === "state" || prefixes?.some((one) => type.startsWith(one)))
+    .filter(
+      ({ type, source }) => source === "state" || prefixes?.some((one) => type.startsWith(one)),
+    )
     .map(({ type }) => type);
 }
 

@@ -1,8 +1,8 @@
 import { diagnoseSubject } from "@sagascope/core/internal";
-import type { Sql } from "@sagascope/core/postgres";
 import { withoutListeners } from "@sagascope/core/internal/sagas";
 import { attemptText, mostUrgentStatus, retriedName } from "@sagascope/core/internal/status";
 import { isSerial } from "@sagascope/core/internal/words";
+import type { Sql } from "@sagascope/core/postgres";
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -12,7 +12,11 @@ import type { FoundSubject } from "./find-subjects.ts";
 import type { SearchHit } from "./search-hit.ts";
 
 /** Gives a subject's hit the status of its whole story, which its page shows. */
-export async function withOverallStatus(sql: Sql, hit: SearchHit, isPartial: boolean): Promise<SearchHit> {
+export async function withOverallStatus(
+  sql: Sql,
+  hit: SearchHit,
+  isPartial: boolean,
+): Promise<SearchHit> {
   if (hit.displayStatus === undefined) return hit;
   const { overall } = await diagnoseSubject(sql, hit.id, { isPartial });
   if (overall === undefined) return hit;
