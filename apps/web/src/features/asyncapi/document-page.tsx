@@ -11,6 +11,7 @@ import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { LoadingState } from "@/ui/loading-state.tsx";
 import { ChangesCard } from "./components/changes-card.tsx";
 import { ChannelCard } from "./components/channel-card.tsx";
 import { DocumentTitle } from "./components/document-title.tsx";
@@ -52,7 +53,7 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
   return (
     <QueryView query={document} what="the document" consequence="It may still exist." rows={12}>
       {(read) =>
-        generated && (
+        generated ? (
           <DocumentView
             document={read}
             generated={generated}
@@ -60,6 +61,8 @@ export function DocumentPage(props: { readonly kind: DocumentKind; readonly name
             traffic={traffic.data}
             trafficError={traffic.isError && !traffic.data}
           />
+        ) : (
+          <LoadingState label="Loading the document" rows={12} />
         )
       }
     </QueryView>

@@ -13,6 +13,7 @@ import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
+import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ConversationTitle } from "./components/conversation-title.tsx";
 import { EnvelopeDock } from "./components/envelope-dock.tsx";
@@ -163,9 +164,18 @@ function Chain(props: ChainProps) {
           grows
         >
           {() =>
-            source &&
-            generatedTypes &&
-            renderGraph({ source, activity, generatedTypes, selected, onSelect, onDrawn: setDrawn })
+            source && generatedTypes ? (
+              renderGraph({
+                source,
+                activity,
+                generatedTypes,
+                selected,
+                onSelect,
+                onDrawn: setDrawn,
+              })
+            ) : (
+              <LoadingState label="Drawing the conversation" rows={8} />
+            )
           }
         </QueryView>
       </Card>

@@ -39,6 +39,10 @@ it("keeps the rows that no subject's row stands for", () => {
   const order = { kind: "subject", displayStatus: "active" } as const;
   expect(titlesOf(...PARTS)).toHaveLength(4);
   expect(titlesOf({ ...order, id: "b" }, ...PARTS)).toHaveLength(5);
-  expect(titlesOf({ kind: "subject" }, ...PARTS)).toEqual(["Subjects", "Instances"]);
+  expect(titlesOf({ kind: "subject" }, ...PARTS)).toEqual([
+    "Subjects",
+    "Instances",
+    "Dead letters",
+  ]);
   expect(titlesOf(order, { kind: "envelope", subject: "a", exact: true })).toHaveLength(2);
 });

@@ -37,14 +37,15 @@ export function toGroups({ groups }: Answer): PaletteGroup[] {
 }
 
 /**
- * Leaves out what a subject's row leads to, unless it was found by its own id. Instances that may be unrelated keep
- * their rows, because their subject's has no status.
+ * Leaves out what a subject's row leads to, unless it was found by its own id. A row without a status, such as that of
+ * instances that may be unrelated, does not stand for instances or dead letters.
  */
 function withoutRepeats(groups: readonly Group[]): readonly Group[] {
   const subjects = groups.find(({ kind }) => kind === "subject")?.hits ?? [];
   const isRepeat = ({ kind, subject, exact }: Hit): boolean => {
     const row = subjects.find(({ id }) => id === subject);
-    return row !== undefined && (kind === "instance" ? row.displayStatus !== undefined : !exact);
+    if (row === undefined || (exact && kind !== "instance")) return false;
+    return row.displayStatus !== undefined || (kind !== "instance" && kind !== "letter");
   };
   return groups
     .map((group) => ({ ...group, hits: group.hits.filter((hit) => !isRepeat(hit)) }))

@@ -21,15 +21,22 @@ function generatedTypesOf(chart: Chart): readonly string[] {
     .map(({ type }) => type);
 }
 
-/** The generated event types of the current charts that no route, relay, feed or imported document consumes by name. */
-export async function listGeneratedTypes(prisma: PrismaClient): Promise<readonly string[]> {
+/**
+ * The generated event types of the current charts that no route, relay, feed or imported document consumes by name.
+ *
+ * @param isLimited - whether the role is limited to machines, and so sees only their routes
+ */
+export async function listGeneratedTypes(
+  prisma: PrismaClient,
+  isLimited: boolean,
+): Promise<readonly string[]> {
   const machines = await prisma.machine.findMany({ select: { chartId: true } });
   const generated = await getGenerated(
     prisma,
     machines.map(({ chartId }) => chartId),
   );
   const routes = await prisma.subscription.findMany({ select: { type: true } });
-  const feeds = await prisma.feed.findMany({ select: { typeFilter: true } });
+  const feeds = isLimited ? [] : await prisma.feed.findMany({ select: { typeFilter: true } });
   const services = await listImportedServices(fromPrisma(prisma));
   const received = services.flatMap(({ passages }) =>
     passages.filter(({ direction }) => direction === "receives"),

@@ -41,6 +41,8 @@ export interface SearchAnswer {
 
 /** The maximum hits per kind. */
 const HITS_MAX = 8;
+/** Leaves connections for other requests. */
+const DIAGNOSES_AT_ONCE = 4;
 
 /**
  * Search all kinds for a text. Large tables are searched through an index, except by {@link findByKey}.
@@ -72,13 +74,7 @@ export async function search(
     return hits.length > 0 || text === literal ? hits : find(prisma, literal, patterns, limit);
   };
   const searches: Record<SearchKind, () => Promise<SearchHit[]>> = {
-    subject: async () => {
-      const hits = (await subjects).map(subjectHit);
-      // In turn, so that one search does not take every connection. The last hit only shows that there are more.
-      for (const [at, hit] of hits.slice(0, HITS_MAX).entries())
-        hits[at] = await withOverallStatus(fromPrisma(prisma), hit, isLimited);
-      return hits;
-    },
+    subject: async () => withOverallStatuses(prisma, (await subjects).map(subjectHit), isLimited),
     instance: async () => [
       ...(await findByKey(prisma, text)),
       ...(await subjects).flatMap(instanceHits),
@@ -110,6 +106,24 @@ export async function search(
       .sort((a, b) => Number(hasExact(b)) - Number(hasExact(a))),
     ...(indexing.length === 0 ? {} : { indexing: [...new Set(indexing)] }),
   };
+}
+
+/** The hit after `HITS_MAX` only shows that there are more, so it needs no diagnosis. */
+async function withOverallStatuses(
+  prisma: PrismaClient,
+  hits: readonly SearchHit[],
+  isLimited: boolean,
+): Promise<SearchHit[]> {
+  const done: SearchHit[] = [];
+  for (let at = 0; at < HITS_MAX; at += DIAGNOSES_AT_ONCE) {
+    const batch = hits.slice(at, at + DIAGNOSES_AT_ONCE);
+    done.push(
+      ...(await Promise.all(
+        batch.map((hit) => withOverallStatus(fromPrisma(prisma), hit, isLimited)),
+      )),
+    );
+  }
+  return [...done, ...hits.slice(HITS_MAX)];
 }
 
 function hasExact({ hits }: SearchGroup): boolean {

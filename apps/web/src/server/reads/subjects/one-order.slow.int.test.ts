@@ -9,13 +9,16 @@ import {
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
-import { callerAs } from "../../trpc/testing/caller-as.ts";
+import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
 
 const failing = {
   invoke: () => Promise.reject(new Error("bank answered 503")),
   retry: new RetryPolicy({ maxAttempts: 1 }),
 };
-const payout = defineSaga("payout", { startEvent: "PAY" }).step("fee", { ...failing, readOnly: true });
+const payout = defineSaga("payout", { startEvent: "PAY" }).step("fee", {
+  ...failing,
+  readOnly: true,
+});
 const order = defineSaga("order").step("pay", { invoke: async () => {} });
 const gift = defineSaga("gift").step("charge", { ...failing, compensate: async () => {} });
 const project = defineProject({
@@ -69,6 +72,16 @@ it("lists the generated types that no route consumes", async () => {
     expect.arrayContaining(["gift.charge.completed", "xsm.gift.transition.completed"]),
   );
   expect(types).not.toContain("xsm.order.transition.completed");
+});
+
+it("tells a limited role nothing of other machines", async () => {
+  const actor = { ...actorAs("viewer"), machines: ["order"] };
+  const limited = callerAs("viewer", { ...database, actor });
+  const types = await limited.asyncapi.generatedTypes();
+  expect(types).toContain("order.pay.completed");
+  expect(types.join()).not.toMatch(/gift|payout/);
+  const { groups } = await limited.search.all({ text: "order-1" });
+  expect(groups[0]?.hits).toMatchObject([{ displayStatus: "completed", shownAs: undefined }]);
 });
 
 it.each([

@@ -58,7 +58,9 @@ export const asyncapiRouter = router({
   types: readProcedure().query(({ ctx }) => listEventTypes(ctx.prisma)),
 
   /** The event types that the engine generates and that nothing consumes. */
-  generatedTypes: readProcedure().query(({ ctx }) => listGeneratedTypes(ctx.prisma)),
+  generatedTypes: readProcedure().query(({ ctx }) =>
+    listGeneratedTypes(ctx.prisma, ctx.actor.machines !== undefined),
+  ),
 
   /** One event type across all documents. Callers share a result only if their roles have the same machines. */
   eventType: readProcedure()
