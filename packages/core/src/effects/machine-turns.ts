@@ -1,8 +1,19 @@
 import { type DueCalls, isSameKind, retriedServiceOf } from "../ports/due-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
-/** One service's retries may hold this part of the slots that other services' retries leave, and always one. */
+/** One service's retries may always hold this part of the slots that other services' retries leave, and at least one. */
 const RETRY_SHARE = 1 / 4;
+/**
+ * They may also use idle slots, because waiting uses up `maxElapsedMs`. This part must then stay free, and one slot for each
+ * other call in flight: as many again may arrive before a retry ends.
+ */
+const FREE_SHARE = 1 / 8;
+
+/** The slots that each service's retries hold, and those of all other calls. */
+interface Usage {
+  readonly retries: Map<string, number>;
+  others: number;
+}
 
 /** The calls that wait in a worker's memory. */
 interface InMemory {
@@ -49,14 +60,10 @@ export function createMachineTurns(deps: {
   let startCount = 0;
   let stored: readonly DueCalls[] = [];
 
-  const countRetries = (): Map<string, number> => {
-    const counts = new Map<string, number>();
-    for (const effect of deps.held()) {
-      const retryOf = retriedServiceOf(effect);
-      if (retryOf !== undefined)
-        increment(counts, serviceKey({ machineId: effect.machineId, retryOf }));
-    }
-    return counts;
+  const measure = (): Usage => {
+    const usage: Usage = { retries: new Map(), others: 0 };
+    for (const effect of deps.held()) use(usage, kindOf(effect, false));
+    return usage;
   };
 
   const note = (starts: Map<string, number>, calls: DueCalls): void => {
@@ -64,19 +71,20 @@ export function createMachineTurns(deps: {
     starts.set(calls.machineId, startCount).set(serviceKey(calls), startCount);
   };
 
-  const mayRetry = (retries: ReadonlyMap<string, number>, calls: DueCalls): boolean => {
+  const mayRetry = ({ retries, others }: Usage, calls: DueCalls): boolean => {
     if (calls.retryOf === undefined) return true;
-    const key = serviceKey(calls);
-    let left = deps.slots;
-    for (const [other, count] of retries) if (other !== key) left -= count;
-    return (retries.get(key) ?? 0) < Math.max(1, Math.floor(left * RETRY_SHARE));
+    const own = retries.get(serviceKey(calls)) ?? 0;
+    const all = [...retries.values()].reduce((sum, count) => sum + count, 0);
+    const share = Math.max(1, Math.floor((deps.slots - all + own) * RETRY_SHARE));
+    const freeAfter = deps.slots - all - others - 1;
+    return own < share || freeAfter >= deps.slots * FREE_SHARE + others;
   };
 
   const claimable = (): readonly DueCalls[] => {
     const fitting = stored.filter(({ isLarge }) => deps.room(isLarge) > 0);
     if (fitting.every(({ retryOf }) => retryOf === undefined)) return fitting;
-    const retries = countRetries();
-    return fitting.filter((one) => mayRetry(retries, one));
+    const usage = measure();
+    return fitting.filter((one) => mayRetry(usage, one));
   };
 
   return {
@@ -91,13 +99,13 @@ export function createMachineTurns(deps: {
       for (const machineId of inMemory.machineIds)
         waiting.add({ machineId, isLarge: false, count: Infinity });
       const starts = new Map(lastStarts);
-      const retries = countRetries();
+      const usage = measure();
       const taken = new Map<DueCalls, number>();
       const room = { all: deps.room(false), large: deps.room(true) };
       const mayClaim = (one: DueCalls): boolean =>
         (taken.get(one) ?? 0) < one.count &&
         Math.min(room.all, one.isLarge ? room.large : 1) > 0 &&
-        mayRetry(retries, one);
+        mayRetry(usage, one);
       const byTurn = (first: DueCalls, second: DueCalls): number =>
         compare(starts, first.machineId, second.machineId) ||
         compare(starts, serviceKey(first), serviceKey(second));
@@ -109,7 +117,7 @@ export function createMachineTurns(deps: {
         note(starts, next);
         if (waiting.has(next)) continue;
         increment(taken, next);
-        if (next.retryOf !== undefined) increment(retries, serviceKey(next));
+        use(usage, next);
         room.all -= 1;
         if (next.isLarge) room.large -= 1;
       }
@@ -131,7 +139,7 @@ export function createMachineTurns(deps: {
     holdsBack(effect) {
       if (retriedServiceOf(effect) === undefined) return false;
       const own = kindOf(effect, false);
-      return stored.some((one) => isSameKind(one, own)) || !mayRetry(countRetries(), own);
+      return stored.some((one) => isSameKind(one, own)) || !mayRetry(measure(), own);
     },
   };
 }
@@ -140,7 +148,12 @@ function kindOf(effect: EffectRecord, isLarge: boolean): DueCalls {
   return { machineId: effect.machineId, retryOf: retriedServiceOf(effect), isLarge, count: 1 };
 }
 
-function serviceKey({ machineId, retryOf = "" }: Pick<DueCalls, "machineId" | "retryOf">): string {
+function use(usage: Usage, call: DueCalls): void {
+  if (call.retryOf === undefined) usage.others += 1;
+  else increment(usage.retries, serviceKey(call));
+}
+
+function serviceKey({ machineId, retryOf = "" }: DueCalls): string {
   return `${machineId}\n${retryOf}`;
 }
 

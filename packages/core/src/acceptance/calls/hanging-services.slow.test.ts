@@ -100,21 +100,30 @@ describe("while services hang", () => {
     const { slots, services } = drawServices(seed);
     const beganMs = new Map<string, number>();
     const tookMs = new Map<string, number>();
-    const held = { now: 0, most: 0 };
-    const retries = new Map(services.map(({ name }) => [name, { now: 0, most: 0 }]));
+    const retries = new Map<string, number>();
+    const excesses: string[] = [];
+    let held = 0;
+    let heldMax = 0;
     let isDown = true;
     const invokeOf =
       ({ name, kind }: Service): Invoke =>
       async (call) => {
-        const counts = call.attempt > 1 ? [held, retries.get(name) ?? held] : [held];
-        for (const count of counts) count.most = Math.max(count.most, ++count.now);
+        const count = (change: number): number => {
+          held += change;
+          heldMax = Math.max(heldMax, held);
+          retries.set(name, (retries.get(name) ?? 0) + (call.attempt > 1 ? change : 0));
+          return retries.get(name) ?? 0;
+        };
+        // A retry beyond its service's quarter must leave an eighth of the slots free.
+        if (count(1) > slots / 4 && call.attempt > 1 && held > (slots * 7) / 8)
+          excesses.push(`${call.subject} took slot ${held}`);
         try {
           if (kind === "flaky" && call.attempt === 1) throw new Error("503");
           await hang(call, kind === "hanging" && isDown ? HOUR_MS : kind === "slow" ? 2_000 : 10);
           tookMs.set(call.subject, Date.now() - (beganMs.get(call.subject) ?? 0));
           return null;
         } finally {
-          for (const count of counts) count.now -= 1;
+          count(-1);
         }
       };
     const machines = services.map((one) => [
@@ -137,11 +146,9 @@ describe("while services hang", () => {
     const longestMs = (kind: string): number =>
       Math.max(...[...tookMs].flatMap(([subject, ms]) => (subject.startsWith(kind) ? ms : [])));
     expect(tookMs.size, mix).toBe(beganMs.size);
-    expect(held.most, mix).toBeLessThanOrEqual(slots);
-    for (const { name, kind } of services) {
-      expect(retries.get(name)?.most, `${name} of ${mix}`).toBeLessThanOrEqual(slots / 4);
-      if (kind === "hanging") expect(retries.get(name)?.most, mix).toBeGreaterThan(1);
-    }
+    expect(excesses, mix).toEqual([]);
+    expect(heldMax, mix).toBeLessThanOrEqual(slots);
+    expect(heldMax, mix).toBeGreaterThan(slots / 2);
     // An event or a due retry is found by the next poll at the latest.
     expect(longestMs("fast"), mix).toBeLessThan(1_100);
     expect(longestMs("flaky"), mix).toBeLessThan(2_200);
@@ -149,7 +156,7 @@ describe("while services hang", () => {
   });
 
   it.each([0, 1, 2])(
-    "first attempts take every slot, and retries one of three, in shape %i",
+    "first attempts take every slot, and retries leave one of three, in shape %i",
     async (shape) => {
       const running: number[] = [];
       const invoke: Invoke = async (call) => {
@@ -166,7 +173,10 @@ describe("while services hang", () => {
       await vi.advanceTimersByTimeAsync(TIMEOUT_MS);
       const second = [...running];
       await worker.close();
-      expect([first, second]).toEqual([[1, 1, 1], [2]]);
+      expect([first, second]).toEqual([
+        [1, 1, 1],
+        [2, 2],
+      ]);
     },
   );
 });
@@ -201,4 +211,22 @@ it("a charge and a refund that fail once are retried at once while the same saga
   await engine.advance(2_000);
   expect([delaysMs.charge?.length, delaysMs.refund?.length]).toEqual([60, 30]);
   expect(Math.max(...Object.values(delaysMs).flat())).toBeLessThanOrEqual(500);
+});
+
+it("retries use idle slots, so that a brief outage uses up no saga's time for retries", async () => {
+  const clock = simulatedClock();
+  const ship = async ({ attempt }: Call): Promise<null> => {
+    await clock.sleep(2_000);
+    if (attempt < 5) throw new Error("503");
+    return null;
+  };
+  const brief = new RetryPolicy({ baseMs: 100, maxMs: 100, maxElapsedMs: 12_000 });
+  const order = defineSaga("order").step("ship", { invoke: ship, retry: brief }).machine();
+  const project = defineProject({ name: "shop", machines: [order] });
+  const engine = createMemoryEngine(project, { clock, concurrency: 16 });
+  const subjects = Array.from({ length: 14 }, (_, index) => `order-${index}`);
+  for (const subject of subjects) await engine.client.start("order", subject, {});
+  await engine.advance(11_000);
+  for (const subject of subjects)
+    expect(await engine.client.get("order", subject)).toMatchObject({ shownStatus: "completed" });
 });
