@@ -61,8 +61,6 @@ const JSON_FORM = Symbol.for("sagascope.jsonForm");
 const FIND_SUBJECT = Symbol.for("sagascope.findSubject");
 /** Set on a message for which `decodeJson` may return an event without a subject. */
 const NEEDS_NO_SUBJECT = Symbol.for("sagascope.needsNoSubject");
-/** Set on a message that `decodeJson` must refuse, so that its error carries the mapping. */
-const NEEDS_ONLY_SUBJECT = Symbol.for("sagascope.needsOnlySubject");
 
 type FindSubject = (message: RawMessage) => string | undefined;
 
@@ -110,7 +108,6 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
     return subject && `${subjectPrefix}${subject}`;
   };
   const read: DecodeMessage = (message) => {
-    if (NEEDS_ONLY_SUBJECT in message) missing("subjectFrom", mapping.subjectFrom);
     if (message.properties.isTombstone === true) return undefined;
     const content = contentOf(message, mapping);
     const { body, json } = content;
@@ -200,8 +197,6 @@ export function findUndecodableSubject(
   decode: DecodeMessage<"skip"> | undefined,
   maxBytes = Number.POSITIVE_INFINITY,
 ): string | undefined {
-  const finderOf = (holder: unknown) =>
-    (holder as { readonly [FIND_SUBJECT]?: FindSubject } | undefined)?.[FIND_SUBJECT];
   let find = finderOf(decode);
   try {
     if (find === undefined && message.body.byteLength <= maxBytes) decode?.(message);
@@ -215,12 +210,19 @@ export function findUndecodableSubject(
   }
 }
 
-/** The subject that `subjectFrom` finds, if `decode` is or calls {@link decodeJson}. Never throws. */
+/**
+ * The subject that `subjectFrom` finds, if `decode` is a {@link decodeJson}. A function of the application is not called,
+ * and not bypassed, because it may change the subject. Never throws.
+ */
 export function findMappedSubject(
   message: RawMessage,
   decode: DecodeMessage<"skip">,
 ): string | undefined {
-  return findUndecodableSubject(Object.assign({ [NEEDS_ONLY_SUBJECT]: true }, message), decode);
+  return finderOf(decode) && findUndecodableSubject(message, decode);
+}
+
+function finderOf(holder: unknown): FindSubject | undefined {
+  return (holder as { readonly [FIND_SUBJECT]?: FindSubject } | undefined)?.[FIND_SUBJECT];
 }
 
 /**

@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { BrokerDelivery } from "../brokers/broker.ts";
 import { decodeJson, type JsonMapping } from "../brokers/json-mapping.ts";
 import { memoryBroker } from "../brokers/memory/memory-broker.ts";
@@ -53,9 +53,10 @@ it.each<JsonMapping["subjectFrom"]>([
   }
 });
 
-it("uses the mapping of a decodeJson that the application's decode calls", async () => {
-  const json = decoding();
-  expect((await fill(structured(), (message) => json(message))).subject).toBe(SUBJECT);
+it("neither calls nor bypasses a decode of the application, which may change the subject", async () => {
+  const decode = vi.fn(decoding());
+  expect((await fill(structured(), (message) => decode(message))).subject).toBeUndefined();
+  expect(decode).not.toHaveBeenCalled();
 });
 
 it("keeps the event's own subject", async () => {
