@@ -57,7 +57,9 @@ export function outlineOf(cause: Worded, given: Wording = {}): Outline {
   if (waits.length === 0 && !isElsewhere)
     return { lead, hops: [], notes: join(sentencesOf(cause, wording)) };
   const name = nameAt(cause, links.length);
-  const own = join(problemSentences(cause, wording));
+  const sentences = problemSentences(cause, wording).filter(Boolean);
+  // A second sentence refers to the first, even if that is the lead.
+  const own = sentences.length > 1 ? sentences.join(" ") : join(sentences);
   const text = own.startsWith(`${name} `) ? own : `${name} ${standingText(cause)}. ${own}`.trim();
   const stranded = deadEnd ? sentencesOf(deadEnd, wording) : [];
   const notes = join([...stranded, ...closingSentences(cause, wording)]);
