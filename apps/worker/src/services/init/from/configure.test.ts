@@ -45,6 +45,20 @@ describe("the configuration for a sample", () => {
     });
   });
 
+  it("reports only the id fields that it reads", () => {
+    const { plan, ids, text } = configure(
+      numbers(5).flatMap((orderId) => [
+        keyed("order.placed", { orderId }),
+        keyed("order.paid", { orderId }),
+        keyed("order.picked", { orderId, lines: [{ orderId }] }),
+      ]),
+    );
+    const picked = [...ids.keys()].filter(({ values }) => values.has("/lines/0/orderId"));
+    const nested = new Map([...ids, ...picked.map((row) => [row, "/lines/0/orderId"] as const)]);
+    expect(picked).toHaveLength(5);
+    expect(text + evidenceText(plan, nested, 15)).not.toContain("/lines");
+  });
+
   it("prefers an entity's own id to the ids that it refers to", () => {
     const { read } = configure(
       numbers(3).flatMap((id) =>

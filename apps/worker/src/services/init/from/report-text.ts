@@ -1,6 +1,6 @@
 import { plural } from "../../plural.ts";
 import { byFrequency, distinct, groupBy } from "./collections.ts";
-import { fieldText } from "./fields.ts";
+import { fieldText, SUBJECT } from "./fields.ts";
 import { type IdFields, ordersOf } from "./guess-order-id.ts";
 import { typeOf } from "./guess-types.ts";
 import type { Plan } from "./plan.ts";
@@ -16,11 +16,18 @@ export function evidenceText({ intakes }: Plan, ids: IdFields, sampled: number):
     intakes.flatMap(({ rows, type }) => rows.map((row) => [row, typeOf(row, type)])),
   );
   const orders = [...ordersOf(ids)].sort(([, a], [, b]) => b.length - a.length);
-  const byField = groupBy([...ids], ([, field]) => field);
+  // A message may have its id in several fields, so name the one that the configuration reads.
+  const read = new Map(ids);
+  for (const { rows, type, idField, exceptions } of intakes)
+    for (const row of rows.filter((one) => (ids.get(one) ?? SUBJECT) !== SUBJECT)) {
+      const field = exceptions.get(typeOf(row, type)) ?? idField;
+      if (field !== undefined && row.values.has(field)) read.set(row, field);
+    }
+  const byField = groupBy([...read], ([, field]) => field);
   return [
     "",
     `Order id, found in ${ids.size} of ${plural(sampled, "message")} (${plural(orders.length, "order")}):`,
-    ...byFrequency([...ids.values()]).map((field) => {
+    ...byFrequency([...read.values()]).map((field) => {
       const own = distinct(byField.get(field)?.map(([row]) => types.get(row)) ?? []);
       return `  ${shown(fieldText(field))}  in ${namesText(own)}`;
     }),
