@@ -20,7 +20,7 @@ const REFRESH_MS = 2_000; // the list of machines changes only when a worker sta
 const GROUPS = [
   { kind: "machine", title: "Machines", none: "No machine is registered." },
   { kind: "system", title: "Systems", none: "No project is registered." },
-  { kind: "import", title: "External services", none: "No document was imported." },
+  { kind: "import", title: "Imported services", none: "No document was imported." },
 ] as const;
 
 export function DocumentsPage() {
@@ -61,6 +61,7 @@ function Documents({ list }: { readonly list: List }) {
   );
   return (
     <>
+      {list.observed.length > 0 && <ObservedCard services={list.observed} />}
       {GROUPS.map(({ kind, title, none }) => {
         const rows = list.rows.filter((row) => row.kind === kind);
         return (
@@ -83,6 +84,49 @@ function Documents({ list }: { readonly list: List }) {
         <p className="text-12 text-ink-3">The first {list.rows.length}; there are more.</p>
       )}
     </>
+  );
+}
+
+function ObservedCard({ services }: { readonly services: List["observed"] }) {
+  const title = "Observed services";
+  return (
+    <Card label={title} className="flex flex-none flex-col overflow-hidden">
+      <CardHeader title={title} sub="Open an event type for its schema, inferred from traffic" />
+      <Table caption={title} className="table-fixed">
+        <TableHead>
+          <Th className="w-1/4">Name</Th>
+          <Th>Receives</Th>
+          <Th>Sends</Th>
+        </TableHead>
+        <tbody>
+          {services.map(({ name, receives, sends }) => (
+            <Tr key={name}>
+              <Td className="mono truncate font-strong">{name}</Td>
+              <TypesCell types={receives} />
+              <TypesCell types={sends} />
+            </Tr>
+          ))}
+        </tbody>
+      </Table>
+    </Card>
+  );
+}
+
+function TypesCell({ types }: { readonly types: readonly string[] }) {
+  return (
+    <Td>
+      <div className="flex flex-wrap gap-x-3 py-1 whitespace-normal wrap-anywhere">
+        {types.map((type) => (
+          <Link
+            key={type}
+            href={paths.eventType(type)}
+            className="mono link min-h-6 content-center"
+          >
+            {type}
+          </Link>
+        ))}
+      </div>
+    </Td>
   );
 }
 

@@ -82,7 +82,7 @@ function Counts({
         {isSent && (
           <Line title="Consumed by">
             <span className="min-w-0 text-right text-ink-2">
-              {consumers.map(({ sink }) => sink).join(", ") || "no registered machine"}
+              {consumers.map(({ sink }) => sink).join(", ") || "no known consumer"}
             </span>
           </Line>
         )}

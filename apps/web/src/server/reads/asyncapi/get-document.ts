@@ -5,6 +5,7 @@ import {
   findDocument,
   listDocumentVersions,
   listImportedServices,
+  listReceivers,
   type Outline,
   outlineOf,
   sampleEnvelopes,
@@ -97,6 +98,11 @@ export async function getDocument(source: DocumentSource, key: DocumentKey): Pro
     orderBy: { sink: "asc" },
     take: CONSUMERS_MAX,
   });
+  const receivers = (await listReceivers(fromPg(pool))).flatMap(({ name: sink, topic, types }) =>
+    types
+      .filter((type) => sent.some((one) => one.topic === topic && one.type === type))
+      .map((type) => ({ type, sink })),
+  );
   const json = documentText(document, "json");
   const toView = (version: DocumentVersion) => viewVersion(version, versions[0]?.id);
   return {
@@ -113,7 +119,7 @@ export async function getDocument(source: DocumentSource, key: DocumentKey): Pro
     versions: versions.slice(0, VERSIONS_MAX).map(toView),
     moreVersions: versions.length > VERSIONS_MAX,
     messages: await viewMessages(prisma, stored, document, messages, service),
-    consumers,
+    consumers: [...consumers, ...receivers],
     json,
     yaml:
       json.length > INLINE_CHARACTERS_MAX

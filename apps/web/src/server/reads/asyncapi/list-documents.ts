@@ -1,6 +1,7 @@
 import {
   type DocumentKind,
   listCurrentDocuments,
+  listReceivers,
   outlineOf,
   type StoredDocument,
   withObserved,
@@ -23,6 +24,13 @@ export interface DocumentRow {
   readonly openLetters: number;
 }
 
+/** A service that a project's observers or receivers name, with the event types that they list. */
+export interface ObservedService {
+  readonly name: string;
+  readonly receives: readonly string[];
+  readonly sends: readonly string[];
+}
+
 const DOCUMENTS_MAX = 500;
 
 /** Every machine, system and imported service that has a document. `more` means that the list is truncated. */
@@ -32,8 +40,12 @@ export async function listDocuments({
 }: {
   readonly prisma: PrismaClient;
   readonly pool: pg.Pool;
-}): Promise<{ readonly rows: readonly DocumentRow[]; readonly more: boolean }> {
-  const [versions, letters, documents] = await Promise.all([
+}): Promise<{
+  readonly rows: readonly DocumentRow[];
+  readonly observed: readonly ObservedService[];
+  readonly more: boolean;
+}> {
+  const [versions, letters, documents, observers, receivers] = await Promise.all([
     prisma.asyncapiDocument.groupBy({ by: ["kind", "name"], _count: { _all: true } }),
     prisma.deadLetter.groupBy({
       by: ["project", "consumer"],
@@ -41,6 +53,8 @@ export async function listDocuments({
       _count: { _all: true },
     }),
     listCurrentDocuments(fromPg(pool), { limit: DOCUMENTS_MAX + 1 }),
+    prisma.observer.findMany({ select: { name: true, types: true }, take: DOCUMENTS_MAX }),
+    listReceivers(fromPg(pool)),
   ]);
   const lettersOf = ({ kind, name }: StoredDocument) =>
     letters
@@ -68,5 +82,12 @@ export async function listDocuments({
       openLetters: lettersOf(stored),
     };
   });
-  return { rows, more: documents.length > DOCUMENTS_MAX };
+  const typesOf = (all: typeof observers | typeof receivers, name: string) => [
+    ...new Set(all.flatMap((one) => (one.name === name ? one.types : []))),
+  ];
+  const observed = [...new Set([...observers, ...receivers].map(({ name }) => name))]
+    .sort()
+    .map((name) => ({ name, receives: typesOf(receivers, name), sends: typesOf(observers, name) }))
+    .filter(({ receives, sends }) => receives.length + sends.length > 0);
+  return { rows, observed, more: documents.length > DOCUMENTS_MAX };
 }

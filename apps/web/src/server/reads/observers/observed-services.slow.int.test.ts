@@ -96,6 +96,19 @@ describe("the AsyncAPI page of observed services", () => {
     expect(await api().asyncapi.types()).toEqual(["parcel.packed", "payment.taken"]);
   });
 
+  it("lists each service with what it receives and sends, and names receivers as consumers", async () => {
+    expect((await api().asyncapi.list()).observed).toEqual([
+      { name: "cashier", receives: [], sends: ["payment.taken"] },
+      { name: "depot", receives: ["payment.taken"], sends: ["parcel.packed"] },
+      { name: "mailer", receives: ["payment.taken", "parcel.packed"], sends: [] },
+    ]);
+    const { consumers } = await api().asyncapi.get(SYSTEM);
+    expect(consumers).toContainEqual({ type: "parcel.packed", sink: "mailer" });
+    const actor = { ...actorAs("viewer"), machines: ["order"] };
+    const limited = callerAs("viewer", { ...database, actor });
+    expect((await limited.asyncapi.list()).observed).toEqual([]);
+  });
+
   it("leaves the stored document without their operations, so that release 0.9 samples none of their events", async () => {
     expect((await findDocument(fromPgPool(database.pool), "system", "shop"))?.passages).toEqual([]);
   });
