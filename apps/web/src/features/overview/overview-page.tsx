@@ -15,6 +15,7 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import { ActivityCard } from "./components/activity-card.tsx";
 import { CoverageNote, MissingIncidentNote } from "./incidents/alert-notes.tsx";
 import { IncidentList } from "./incidents/incident-list.tsx";
+import { QuietNote, useQuietCount } from "./incidents/quiet-note.tsx";
 import { SiblingList } from "./incidents/sibling-list.tsx";
 import { useLinkedRow } from "./incidents/use-linked-row.ts";
 import { listRows, type Row } from "./list-rows.ts";
@@ -43,7 +44,8 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
   const linkedId = linked?.id;
   const siblings = useQuery(useTRPC().search.siblings.queryOptions()).data ?? [];
   const visible = query.data?.isLimitedRole ? ", as far as your role can see" : "";
-  const emptyTitle = `Nothing needs a person${siblings.length > 0 ? " in this database" : ""}${visible}.`;
+  const quietCount = useQuietCount();
+  const emptyTitle = `${quietCount > 0 ? "No incident is open" : "Nothing needs a person"}${siblings.length > 0 ? " in this database" : ""}${visible}.`;
   const unfinished = query.data?.jobs.length ?? 0;
   const quietRows = ({ quiet }: Situation): readonly Row[] =>
     quiet
@@ -86,10 +88,17 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
               {(rows) => (
                 <Card label="Needs a person" className="overflow-clip">
                   <h2 className="sr-only">Needs a person</h2>
-                  {rows ?? <EmptyState title={emptyTitle} checkedAt={at} />}
+                  {rows ?? (
+                    <EmptyState
+                      title={emptyTitle}
+                      checkedAt={at}
+                      because={quietCount > 0 ? "none" : "empty"}
+                    />
+                  )}
                 </Card>
               )}
             </IncidentList>
+            <QuietNote count={quietCount} />
             <CoverageNote coverage={alertCoverage} />
             {siblings.length > 0 && <SiblingList names={siblings} />}
             <IncidentList
