@@ -30,8 +30,7 @@ export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { type Outline, outlineOf } from "./diagnosis/lead-text.ts";
 export { ownActionsOf } from "./diagnosis/own-actions.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
-export { PEERS_MIN } from "./diagnosis/usually-next.ts";
-export { intakeBehindText, usualText } from "./diagnosis/usually-text.ts";
+export { intakeBehindText, usualText, withTied } from "./diagnosis/usually-text.ts";
 export { isSerial } from "./story/namesakes.ts";
 
 /** What to say of a subject that has no diagnosis. */

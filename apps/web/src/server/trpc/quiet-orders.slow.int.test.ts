@@ -107,6 +107,12 @@ describe("the diagnosis", () => {
     expect(summary).not.toMatch(/quiet|finished/);
   });
 
+  it("lists the events in the order in which they were sent", async () => {
+    expect((await diagnosisOf(40))?.summary).toMatch(
+      /^Seen: order.placed from shop, payment.captured from cashier, stock.picked from warehouse, and order.shipped from shop\./,
+    );
+  });
+
   it.each([{ state: "failing" }, { state: "unknown" }, { state: "reading", depth: 501 }])(
     "compares nothing while an intake reports %o",
     async (report) => {
@@ -141,7 +147,11 @@ describe("the list of quiet orders", () => {
       ["order.placed, then payment.captured", 1, "order-41"],
     ]);
     // Order 0, and the first 20 that were shipped.
-    expect(await viewer().choreography.quiet()).toMatchObject({ judged: 45, tooFew: 21 });
+    expect(await viewer().choreography.quiet()).toMatchObject({
+      judged: 45,
+      tooFew: 21,
+      possible: [{ count: 1, orders: [{ subject: "order-0" }] }],
+    });
   });
 
   it("leaves an order that has an instance to its chart", async () => {
@@ -177,6 +187,26 @@ describe("an order's history", () => {
     const { firstAtMs, atMs } = await viewer().conversations.skeleton({ ...key, after: "0" });
     expect(atMs.map((ms) => firstAtMs + ms).sort()).toEqual(sent.map(([, ms]) => ms));
     expect((await viewer().conversations.get(key)).startedAt).toEqual(new Date(startOf(7)));
+  });
+
+  it("puts an effect after the cause whose timestamp it has copied", async () => {
+    // The effect is stored first, and is first by name.
+    const types = ["order.shipped", "stock.picked"];
+    const events = ["sales", "stock"].map((topic, at) =>
+      eventOf(98, topic, types[at] ?? "", startOf(50)),
+    );
+    await postgresIntakeStore(fromPgPool(database.pool)).receive(events);
+    const subject = "order-98";
+    const { envelopes, diagnosis } = await viewer().choreography.path({ subject });
+    expect(envelopes.map(({ type }) => type)).toEqual(types.toReversed());
+    expect(diagnosis?.summary).toMatch(
+      /^Seen: stock.picked .*, and order.shipped .*since order.shipped\./,
+    );
+    const { entries } = await viewer().subjects.timeline({ subject });
+    expect(entries.map(({ title }) => title)).toEqual(types.toReversed());
+    const key = { correlationId: envelopes[0]?.correlationId ?? "", story: { subject } };
+    const { atMs } = await viewer().conversations.skeleton({ ...key, after: "0" });
+    expect(atMs[0]).toBeGreaterThan(atMs[1] ?? 0);
   });
 
   it("shows no event later than it was stored, and retains it from then", async () => {

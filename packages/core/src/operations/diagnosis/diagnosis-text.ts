@@ -26,7 +26,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
-import { intakeBehindText, usuallySentences } from "./usually-text.ts";
+import { inSequence, intakeBehindText, usuallySentences } from "./usually-text.ts";
 
 export type Worded = Explanation & { readonly status?: string };
 type EventLink = Extract<Link, { readonly kind: "awaits-event" }>;
@@ -155,14 +155,19 @@ function doubtSentences({ doubt, at }: Explanation): string[] {
 }
 
 function eventsText(events: readonly SentEvent[]): string {
-  const all = events.map(({ event, service }) => (service ? `${event} from ${service}` : event));
-  return all.length === 1 ? all.join("") : `${all.slice(0, -1).join(", ")}, and ${all.at(-1)}`;
+  const sender = events[0]?.service;
+  const isShared = sender && events.length > 2 && events.every((one) => one.service === sender);
+  const all = events.map(({ event, service }) =>
+    service && !isShared ? `${event} from ${service}` : event,
+  );
+  if (all.length === 1) return all.join("");
+  return `${all.slice(0, -1).join(", ")}, and ${all.at(-1)}${isShared ? `, all from ${sender}` : ""}`;
 }
 
 function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen">): string[] {
   const { rivals, undocumented, usually, intakeBehind } = problem;
   return [
-    `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText([problem, ...rivals])}.`,
+    `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText(inSequence([problem, ...rivals], problem))}.`,
     undocumented.length === 0 ? "" : `Also seen, but in no document: ${undocumented.join(", ")}.`,
     ...(usually ? usuallySentences(subject, usually) : []),
     intakeBehind === undefined ? "" : intakeBehindText(intakeBehind),

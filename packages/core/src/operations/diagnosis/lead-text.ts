@@ -47,8 +47,11 @@ export function outlineOf(cause: Worded, given: Wording = {}): Outline {
   const { links, at, deadEnd, isElsewhere } = cause;
   const wording = { ...given, isBrief: at.steps !== undefined && deadEnd === undefined };
   const lead = leadOf(cause, wording);
+  const isCompared = cause.problem.kind === "last-seen";
   const join = (sentences: readonly string[]): string =>
-    sentences.filter((one) => one !== "" && one !== lead).join(" ");
+    sentences
+      .filter((one) => one !== "" && one !== lead && !(isCompared && lead.includes(one)))
+      .join(" ");
   const waits = links.flatMap((link, index) =>
     link.kind === "awaits-event"
       ? { at: link.at, name: nameAt(cause, index), text: waitSentence(cause, link, index) }
@@ -133,9 +136,13 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
     case "awaits-event":
       if (problem.producer !== "missed") break;
       return `${name} still needs ${problem.clientEvent ?? problem.event}, which was recorded but caused no transition.`;
-    case "last-seen":
-      if (problem.usually?.verdict !== "quiet") break;
-      return usuallySentences(at.subject, problem.usually)[0] ?? "";
+    case "last-seen": {
+      const { usually } = problem;
+      if (usually === undefined || (cause.silent && usually.verdict !== "quiet")) break;
+      const sentences = usuallySentences(at.subject, usually);
+      const whole = sentences.join(" ");
+      return whole.length <= LEAD_LENGTH_MAX ? whole : (sentences[0] ?? "");
+    }
   }
   return problemSentences(cause, wording).find(Boolean) ?? "";
 }

@@ -22,6 +22,7 @@ import {
 } from "./observed-flow.ts";
 import { notStarted } from "./situation.ts";
 import type { LetterFacts, SubjectFacts } from "./subject-facts.ts";
+import { inSequence } from "./usually-text.ts";
 
 /** The oldest of a service's imported dead letters of one type stands for its repeats. Its `consumer` is that service. */
 function importedOf(letters: readonly LetterFacts[]): readonly LetterFacts[] {
@@ -94,7 +95,9 @@ export function observedCauses(facts: SubjectFacts, letters: readonly LetterFact
       .sort((one, other) => rankOf(one) - rankOf(other))
       .map((letter, at) => ({
         ...failureOf(letter),
-        ...(isDoubted(letter) && { doubt: doubtOf(facts, listed(flow.events)) }),
+        ...(isDoubted(letter) && {
+          doubt: doubtOf(facts, inSequence(listed(flow.events), facts.comparison)),
+        }),
         ...(at === stopping.length - 1 && silent.length > 0 && { silent }),
       }));
   }

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
+import { tieBreakerOf } from "./tied-events.ts";
 import type { Usually } from "./usually.ts";
 import { type Order, peersOf, usuallyNext } from "./usually-next.ts";
 import { usuallySentences } from "./usually-text.ts";
@@ -141,6 +142,74 @@ describe("a healthy order is not quiet", () => {
   });
 });
 
+describe("a join that gives its output the time of its later input", () => {
+  interface Join {
+    /** How often stock answers after payment. */
+    readonly stockLast: number;
+    readonly isLive?: boolean;
+  }
+  /** The events in their true order. The stored order is random, unless the traffic is live. */
+  function joined(startMs: number, { stockLast, isLive }: Join, without = "") {
+    const replies = [random() < 0.2 ? "unpaid" : "paid", "reserved"];
+    const end = replies[0] === "paid" ? "confirmed" : "cancelled";
+    if (random() >= stockLast) replies.reverse();
+    const all = ["placed", ...replies, end];
+    const types = without ? all.slice(0, 3).filter((type) => !type.endsWith(without)) : all;
+    const stored = types
+      .map((type, at) => ({ step: [type, Math.min(at, 2) * 40] as const, at: random() }))
+      .sort((one, other) => one.at - other.at);
+    const order = orderOf(
+      startMs,
+      stored.map(({ step }) => step),
+    ).map((one) => ({ ...one, liveSeq: isLive ? types.indexOf(one.key) : undefined }));
+    return { types, order };
+  }
+  function run(seed: number, join: Join, without = "") {
+    random = seededRandom(seed * 7_919);
+    const others = Array.from({ length: 300 }, (_, at) => joined(at * MINUTE, join).order);
+    const { types, order } = joined(DAY, join, without);
+    const breakTies = tieBreakerOf(others);
+    const own = breakTies(order);
+    const usually = usuallyNext(own, peersOf(own, others.map(breakTies)), DAY + HOUR) as Usually;
+    return { types, own, usually, text: usuallySentences("order-42", usually).join(" ") };
+  }
+  const seeds = Array.from({ length: RUNS / 2 }, (_, at) => at + 1);
+
+  describe.each<Join>([{ stockLast: 0.5 }, { stockLast: 0.2 }, { stockLast: 0, isLive: true }])(
+    "with %o",
+    (join) => {
+      it("ends a healthy order with the output", () => {
+        for (const { types, own, usually } of seeds.map((seed) => run(seed, join))) {
+          expect(own.map(({ key }) => key)).toEqual(types);
+          expect(usually.after).toEqual({ event: types.at(-1), topic: "bus" });
+          expect(usually.next).toEqual([]);
+        }
+      });
+
+      it.each([
+        ["paid", /^(un)?paid( (un)?paid)?$/],
+        ["reserved", /^reserved$/],
+      ])("names the missing input %s, and not the output", (without, expected) => {
+        for (const { usually } of seeds.map((seed) => run(seed, join, without))) {
+          expect(usually.verdict).toBe("quiet");
+          expect(usually.next.map(({ event }) => event).join(" ")).toMatch(expected);
+        }
+      });
+    },
+  );
+
+  it("claims no order without evidence", () => {
+    for (const seed of seeds) {
+      expect(run(seed, { stockLast: 0 }).text).toMatch(
+        /since (confirmed and paid|cancelled and unpaid)\./,
+      );
+      expect(run(seed, { stockLast: 0 }, "paid").text).toMatch(
+        /confirmed with paid \(\d+\) or cancelled with unpaid \(\d+\) usually follows/,
+      );
+    }
+  });
+});
+
 describe("the documented limits", () => {
   it.each<[string, ...Situation]>([
     ["without a step that 90% have", reviewing(0.9), SHIPPED, 30 * DAY],
@@ -185,7 +254,7 @@ describe("the sentences", () => {
   it.each<[Step[][], string]>([
     [
       [...times(10, on("picked")), on("picked", 900), ...times(29, on("picked"))],
-      `${QUIET} picked usually follows: 39 of 40 similar orders went on within 37 s.`,
+      `${QUIET} picked usually follows: 39 of 40 similar orders went on within 37 s. Another 1 took longer.`,
     ],
     [
       [...times(10, on("refused")), ...times(20, on("picked")), ...times(50, BEGUN)],
@@ -213,7 +282,7 @@ describe("the sentences", () => {
 
   it("compare the very first order with later ones, without a verdict", () => {
     expect(textOf(times(30, on("picked")), orderOf(-HOUR, BEGUN))).toMatch(
-      /has had no event for 10 days.*Counting later ones, 30 of 30 similar orders went on, to picked\.$/,
+      /has had no event for 10 days.*one of the first orders with these events\. Counting later ones, 30 of 30 similar orders went on, to picked\.$/,
     );
   });
 

@@ -1,7 +1,7 @@
 // What similar orders did at the point where an order is now. docs/reference/diagnosis.md states this rule for users.
 
 import { groupBy } from "../../kernel/group-by.ts";
-import type { NextEvent, TopicEvent, Usually } from "./usually.ts";
+import type { NextEvent, TiedEvent, TopicEvent, Usually } from "./usually.ts";
 
 /** Fewer similar orders give no verdict. */
 export const PEERS_MIN = 20;
@@ -24,6 +24,10 @@ export interface OrderEvent {
   readonly lastMs: number;
   /** Whether an observer lists it in `finalTypes`. */
   readonly isFinal: boolean;
+  /** Its stored position, if it was stored as soon as it was sent. */
+  readonly liveSeq?: number | undefined;
+  /** How many events of the same time are known to precede it. */
+  readonly tieRank?: number;
 }
 
 /** Each of an order's event types once, in the order of their first times. */
@@ -31,10 +35,11 @@ export type Order = readonly OrderEvent[];
 
 /** An order that has had all the event types of the judged one. */
 export interface Peer {
+  readonly order: Order;
   /** When it had the last of them. */
   readonly atMs: number;
   /** Its first other type. Undefined if it has not gone on. */
-  readonly next: OrderEvent | undefined;
+  readonly next: TiedEvent | undefined;
   /** Infinite if it has not gone on. */
   readonly tookMs: number;
   /** Whether it had no other type in between, and so was at exactly the same point. */
@@ -56,9 +61,24 @@ export function peersOf(own: Order, orders: readonly Order[]): readonly Peer[] {
       // An order that reached the same last event by a longer way says nothing about this one.
       if (next !== undefined && later === undefined) return [];
       const tookMs = (later?.firstMs ?? Infinity) - last.firstMs;
-      return { atMs: last.firstMs, next, tookMs, isExact: next === later };
+      const kind =
+        next &&
+        withTies(
+          next,
+          events.filter(({ key }) => !keys.has(key)),
+        );
+      return { order: events, atMs: last.firstMs, next: kind, tookMs, isExact: next === later };
     })
     .sort((one, other) => one.atMs - other.atMs);
+}
+
+/** The same for each of the tied events, whichever was stored first. */
+function withTies(event: OrderEvent, events: Order): TiedEvent {
+  const [first = event.kind, ...tiedWith] = events
+    .filter(({ firstMs, tieRank }) => firstMs === event.firstMs && tieRank === event.tieRank)
+    .sort((one, other) => one.key.localeCompare(other.key, "en"))
+    .map(({ kind }) => kind);
+  return tiedWith.length > 0 ? { ...first, tiedWith } : first;
 }
 
 /** Judge an order by its peers, which must not include it. Undefined if it has no event. */
@@ -71,7 +91,7 @@ export function usuallyNext(
   if (last === undefined) return undefined;
   const waitedMs = Math.max(0, nowMs - last.firstMs);
   const wait = {
-    after: last.kind,
+    after: withTies(last, own),
     waitedMs,
     ...(own.some(({ lastMs }) => lastMs > last.firstMs) && { hasRepeats: true as const }),
   };
@@ -103,6 +123,12 @@ export function usuallyNext(
   };
 }
 
+/** Whether an order without a verdict has waited at a point from which most similar ones went on. */
+export function mayBeQuiet({ verdict, waitedMs, of, next }: Usually): boolean {
+  const count = next.reduce((sum, one) => sum + one.count, 0);
+  return verdict === "too-few" && waitedMs >= WAIT_MIN_MS && count > of / 2;
+}
+
 /** The oldest peers, or else the newest, as far as they went on within `limitMs`. This leaves out an outage at either end. */
 function findBaseline(peers: readonly Peer[], limitMs: number): readonly Peer[] | undefined {
   return findRun(peers, limitMs) ?? findRun(peers.toReversed(), limitMs);
@@ -121,7 +147,7 @@ function findRun(peers: readonly Peer[], limitMs: number): readonly Peer[] | und
 function evidenceOf(
   baseline: readonly Peer[],
   peers: readonly Peer[],
-): Pick<Usually, "of" | "next" | "withinMs" | "others"> {
+): Pick<Usually, "of" | "next" | "withinMs" | "slower" | "others"> {
   const times = Float64Array.from(baseline, ({ tookMs }) => tookMs).sort();
   const withinMs = times[Math.ceil(times.length * 0.95) - 1] ?? 0;
   const areNewer = baseline[0] === peers[0];
@@ -130,16 +156,21 @@ function evidenceOf(
     of: baseline.length,
     next: countNext(baseline.filter(({ tookMs }) => tookMs <= withinMs)),
     withinMs,
+    slower: times.filter((ms) => ms > withinMs && ms < Infinity).length,
     ...(rest.length > 0 && { others: { areNewer, of: rest.length, goneOn: goneOn(rest).length } }),
   };
 }
 
-function goneOn(peers: readonly Peer[]): readonly OrderEvent[] {
+function goneOn(peers: readonly Peer[]): readonly TiedEvent[] {
   return peers.map(({ next }) => next).filter((next) => next !== undefined);
 }
 
+function keyOf({ event, service, topic, tiedWith = [] }: TiedEvent): string {
+  return `${event}\0${service}\0${topic}\0${tiedWith.map(keyOf)}`;
+}
+
 function countNext(peers: readonly Peer[]): readonly NextEvent[] {
-  return [...groupBy(goneOn(peers), ({ key }) => key).values()]
-    .flatMap((same) => (same[0] ? { ...same[0].kind, count: same.length } : []))
+  return [...groupBy(goneOn(peers), keyOf).values()]
+    .flatMap((same) => (same[0] ? { ...same[0], count: same.length } : []))
     .sort((one, other) => other.count - one.count);
 }

@@ -1,7 +1,7 @@
 // The wording of what similar orders did next. It states the evidence, and never calls an order finished. Browser-safe.
 
 import { plural } from "../../kernel/plural.ts";
-import type { TopicEvent, Usually } from "./usually.ts";
+import type { Comparison, TiedEvent, TopicEvent, Usually } from "./usually.ts";
 import { PEERS_MIN } from "./usually-next.ts";
 
 const NAMED_MAX = 3;
@@ -15,7 +15,7 @@ const UNITS = [
 export function usuallySentences(subject: string, usually: Usually): readonly string[] {
   const { verdict, after, waitedMs, hasRepeats } = usually;
   if (verdict === "final") return [usualText(usually)];
-  const wait = `for ${spanText(waitedMs, Math.floor)}, since ${nameOf(usually, after)}`;
+  const wait = `for ${spanText(waitedMs, Math.floor)}, since ${namesOf(usually, after).join(" and ")}`;
   const state = verdict === "quiet" ? "been quiet" : "had no event";
   return [
     `${subject} has ${hasRepeats ? "had only repeated events" : state} ${wait}.`,
@@ -25,7 +25,7 @@ export function usuallySentences(subject: string, usually: Usually): readonly st
 
 /** What similar orders did. */
 export function usualText(usually: Usually): string {
-  const { verdict, of, next, withinMs = 0, oldestMs = 0, others, final } = usually;
+  const { verdict, of, next, withinMs = 0, oldestMs = 0, slower, others, final } = usually;
   const count = next.reduce((sum, one) => sum + one.count, 0);
   const share =
     of === 1
@@ -37,7 +37,7 @@ export function usualText(usually: Usually): string {
       return `No further event is expected, because ${final?.event} is listed in finalTypes.`;
     case "too-few":
       if (of >= PEERS_MIN)
-        return `Too few earlier orders had the same events to tell what usually follows. Counting later ones, ${share}${to}.`;
+        return `It is one of the first orders with these events. Counting later ones, ${share}${to}.`;
       return `It takes ${PEERS_MIN} earlier orders with the same events to tell what usually follows. So far, ${of === 0 ? "no similar order has been found" : share}${to}.`;
     case "usual-end":
       return `Usually nothing follows: ${share} in up to ${spanText(oldestMs, Math.floor)}${to}.`;
@@ -47,9 +47,19 @@ export function usualText(usually: Usually): string {
       const rest = others
         ? ` Of ${plural(others.of, others.areNewer ? "newer one" : "older one")}, ${others.goneOn || "none"} went on.`
         : "";
-      return `${nextText(usually)} usually follows: ${share} within ${spanText(withinMs, Math.ceil)}.${rest}`;
+      return `${nextText(usually)} usually follows: ${share} within ${spanText(withinMs, Math.ceil)}.${slower ? ` Another ${slower} took longer.` : ""}${rest}`;
     }
   }
+}
+
+/** Sorts a subject's events into the order in which it had them, if that has been read. */
+export function inSequence<Event extends Omit<TopicEvent, "topic">>(
+  events: readonly Event[],
+  { sequence = [] }: Comparison = {},
+): readonly Event[] {
+  const placeOf = ({ event, service }: Event): number =>
+    sequence.findIndex((one) => one.event === event && one.service === service);
+  return events.toSorted((one, other) => placeOf(one) - placeOf(other));
 }
 
 export function intakeBehindText(intake: string): string {
@@ -60,16 +70,28 @@ function nextText(usually: Usually): string {
   const { next } = usually;
   const names = next
     .slice(0, NAMED_MAX)
-    .map((one) => `${nameOf(usually, one)}${next.length > 1 ? ` (${one.count})` : ""}`);
+    .map(
+      (one) => `${namesOf(usually, one).join(" with ")}${next.length > 1 ? ` (${one.count})` : ""}`,
+    );
   if (next.length > NAMED_MAX) names.push("another type");
   return [names.slice(0, -1).join(", "), names.at(-1)].filter(Boolean).join(" or ");
 }
 
+function namesOf(usually: Usually, event: TiedEvent): readonly string[] {
+  return withTied(event).map((one) => nameOf(usually, one));
+}
+
+export function withTied(event: TiedEvent): readonly TopicEvent[] {
+  return [event, ...(event.tiedWith ?? [])];
+}
+
 /** An event's type, with its sender or topic if the text names another event of that type. */
 function nameOf({ after, next }: Usually, { event, service, topic }: TopicEvent): string {
-  const same = [after, ...next].filter((one) => one.event === event);
-  if (same.length <= 1) return event;
-  const isOnly = service && same.filter((one) => one.service === service).length === 1;
+  const same = [after, ...next]
+    .flatMap(withTied)
+    .filter((one) => one.event === event && (one.service !== service || one.topic !== topic));
+  if (same.length === 0) return event;
+  const isOnly = service && same.every((one) => one.service !== service);
   return isOnly ? `${event} from ${service}` : `${event} on ${topic}`;
 }
 

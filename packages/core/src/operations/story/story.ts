@@ -1,4 +1,5 @@
 import type { Position } from "../diagnosis/place.ts";
+import type { Comparison } from "../diagnosis/usually.ts";
 
 /** A machine that an envelope has reached, or another consumer that has not accepted it. */
 export interface StoryConsumer {
@@ -28,6 +29,8 @@ export interface StoryEnvelope {
   readonly atMs: number;
   /** The time of its Kafka record, or else `atMs`. */
   readonly sentAtMs?: number;
+  /** Orders observed events that have the same time. */
+  readonly tiePlace?: number | undefined;
   readonly consumers: readonly StoryConsumer[];
   /** For an event from outside that has a number as its subject, and started another: the routes' `keyFrom` paths at which its data repeats that number. */
   readonly subjectPaths?: readonly string[];
@@ -78,6 +81,8 @@ export interface Story {
   readonly instances: readonly StoryInstance[];
   /** Whether a limit ended the read, so that envelopes or instances are missing. */
   readonly isCut: boolean;
+  /** How `subject` compares with similar ones, if that was read for `tiePlace`. */
+  readonly comparison?: Comparison;
 }
 
 /** The limits of one read. A round follows the story one subject further. */
@@ -92,12 +97,15 @@ export function mainSubjectsOf({ subjects }: Story): string[] {
  * The story's envelopes as they are shown. Kafka's topics are stored in any order, so observed events take their records'
  * times. A story with an instance keeps the order in which its machines received them.
  */
-export function shownEnvelopesOf({ envelopes, instances }: Story): readonly StoryEnvelope[] {
-  const isObserved = instances.length === 0 && envelopes.every((one) => one.machineId === null);
-  if (!isObserved) return envelopes;
-  return envelopes
+export function shownEnvelopesOf(story: Story): readonly StoryEnvelope[] {
+  if (!isObservedStory(story)) return story.envelopes;
+  return story.envelopes
     .map((one) => ({ ...one, atMs: one.sentAtMs ?? one.atMs }))
-    .sort((one, other) => one.atMs - other.atMs);
+    .sort((one, other) => one.atMs - other.atMs || (one.tiePlace ?? 0) - (other.tiePlace ?? 0));
+}
+
+export function isObservedStory({ envelopes, instances }: Story): boolean {
+  return instances.length === 0 && envelopes.every((one) => one.machineId === null);
 }
 
 /** The open dead letters of the story's envelopes, which include those in shared instances. */

@@ -3,6 +3,7 @@ import { cx } from "@/lib/cx.ts";
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
+import { groupBy } from "@/lib/group-by.ts";
 import { paths } from "@/lib/paths.ts";
 import { machineParamOf, type SubjectKey } from "@/trpc/subject-key.ts";
 import { Card } from "@/ui/card.tsx";
@@ -80,11 +81,11 @@ export function PathCard(props: PathCardProps) {
         {steps.map((step, at) => (
           <Step key={step.envelope.seq} {...props} step={step} before={steps[at - 1]} />
         ))}
-        {expected.map(({ type, from, to, isNext, isUsual }) => (
+        {withReceivers(expected).map(({ type, from, receivers, isNext, isUsual }) => (
           <Item
-            key={`${from} ${to} ${type} ${isNext}`}
+            key={`${from} ${type} ${isNext}`}
             {...props}
-            arrowIds={from === undefined || to === undefined ? [] : [arrowId({ from, to })]}
+            arrowIds={from === undefined ? [] : receivers.map((to) => arrowId({ from, to }))}
             mark={isNext ? "next" : "later"}
             when={
               <span className="font-strong text-teal">
@@ -95,18 +96,26 @@ export function PathCard(props: PathCardProps) {
             <button
               type="button"
               className="mono text-left font-strong hover:underline"
-              onClick={() => onSelect(to ?? from)}
+              onClick={() => onSelect(receivers[0] ?? from)}
             >
               {type}
             </button>{" "}
             <div className="text-ink-2">
               {from === undefined ? "an unknown producer" : mapNodeName(from)}
-              {to !== undefined && ` to ${mapNodeName(to)}`}
+              {receivers.length > 0 && ` to ${receivers.map(mapNodeName).join(", ")}`}
             </div>
           </Item>
         ))}
       </ol>
     </Card>
+  );
+}
+
+/** Each expected event once, with all its receivers. */
+function withReceivers(expected: TracedPath["expected"]) {
+  const same = groupBy(expected, ({ type, from, isNext }) => `${from} ${type} ${isNext}`);
+  return [...same.values()].flatMap((all) =>
+    all[0] ? { ...all[0], receivers: all.flatMap(({ to }) => to ?? []) } : [],
   );
 }
 

@@ -1,5 +1,5 @@
 import type { QuietOrders } from "@sagascope/core/internal";
-import { intakeBehindText, PEERS_MIN, usualText } from "@sagascope/core/internal/words";
+import { intakeBehindText, usualText, withTied } from "@sagascope/core/internal/words";
 import { useState } from "react";
 import { formatAge } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -18,7 +18,7 @@ export function countQuiet({ groups }: QuietOrders): number {
 
 /** The observed orders that have waited much longer than similar ones did, by their last event. */
 export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose: () => void }) {
-  const { groups, judged, tooFew, at, since, intakeBehind } = props.quiet;
+  const { groups, possible, judged, tooFew, at, since, intakeBehind } = props.quiet;
   return (
     <Card label="Quiet orders" className="flex-none">
       <CardHeader title="Quiet orders" sub="by last event">
@@ -27,15 +27,17 @@ export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose
       {groups.map((group) => (
         <Group key={JSON.stringify(group.usually.after)} {...group} />
       ))}
+      {possible.map((group) => (
+        <Group key={JSON.stringify(group.usually.after)} {...group} />
+      ))}
       <div className="grid gap-1 px-3.5 py-2.5 text-12 text-ink-2 wrap-anywhere">
         {intakeBehind !== undefined && <p>{intakeBehindText(intakeBehind)}</p>}
         {intakeBehind === undefined && judged === 0 && <p>No recent order has been observed.</p>}
-        {groups.length === 0 && judged > tooFew && <p>No quiet order was found.</p>}
-        {tooFew > 0 && (
-          <p>
-            {formatPlural(tooFew, "order")} cannot be judged: it takes {PEERS_MIN} earlier orders
-            with the same events to tell what usually follows.
-          </p>
+        {groups.length + possible.length === 0 && judged > tooFew && (
+          <p>No quiet order was found.</p>
+        )}
+        {tooFew > 0 && judged === tooFew && (
+          <p>Too few orders have been observed to tell what usually follows.</p>
         )}
         {at && (
           <p className="text-ink-3">
@@ -55,15 +57,21 @@ export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose
 function Group({ count, usually, orders }: QuietOrders["groups"][number]) {
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? orders : orders.slice(0, ORDERS_SHOWN);
-  const { event, service } = usually.after;
+  const events = withTied(usually.after);
+  const service = events.length === 1 && usually.after.service;
+  const isQuiet = usually.verdict === "quiet";
   return (
     <div className="grid grid-cols-1 gap-1 border-b border-line px-3.5 py-2.5 text-12">
       <h3 className="flex items-start justify-between gap-2 wrap-anywhere">
         <span>
-          <span className="mono font-strong">{event}</span>
+          <span className="mono font-strong">{events.map(({ event }) => event).join(" and ")}</span>
           {service && ` from ${service}`}
         </span>
-        <Chip tone="amber">{formatCount(count)}</Chip>
+        {isQuiet ? (
+          <Chip tone="amber">{formatCount(count)}</Chip>
+        ) : (
+          <Chip>{formatCount(count)} possibly quiet</Chip>
+        )}
       </h3>
       <p className="text-ink-2 wrap-anywhere">{usualText({ ...usually, others: undefined })}</p>
       <ul>

@@ -1,4 +1,5 @@
 import type { DiagnosedCause, Usually } from "@sagascope/core/internal";
+import { withTied } from "@sagascope/core/internal/words";
 import type { MapLink, MapNode, SubjectPath } from "../choreography.ts";
 import { mapNodeName } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
@@ -194,6 +195,10 @@ function usuallyNextOf(graph: MapGraph, usually: Usually | undefined): readonly 
   const [next] = usually?.next ?? [];
   if (next === undefined || (usually?.verdict !== "quiet" && usually?.verdict !== "on-its-way"))
     return [];
+  return withTied(next).flatMap((one) => usualLinesOf(graph, one));
+}
+
+function usualLinesOf(graph: MapGraph, next: Usually["after"]): readonly ExpectedEvent[] {
   const from = next.service === undefined ? undefined : `service:${next.service}`;
   const receivers = graph.links
     .filter((one) => one.topic === next.topic && one.type === next.event && !one.isWholeTopic)

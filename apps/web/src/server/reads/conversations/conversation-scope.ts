@@ -35,7 +35,10 @@ export function shownTimesOf({
   story,
 }: ConversationScope): ReadonlyMap<string, number> {
   const shown = story && correlationId === null ? shownEnvelopesOf(story) : [];
-  return new Map(shown.map(({ seq, atMs }) => [seq, atMs]));
+  // The graph sorts by time, so a fraction of a millisecond keeps the order within a tie.
+  return new Map(
+    shown.map(({ seq, atMs, tiePlace = 0 }) => [seq, atMs + Math.max(0, tiePlace) / 1_024]),
+  );
 }
 
 const SUBJECTS_SAMPLED = 1_000;

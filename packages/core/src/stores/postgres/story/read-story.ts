@@ -6,6 +6,7 @@ import type { Story, StoryEnvelope } from "../../../operations/story/story.ts";
 import type { StoredInstance } from "../../../operations/story/story-source.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import type { Sql } from "../sql.ts";
+import { withTiePlaces } from "../traffic/read-usually.ts";
 import {
   ADVANCE,
   LIST_INSTANCES,
@@ -25,8 +26,8 @@ interface InstanceRow
  *
  * @param machineId - says which is meant, if several things have the same number
  */
-export function readStory(sql: Sql, subject: string, machineId?: string): Promise<Story> {
-  return deriveStory(
+export async function readStory(sql: Sql, subject: string, machineId?: string): Promise<Story> {
+  const story = await deriveStory(
     {
       listInstances: (subjects) => listInstances(sql, subjects),
       sampleConversation: (correlationId) => readRow(sql, SAMPLE_CONVERSATION, [correlationId]),
@@ -43,6 +44,7 @@ export function readStory(sql: Sql, subject: string, machineId?: string): Promis
     subject,
     machineId,
   );
+  return withTiePlaces(sql, story);
 }
 
 /** Those of the chart ids whose instances are long-lived, for a list that cannot read a story per row. */

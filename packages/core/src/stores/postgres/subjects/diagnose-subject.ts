@@ -165,8 +165,11 @@ async function diagnoseInStory(
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
   const read = { ...facts, ...commands, isPartial, readAt: new Date() };
   const plain = diagnose(read);
-  const found = plain.diagnosis?.causes.some(({ problem }) => problem.kind === "last-seen")
-    ? diagnose({ ...read, comparison: await compareSubject(sql, facts, subject) })
+  const compared = story.subject === subject ? story.comparison : undefined;
+  const found = plain.diagnosis?.causes.some(
+    ({ problem, doubt }) => problem.kind === "last-seen" || (doubt?.seen.length ?? 0) > 1,
+  )
+    ? diagnose({ ...read, comparison: compared ?? (await compareSubject(sql, facts, subject)) })
     : plain;
   const instances = await withDisplayStatus(sql, found.instances);
   const own = {

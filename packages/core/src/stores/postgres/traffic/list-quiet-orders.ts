@@ -1,12 +1,21 @@
 import { setImmediate as yieldTurn } from "node:timers/promises";
 import { groupBy } from "../../../kernel/group-by.ts";
+import { tieBreakerOf } from "../../../operations/diagnosis/tied-events.ts";
 import type { Usually } from "../../../operations/diagnosis/usually.ts";
-import { type Peer, peersOf, usuallyNext } from "../../../operations/diagnosis/usually-next.ts";
-import type { KnownServices } from "../../../projects/senders.ts";
-import { listImportedServices } from "../documents/list-services.ts";
+import {
+  mayBeQuiet,
+  type Peer,
+  peersOf,
+  usuallyNext,
+} from "../../../operations/diagnosis/usually-next.ts";
 import type { Sql } from "../sql.ts";
-import { LIST_OBSERVERS } from "../subjects/subject-statement.ts";
-import { type Orders, observedTopicsOf, readOrders, sampleOrders } from "./read-orders.ts";
+import {
+  type Orders,
+  observedTopicsOf,
+  readKnownServices,
+  readOrders,
+  sampleOrders,
+} from "./read-orders.ts";
 import { findIntakeBehind } from "./read-usually.ts";
 
 /** No index finds quiet subjects, so only those of this many envelopes are judged. */
@@ -40,6 +49,8 @@ export interface QuietOrders {
   /** How many orders were judged, and how many of those had too few similar ones for a verdict. */
   readonly judged: number;
   readonly tooFew: number;
+  /** Those of `tooFew` that have stopped where most similar orders went on. */
+  readonly possible: readonly QuietGroup[];
   readonly at?: Date;
   /** Set if orders without an event since this time were left out. */
   readonly since?: Date | undefined;
@@ -49,11 +60,8 @@ export interface QuietOrders {
 
 /** `sql` must see every event, because an order would otherwise seem to lack the hidden ones. */
 export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
-  const known: KnownServices = {
-    observers: await sql.query("list observers", LIST_OBSERVERS),
-    services: await listImportedServices(sql),
-  };
-  const none = { groups: [], judged: 0, tooFew: 0 };
+  const known = await readKnownServices(sql);
+  const none = { groups: [], possible: [], judged: 0, tooFew: 0 };
   const topics = observedTopicsOf(known);
   if (topics.length === 0) return none;
   const intakeBehind = await findIntakeBehind(sql);
@@ -70,6 +78,7 @@ export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
   const judged = await judgeAll(await readOrders(sql, known, recent.subjects), sample, nowMs);
   return {
     groups: groupsOf(judged.filter(({ usually }) => usually.verdict === "quiet")),
+    possible: groupsOf(judged.filter(({ usually }) => mayBeQuiet(usually))),
     judged: judged.length,
     tooFew: judged.filter(({ usually }) => usually.verdict === "too-few").length,
     at: recent.now,
@@ -82,16 +91,18 @@ interface Judged {
   readonly usually: Usually;
 }
 
-/** An order may be in the sample itself. That changes no verdict, because only earlier peers decide. */
 async function judgeAll(orders: Orders, sample: Orders, nowMs: number): Promise<Judged[]> {
-  const others = [...sample.values()];
+  const breakTies = tieBreakerOf([...sample.values()]);
+  const others = new Map([...sample].map(([subject, order]) => [subject, breakTies(order)]));
   const judged: Judged[] = [];
   const byTypes = groupBy(orders, ([, own]) => String(own.map(({ key }) => key).sort()));
   for (const alike of byTypes.values()) {
     let peers: readonly Peer[] | undefined;
     for (const [subject, own] of alike) {
-      peers ??= peersOf(own, others);
-      const usually = usuallyNext(own, peers, nowMs);
+      peers ??= peersOf(own, [...others.values()]);
+      const ownInSample = others.get(subject);
+      const otherPeers = peers.filter(({ order }) => order !== ownInSample);
+      const usually = usuallyNext(breakTies(own), otherPeers, nowMs);
       if (usually) judged.push({ subject, usually });
       if (judged.length % JUDGED_PER_TURN === 0) await yieldTurn();
     }

@@ -3,8 +3,10 @@
 import { groupBy } from "../../../kernel/group-by.ts";
 import type { Order, OrderEvent } from "../../../operations/diagnosis/usually-next.ts";
 import { findSender, isFinalType, type KnownServices } from "../../../projects/senders.ts";
+import { listImportedServices } from "../documents/list-services.ts";
 import { sentAtOf } from "../outbox/event-rows.ts";
 import type { Sql } from "../sql.ts";
+import { LIST_OBSERVERS } from "../subjects/subject-statement.ts";
 
 /** A subject with more events is no order, but something long-lived, such as a customer. */
 const EVENTS_MAX = 200;
@@ -12,14 +14,17 @@ const EVENTS_MAX = 200;
 const DRAWS = 2_500;
 
 const IS_OBSERVED = "topic = ANY ($1::text[]) AND machine_id IS NULL";
+/** A backlog is stored topic by topic, so its stored order says nothing. */
+const IS_LIVE = `recorded_at < ${sentAtOf("e")} + interval '2 seconds'`;
 /** The condition is on `recorded_at`, which prunes partitions. */
 const IS_RECENT = "recorded_at >= to_timestamp($3::float8 / 1000) - interval '30 days'";
 
 /** Each type of a subject's events, by the first time that it was sent. NULL if there are none, or too many. */
 const typesOf = (subject: string, condition = "true"): string => `(
   SELECT json_agg(t ORDER BY "firstMs", seq) FROM (
-    SELECT topic, source, type, min(ms) AS "firstMs", max(ms) AS "lastMs", min(seq) AS seq, count(*) FROM (
-      SELECT topic, source, type, seq, extract(epoch FROM ${sentAtOf("e")}) * 1000 AS ms FROM sagascope.event e
+    SELECT topic, source, type, min(ms) AS "firstMs", max(ms) AS "lastMs", min(seq) AS seq, count(*),
+           CASE WHEN bool_and(is_live) THEN min(seq) END AS "liveSeq" FROM (
+      SELECT topic, source, type, seq, ${IS_LIVE} AS is_live, extract(epoch FROM ${sentAtOf("e")}) * 1000 AS ms FROM sagascope.event e
       WHERE subject = ${subject} AND ${IS_OBSERVED} AND ${condition} LIMIT ${EVENTS_MAX + 1}) own
     GROUP BY 1, 2, 3) t
   HAVING sum(count) <= ${EVENTS_MAX})`;
@@ -46,10 +51,18 @@ interface TypeRow extends Pick<OrderEvent, "firstMs" | "lastMs"> {
   readonly topic: string;
   readonly source: string;
   readonly type: string;
+  readonly liveSeq: number | null;
 }
 
 /** Orders by their subjects. */
 export type Orders = ReadonlyMap<string, Order>;
+
+export async function readKnownServices(sql: Sql): Promise<KnownServices> {
+  return {
+    observers: await sql.query("list observers", LIST_OBSERVERS),
+    services: await listImportedServices(sql),
+  };
+}
 
 /** The topics on which an observer or a document expects events of external services. */
 export function observedTopicsOf({ observers, services = [] }: KnownServices): string[] {
@@ -98,7 +111,8 @@ function toOrder(known: KnownServices, rows: readonly TypeRow[]): Order {
     const service = findSender(known, row);
     const key = JSON.stringify([topic, service, type]);
     const kind = { event: type, service, topic };
-    return { key, kind, firstMs, lastMs, isFinal: isFinalType(known, row) };
+    const liveSeq = row.liveSeq ?? undefined;
+    return { key, kind, firstMs, lastMs, liveSeq, isFinal: isFinalType(known, row) };
   });
   return [...groupBy(events, ({ key }) => key).values()].flatMap((same) =>
     same[0] ? { ...same[0], lastMs: Math.max(...same.map(({ lastMs }) => lastMs)) } : [],

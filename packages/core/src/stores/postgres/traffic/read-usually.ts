@@ -1,9 +1,11 @@
+import { tieBreakerOf } from "../../../operations/diagnosis/tied-events.ts";
 import type { Comparison } from "../../../operations/diagnosis/usually.ts";
 import { peersOf, usuallyNext } from "../../../operations/diagnosis/usually-next.ts";
-import type { KnownServices } from "../../../projects/senders.ts";
+import { isObservedStory, type Story } from "../../../operations/story/story.ts";
+import { findSender, type KnownServices } from "../../../projects/senders.ts";
 import type { Sql } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
-import { readOrders, sampleOrders } from "./read-orders.ts";
+import { readKnownServices, readOrders, sampleOrders } from "./read-orders.ts";
 
 /** A busy intake always has some messages in flight. It stores this many with one statement. */
 const BACKLOG_MAX = 500;
@@ -36,17 +38,37 @@ export async function compareSubject(
   subject: string,
 ): Promise<Comparison> {
   const intakeBehind = await findIntakeBehind(sql);
-  if (intakeBehind !== undefined) return { intakeBehind };
   const [bounds] = await sql.query<Bounds>("read orders", BOUNDS, [subject]);
-  const own = (await readOrders(sql, known, [subject])).get(subject);
-  if (bounds === undefined || own === undefined) return {};
+  const stored = (await readOrders(sql, known, [subject])).get(subject);
+  if (bounds === undefined || stored === undefined) return intakeBehind ? { intakeBehind } : {};
   const judgeUpTo = async (seq: string) => {
     const sample = await sampleOrders(sql, known, { ...bounds, seq });
     const others = [...sample].flatMap(([other, order]) => (other === subject ? [] : [order]));
-    return usuallyNext(own, peersOf(own, others), bounds.nowMs);
+    const breakTies = tieBreakerOf([stored, ...others]);
+    const own = breakTies(stored);
+    const usually = usuallyNext(own, peersOf(own, others.map(breakTies)), bounds.nowMs);
+    return { usually, sequence: own.map(({ kind }) => kind) };
   };
-  const usually = await judgeUpTo(bounds.seq);
+  const first = await judgeUpTo(bounds.seq);
   // Kafka's history is stored partition by partition, so earlier orders may have been stored after this one.
-  const needsMore = usually?.verdict === "too-few" && bounds.seq !== bounds.newestSeq;
-  return { usually: needsMore ? await judgeUpTo(bounds.newestSeq) : usually };
+  const needsMore = first.usually?.verdict === "too-few" && bounds.seq !== bounds.newestSeq;
+  const { usually, sequence } = needsMore ? await judgeUpTo(bounds.newestSeq) : first;
+  return intakeBehind === undefined ? { usually, sequence } : { intakeBehind, sequence };
+}
+
+/** Adds `tiePlace` to the envelopes of an observed story that has events of equal time. */
+export async function withTiePlaces(sql: Sql, story: Story): Promise<Story> {
+  const times = new Set(story.envelopes.map(({ sentAtMs, atMs }) => sentAtMs ?? atMs));
+  if (!isObservedStory(story) || times.size === story.envelopes.length) return story;
+  const known = await readKnownServices(sql);
+  const comparison = await compareSubject(sql, known, story.subject);
+  const envelopes = story.envelopes.map((one) => {
+    const sender = findSender(known, one);
+    const tiePlace = comparison.sequence?.findIndex(
+      ({ event, topic, service }) =>
+        event === one.type && topic === one.topic && service === sender,
+    );
+    return { ...one, tiePlace };
+  });
+  return { ...story, envelopes, comparison };
 }
