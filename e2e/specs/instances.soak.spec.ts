@@ -69,7 +69,7 @@ test.describe("the instances list", () => {
     await instances.open("?q=order-7001");
     await instances.menu("Columns").click();
     await instances.column("Correlation").check();
-    await instances.column("Revision").uncheck();
+    await instances.column("Duration").uncheck();
     await expect(instances.columns.filter({ hasText: "Correlation" })).toBeVisible();
     await page.keyboard.press("Escape");
 

@@ -89,6 +89,7 @@ export { diffContext } from "./instances/context-diff.ts";
 export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
+export { validTraceparent } from "./kernel/caller-trace.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
@@ -371,6 +372,7 @@ export {
 export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
 export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
 export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";
+export { escapedJson } from "./stores/postgres/escaped-json.ts";
 export { forgetFeed } from "./stores/postgres/feeds/forget-feed.ts";
 export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-feed-holders.ts";
 export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";

@@ -19,6 +19,7 @@ import { Note } from "@/ui/note.tsx";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { STATUS_STYLES } from "@/ui/status-badge.tsx";
 import { startedSubjectsOf } from "./story-subjects.ts";
+import { SubjectFacts } from "./subject-facts.tsx";
 
 const SUBJECT_TABS_MAX = 3;
 
@@ -30,7 +31,7 @@ interface SubjectTabsProps extends SubjectKey {
   readonly children?: ReactNode;
 }
 
-/** The tabs under a subject's title: its machines, the other subjects of its story, and the story's conversation, timeline and dead letters. */
+/** The facts and tabs under a subject's title: its machines, the other subjects of its story, and the story's conversation, timeline and dead letters. */
 export function SubjectTabs({ subject, current, children, ...props }: SubjectTabsProps) {
   const key = { subject, machineId: props.machineId };
   const isLimited = useMe().data?.machines !== undefined; // such a role cannot read the map
@@ -42,8 +43,11 @@ export function SubjectTabs({ subject, current, children, ...props }: SubjectTab
   const folded = started.slice(SUBJECT_TABS_MAX);
   // The page of a child saga has a link to its parent already.
   const origin = !(story?.isChild && story.subject === subject) && story?.origin;
+  const machineIds = instances.map(({ machineId }) => machineId);
+  const shownFirst = typeof current === "object" ? [current.machineId] : [];
   return (
     <>
+      <SubjectFacts subject={subject} machineIds={[...new Set([...shownFirst, ...machineIds])]} />
       <div className="-mt-2 flex flex-none flex-wrap items-center justify-between gap-x-3 gap-y-2 border-line narrow:border-b">
         <nav
           aria-label="Subject"

@@ -58,6 +58,11 @@ const schema = z
     PORT: z.preprocess(emptyIsUnset, z.coerce.number().int().min(1).max(65_535).default(3000)),
     /** Where browsers reach the console, if that is not `http://localhost:PORT`; https makes cookies secure. */
     SAGASCOPE_PUBLIC_URL: z.preprocess(emptyIsUnset, rootAddress.optional()),
+    /** The address of a trace in a tracing backend, with `{traceId}` in place of its id. */
+    SAGASCOPE_TRACE_URL: z.preprocess(
+      emptyIsUnset,
+      webAddress.includes("{traceId}", { error: "must contain {traceId}" }).optional(),
+    ),
     /** Single sign-on: the OpenID Connect issuer and the console's client credentials. */
     SAGASCOPE_OIDC_ISSUER: z.preprocess(emptyIsUnset, webAddress.optional()),
     SAGASCOPE_OIDC_CLIENT_ID: optionalText,

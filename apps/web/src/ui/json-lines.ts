@@ -90,6 +90,19 @@ export function inline(value: unknown, depth = 0): readonly JsonToken[] {
     : [mark(`${open} `), ...inside, mark(` ${close}`)];
 }
 
+/** The first `lengthMax` characters of a line, with an ellipsis if it is longer. */
+export function cutTokens(tokens: readonly JsonToken[], lengthMax: number): readonly JsonToken[] {
+  let room = lengthMax;
+  for (const [at, { kind, text }] of tokens.entries()) {
+    if (text.length > room) {
+      const start = kind === "string" ? [{ kind, text: text.slice(0, room) }] : [];
+      return [...tokens.slice(0, at), ...start, mark("…")];
+    }
+    room -= text.length;
+  }
+  return tokens;
+}
+
 function childrenOf(value: unknown): readonly (readonly [string | undefined, unknown])[] {
   if (taggedDigits(value) !== undefined) return [];
   if (Array.isArray(value)) return value.map((child) => [undefined, child] as const);

@@ -5,7 +5,7 @@ import { cx } from "../lib/cx.ts";
 import { formatCount } from "../lib/format-number.ts";
 import { Button } from "./button.tsx";
 import { Glyph } from "./glyph.tsx";
-import { inline, type JsonToken, type JsonTokenKind, jsonLines } from "./json-lines.ts";
+import { cutTokens, inline, type JsonToken, type JsonTokenKind, jsonLines } from "./json-lines.ts";
 
 /**
  * How many lines are rendered initially. The rest are shown on demand, so that a large envelope does not slow the page.
@@ -65,10 +65,18 @@ export function JsonView(props: {
 }
 
 /** A value on one line. `plain` omits the colours, for use on a tinted background. */
-export function JsonInline(props: { readonly value: unknown; readonly plain?: boolean }) {
+export function JsonInline(props: {
+  readonly value: unknown;
+  readonly plain?: boolean;
+  /** Wraps the line, and cuts a value whose JSON is longer. */
+  readonly lengthMax?: number;
+}) {
+  const { value, lengthMax } = props;
+  const tokens = inline(value);
+  const isCut = lengthMax !== undefined && JSON.stringify(value).length > lengthMax;
   return (
-    <span className={MONO}>
-      <Tokens tokens={inline(props.value)} plain={props.plain} />
+    <span className={cx(MONO, lengthMax !== undefined && "whitespace-pre-wrap! wrap-anywhere")}>
+      <Tokens tokens={isCut ? cutTokens(tokens, lengthMax) : tokens} plain={props.plain} />
     </span>
   );
 }

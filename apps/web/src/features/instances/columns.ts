@@ -1,5 +1,6 @@
 /** The list's optional columns. The subject is always shown first. */
 export const COLUMNS = [
+  { id: "fields", label: "Fields" },
   { id: "machine", label: "Machine" },
   { id: "is", label: "Status" },
   { id: "state", label: "State" },
@@ -20,10 +21,10 @@ export const COLUMNS = [
 export type ColumnId = (typeof COLUMNS)[number]["id"];
 
 const DEFAULT: readonly ColumnId[] = [
+  "fields",
   "machine",
   "is",
   "state",
-  "step",
   "due",
   "letters",
   "started",
@@ -38,7 +39,7 @@ export function columnsOf(text: string | undefined): readonly ColumnId[] {
 }
 
 /** Columns hidden in narrow windows, unless the user has customized the columns. */
-const HIDDEN_WHEN_NARROW: ReadonlySet<ColumnId> = new Set(["step", "took"]);
+const HIDDEN_WHEN_NARROW: ReadonlySet<ColumnId> = new Set(["fields", "took"]);
 
 export function isHiddenWhenNarrow(id: ColumnId, columns: readonly ColumnId[]): boolean {
   return writeColumns(columns) === undefined && HIDDEN_WHEN_NARROW.has(id);

@@ -56,7 +56,7 @@ export function InstancesPage({ views }: { readonly views: ReactNode }) {
       { placeholderData: (old) => old },
     ),
     watched,
-    { intervalMs: REFRESH_MS },
+    { intervalMs: REFRESH_MS, pollWhile: ({ isIndexing }) => isIndexing },
   );
   const checkedNames = new Set(checked.map(nameOf));
   const { rows, hold } = useHeldList(query, {

@@ -1,6 +1,7 @@
 import { retriedName } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
+import { fieldValuesText } from "@/lib/field-values-text.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
@@ -40,7 +41,8 @@ export function InstanceTable(props: {
   );
   const chosenNames = new Set(chosen.map(nameOf));
   const list = useRestoreListPosition(current, select);
-  const shown = COLUMNS.filter(({ id }) => columns.includes(id));
+  const hasFields = rows.some(({ fields }) => fields.length > 0);
+  const shown = COLUMNS.filter(({ id }) => columns.includes(id) && (id !== "fields" || hasFields));
   return (
     <div ref={list} className="min-h-0 flex-1 overflow-auto">
       <Table caption="Instances">
@@ -117,6 +119,15 @@ function InstanceCell(props: {
     )
     .join("; ");
   switch (id) {
+    case "fields":
+      return (
+        <Td
+          className={cx("max-w-56 truncate", className)}
+          title={row.fields.map((one) => `${one.field}: ${fieldValuesText(one)}`).join("\n")}
+        >
+          {row.fields.map(fieldValuesText).join(" · ")}
+        </Td>
+      );
     case "machine":
       return (
         <Td>
@@ -148,7 +159,7 @@ function InstanceCell(props: {
       );
     case "step":
       return (
-        <Td end className={cx("text-ink-2", className)}>
+        <Td end className="text-ink-2">
           {row.revision}
         </Td>
       );

@@ -13,7 +13,11 @@ import { listFacets } from "../../reads/instances/list-facets.ts";
 import { listHistory } from "../../reads/instances/list-history.ts";
 import { listInstances } from "../../reads/instances/list-instances.ts";
 import { listLetters } from "../../reads/instances/list-letters.ts";
-import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
+import {
+  listSearchableFields,
+  mayAwaitIndexing,
+  readFieldValues,
+} from "../../reads/instances/searchable-fields.ts";
 import { getSagaRun } from "../../reads/sagas/get-saga-run.ts";
 import { getSagaStep } from "../../reads/sagas/get-saga-step.ts";
 import { readProcedure, router } from "../init.ts";
@@ -42,9 +46,12 @@ const listInput = z.object({
 export const instancesRouter = router({
   list: readProcedure()
     .input(listInput)
-    .query(({ ctx, input: { filter, ...page } }) =>
-      listInstances(ctx.prisma, filter, { ...page, cursor: page.cursor }),
-    ),
+    .query(async ({ ctx, input: { filter, ...page } }) => {
+      const found = await listInstances(ctx.prisma, filter, { ...page, cursor: page.cursor });
+      const valuesOf = await readFieldValues(ctx.prisma, found.rows);
+      const rows = found.rows.map((row) => ({ ...row, fields: valuesOf(row) }));
+      return { ...found, rows, isIndexing: mayAwaitIndexing(rows) };
+    }),
 
   /** For each value of each filter, the number of matches together with the other filters. */
   facets: readProcedure()

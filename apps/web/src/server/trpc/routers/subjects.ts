@@ -1,6 +1,8 @@
 import { diagnoseSubject, readStory } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
+import { env } from "../../env.ts";
+import { describeSubject } from "../../reads/subjects/describe-subject.ts";
 import { labelDiagnosis } from "../../reads/subjects/label-diagnosis.ts";
 import { listAttempts } from "../../reads/subjects/list-attempts.ts";
 import { listTimeline } from "../../reads/subjects/list-timeline.ts";
@@ -26,6 +28,15 @@ export const subjectsRouter = router({
       });
       return labelDiagnosis(ctx.prisma, found);
     }),
+
+  /** The searchable values, masked input and trace of the subject's instances in these machines. */
+  describe: readProcedure()
+    .input(
+      subjectInput
+        .pick({ subject: true })
+        .extend({ machineIds: z.array(z.string().min(1).max(200)).max(20) }),
+    )
+    .query(({ ctx, input }) => describeSubject(ctx.prisma, input, env().SAGASCOPE_TRACE_URL)),
 
   /** What operators have done to the subject and its child sagas, why, and with which result. */
   attempts: readProcedure()
