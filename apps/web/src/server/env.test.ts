@@ -23,6 +23,16 @@ describe("parseEnv", () => {
     },
   );
 
+  it("keeps a trace URL as it is written, if it is a web address with a place for the id", () => {
+    const parse = (url: string) => () => parseEnv({ ...NEEDED, SAGASCOPE_TRACE_URL: url });
+    const url = 'https://grafana.test/explore?left={"query":"{traceId}"}';
+    expect(parse(url)().SAGASCOPE_TRACE_URL).toBe(url);
+    expect(parse("javascript:alert('{traceId}')")).toThrow("must begin with http:// or https://");
+    expect(parse("https://jaeger.test/trace/")).toThrow(
+      "SAGASCOPE_TRACE_URL must contain {traceId}",
+    );
+  });
+
   it.each([
     ["eu=https://eu.test", "", "has no token for 'eu'"],
     ["eu=https://eu.test", "ue=sgs_secret", "has no token for 'eu'"],

@@ -109,6 +109,7 @@ const queries = procedures
 const inputFor = (mark: string) => ({
   id: `letter-${mark}`,
   machineId: mark === MARK ? `payroll-${MARK}` : "parcel",
+  machineIds: [`payroll-${MARK}`, "parcel"],
   subject: `${mark}-1`,
   revision: 1,
   chartId: charts[mark],

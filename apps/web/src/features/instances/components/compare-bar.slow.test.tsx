@@ -34,6 +34,7 @@ const row = (machineId: string, subject: string) => ({
   attention: undefined,
   openLetters: 0,
   nextDueAt: undefined,
+  fields: [],
 });
 const ROWS = [row("order", "order-41"), row("order", "order-42"), row("payment", "order-42")];
 

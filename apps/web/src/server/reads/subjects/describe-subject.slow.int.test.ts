@@ -1,4 +1,5 @@
 import { createClient, defineProject, defineSaga } from "@sagascope/core";
+import { REQUEST_TRACE } from "@sagascope/core/internal";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { narrowDatabase } from "../../access/narrow-database.ts";
@@ -8,9 +9,8 @@ import { describeSubject } from "./describe-subject.ts";
 
 const TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
 const TEMPLATE = "https://traces.test/trace/{traceId}?again={traceId}";
-const traced = (flags: string) => ({
-  extensions: { traceparent: `00-${TRACE_ID}-00f067aa0ba902b7-${flags}` },
-});
+const traceparentOf = (flags: string) => `00-${TRACE_ID}-00f067aa0ba902b7-${flags}`;
+const traced = (flags: string): object => ({ [REQUEST_TRACE]: traceparentOf(flags) });
 const INPUT = { customer: "Ines Okafor", email: "ines@x.org", skus: ["a", "b", "c", "d", "e"] };
 const FIELDS = [
   { field: "customer", values: ["Ines Okafor"], more: 0 },
@@ -33,7 +33,7 @@ beforeAll(async () => {
   const client = createClient({ databaseUrl: database.url });
   const { prisma } = database;
   await client.start("order", "order-1", INPUT, traced("01"));
-  await client.start("order", "order-2", { note: "\u0000", ...traced("01").extensions });
+  await client.start("order", "order-2", { note: "\u0000", traceparent: traceparentOf("01") });
   await client.start("order", "order-3", undefined, traced("00"));
   await eventually("three orders", async () => (await prisma.instance.count()) === 3);
   await client.start("payment", "order-1", { customer: "Ines Okafor", amount: 12 });
