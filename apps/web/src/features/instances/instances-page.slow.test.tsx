@@ -72,7 +72,11 @@ describe("InstancesPage", () => {
       const { draw } = renderWithMockServer(<InstancesPage views={null} />, {
         "session.me": () => ({ permissions: ["operate"] }),
         "instances.list": ({ filter: { machine } }: { filter: { machine: string } }) => ({
-          rows: [1, 2, 3].map((n) => ({ machineId: machine, subject: `${machine}-${n}` })),
+          rows: [1, 2, 3].map((n) => ({
+            machineId: machine,
+            subject: `${machine}-${n}`,
+            fields: [],
+          })),
           count: 3,
           countMax: 10,
           more: false,
