@@ -198,6 +198,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "shares.own": "view",
   "shell.counts": "view",
   "subjects.attempts": "view",
+  "subjects.describe": "view",
   "subjects.diagnosis": "view",
   "subjects.timeline": "view",
   "tokens.create": "administer",
