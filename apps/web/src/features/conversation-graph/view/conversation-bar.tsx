@@ -32,7 +32,7 @@ export function ConversationBar(props: {
       <Segmented label="View" value={props.view} options={VIEWS} onChange={props.onView} />
       <span className="min-w-0 flex-1 truncate text-12 text-ink-3" role="status">
         {props.counts && `${describeCounts(props.counts)}. `}
-        Order comes from causation, not from clocks.
+        Ordered by causation, or else by time.
       </span>
       <div className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-1">
         <Select
