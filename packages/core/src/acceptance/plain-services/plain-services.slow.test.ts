@@ -161,7 +161,7 @@ describe("the judge of plain services", () => {
     expect(diagnosis).toMatchObject({
       status: "blocked",
       summary:
-        "x failed on a.done (rejected). Without documents, it is unknown whether order-42 depends on x. Seen: a.done from shop, b.done from shop, and c.done from shop.",
+        "x failed on a.done (rejected). Without documents, it is unknown whether order-42 depends on x. Seen: a.done, b.done, and c.done, all from shop.",
     });
     const cleared = { blamed: [], mentioned: ["x"], silent: [] };
     expect(judgeWithoutChart(bare, cleared)).toEqual(["judges x without documents"]);
