@@ -3,6 +3,7 @@ import { limitOf, numberOf, oneOf } from "./arguments.ts";
 export interface Option<Value = unknown> {
   readonly type: "string" | "boolean";
   readonly short?: string;
+  readonly multiple?: true;
   readonly help: string;
   /** @throws {UsageError} if the given value is invalid */
   readonly read: (name: string, given: string | boolean | undefined) => Value;
@@ -37,6 +38,12 @@ export function text(help: string): Option<string | undefined> {
 
 export function commaList(help: string): Option<string[] | undefined> {
   return parsed(help, (_name, given) => given.split(","));
+}
+
+/** An option that may be given several times. It is undefined if it is absent. */
+export function repeated(help: string): Option<string[] | undefined> {
+  const read = (_name: string, given: unknown) => (Array.isArray(given) ? given : undefined);
+  return { type: "string", multiple: true, help, read };
 }
 
 export function choice<const Word extends string>(

@@ -1,6 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { ForAdmins } from "@/components/for-admins.tsx";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -39,6 +40,7 @@ export function ErasurePage() {
 
 function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) => void }) {
   const trpc = useTRPC();
+  const [isEdited, setIsEdited] = useState(false);
   const query = useQuery(trpc.erasure.get.queryOptions({ id: props.id }, { staleTime: 0 }));
   return (
     <QueryView query={query} what="the erasure" consequence="It may have been applied." rows={6}>
@@ -54,9 +56,13 @@ function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) =
         return (
           <>
             {erasure.plan && (
-              <TargetForm initial={erasure.plan.target} onPlanned={props.onPlanned} />
+              <TargetForm
+                plan={erasure.plan}
+                onChange={() => setIsEdited(true)}
+                onPlanned={props.onPlanned}
+              />
             )}
-            <ErasureReport erasure={erasure} />
+            <ErasureReport erasure={erasure} isOutdated={isEdited} />
           </>
         );
       }}

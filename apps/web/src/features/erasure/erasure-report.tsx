@@ -15,7 +15,12 @@ type Erasure = NonNullable<RouterOutputs["erasure"]["get"]>;
 type Plan = NonNullable<Erasure["plan"]>;
 
 /** Shows a dry run's findings with the button that applies it, or what a finished erasure removed. */
-export function ErasureReport({ erasure }: { readonly erasure: Erasure }) {
+export function ErasureReport(props: {
+  readonly erasure: Erasure;
+  /** Whether the form has changed since the dry run, which would then erase something else than the form shows. */
+  readonly isOutdated: boolean;
+}) {
+  const { erasure, isOutdated } = props;
   const { plan, words, finishedAt } = erasure;
   return (
     <Card label={plan ? "Dry run result" : "Erasure result"}>
@@ -49,19 +54,30 @@ export function ErasureReport({ erasure }: { readonly erasure: Erasure }) {
           </div>
           <div className="flex min-w-0 flex-col gap-3">
             {plan && plan.subjects.length > 0 && <Subjects plan={plan} />}
-            <div>
-              <Label>Remains</Label>
-              <ul className="list-disc pl-4 wrap-anywhere">
-                {words.remains.map((line) => (
-                  <li key={line}>{line}</li>
-                ))}
-              </ul>
-            </div>
+            <Lines label="Remains" lines={words.remains} />
+            <Lines label="Further searches" lines={words.next ?? []} />
           </div>
         </div>
-        {plan && words.counts.length > 0 && <Apply erasure={erasure} plan={plan} />}
+        {plan && isOutdated && (
+          <Note kind="warn">The form has changed. Repeat the dry run before you erase.</Note>
+        )}
+        {plan && !isOutdated && words.counts.length > 0 && <Apply erasure={erasure} plan={plan} />}
       </div>
     </Card>
+  );
+}
+
+function Lines({ label, lines }: { readonly label: string; readonly lines: readonly string[] }) {
+  if (lines.length === 0) return null;
+  return (
+    <div>
+      <Label>{label}</Label>
+      <ul className="list-disc pl-4 wrap-anywhere">
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </div>
   );
 }
 

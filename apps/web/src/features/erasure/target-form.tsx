@@ -7,19 +7,23 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Checkbox, Select, TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 
-type Target = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>["target"];
+type Plan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
 
 /** Selects whose data to erase. Submitting it starts a dry run. */
 export function TargetForm(props: {
-  readonly initial?: Target;
+  /** The dry run to start from. */
+  readonly plan?: Plan;
+  readonly onChange?: () => void;
   readonly onPlanned: (id: string) => void;
 }) {
-  const { initial = {} } = props;
+  const initial = props.plan?.target ?? {};
   const trpc = useTRPC();
   const searchable = useQuery(trpc.instances.fields.queryOptions());
   const fields = [...new Set(searchable.data?.map(({ field }) => field))];
   const [chosen, setChosen] = useState(initial.field);
   const [value, setValue] = useState(initial.value ?? "");
+  const [address, setAddress] = useState(initial.address ?? "");
+  const [leaveOut, setLeaveOut] = useState([...(initial.leaveOut ?? [])]);
   const [lines, setLines] = useState(initial.subjects?.join("\n") ?? "");
   const [includeMentions, setIncludeMentions] = useState(initial.includeMentions ?? false);
   const [endRunning, setEndRunning] = useState(initial.endRunning ?? false);
@@ -33,20 +37,37 @@ export function TargetForm(props: {
     .map((line) => line.trim())
     .filter((line) => line !== "");
   const byField = value.trim() === "" ? undefined : { field, value };
+  const byAddress = address.trim() === "" ? undefined : { address };
+  const found = props.plan?.instances.map((one) => `${one.machineId}/${one.subject}`) ?? [];
+  const instances = [...(initial.leaveOut ?? []), ...found].sort();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    dryRun.mutate({ subjects, ...byField, includeMentions, endRunning });
+    dryRun.mutate({ subjects, ...byField, ...byAddress, leaveOut, includeMentions, endRunning });
   };
 
   return (
     <Card label="Customer">
-      <CardHeader title="Customer" sub="by a searchable field, by subject, or both" />
-      <form onSubmit={submit} className="flex max-w-2xl flex-col gap-3 p-3.5">
+      <CardHeader
+        title="Customer"
+        sub="by e-mail address, searchable field or subject, or by several of them"
+      />
+      <form
+        onSubmit={submit}
+        onChange={props.onChange}
+        className="flex max-w-2xl flex-col gap-3 p-3.5"
+      >
         {searchable.isError && (
           <Note kind="bad" title="Searchable fields could not be loaded.">
             {messageOf(searchable.error)}
           </Note>
         )}
+        <TextField
+          label="E-mail address"
+          hint="in any searchable field, or in a message without a subject"
+          autoComplete="off"
+          value={address}
+          onChange={(event) => setAddress(event.target.value)}
+        />
         {field !== undefined && (
           <div className="flex items-end gap-3">
             <Select
@@ -86,12 +107,31 @@ export function TargetForm(props: {
           checked={endRunning}
           onChange={(event) => setEndRunning(event.target.checked)}
         />
+        {instances.length > 0 && (
+          <fieldset className="min-w-0">
+            <legend className="mb-1.5 text-12 font-medium">Leave out these instances</legend>
+            <div className="relative flex max-h-40 flex-wrap gap-x-5 gap-y-1.5 overflow-auto p-1 wrap-anywhere">
+              {instances.map((key) => (
+                <Checkbox
+                  key={key}
+                  label={<code className="mono">{key}</code>}
+                  checked={leaveOut.includes(key)}
+                  onChange={({ target }) =>
+                    setLeaveOut(
+                      target.checked ? [...leaveOut, key] : leaveOut.filter((one) => one !== key),
+                    )
+                  }
+                />
+              ))}
+            </div>
+          </fieldset>
+        )}
         {dryRun.error && <Note kind="bad">{messageOf(dryRun.error)}</Note>}
         <div>
           <Button
             type="submit"
             glyph="flask"
-            disabled={dryRun.isPending || (subjects.length === 0 && byField === undefined)}
+            disabled={dryRun.isPending || (subjects.length === 0 && !byField && !byAddress)}
           >
             {dryRun.isPending ? "Searching…" : "Dry run"}
           </Button>

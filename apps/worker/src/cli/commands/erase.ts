@@ -1,21 +1,25 @@
 import type { Erasure } from "@sagascope/core/internal";
-import { isSerial } from "@sagascope/core/internal/words";
 import { plural } from "../../services/plural.ts";
 import { confirmedReason, REASON } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
-import { flag, text } from "../options.ts";
+import { flag, repeated, text } from "../options.ts";
 import { tableText } from "../table-text.ts";
 
 export const eraseDryRun = defineCommand({
   summary: "Find and freeze one customer's data for erasure. Nothing is deleted.",
-  usage: "[SUBJECT...] [--field NAME --value TEXT] [--include-mentions] [--end-running]",
+  usage:
+    "[SUBJECT...] [--address EMAIL] [--field NAME --value TEXT] [--leave-out MACHINE/SUBJECT]... [--include-mentions] [--end-running]",
   arguments: "any",
   options: {
     ...CLIENT_OPTIONS,
+    address: text(
+      "the customer's e-mail address, in any searchable field or in a message without a subject",
+    ),
     field: text("a searchable field, such as customer"),
     value: text("its whole value; case, accents and punctuation are ignored"),
+    "leave-out": repeated("an instance to keep, as MACHINE/SUBJECT; repeat it for several"),
     "include-mentions": flag("also erase other subjects whose data mentions the customer"),
     "end-running": flag("also delete running instances, without compensating them"),
   },
@@ -25,6 +29,9 @@ export const eraseDryRun = defineCommand({
       subjects: positionals,
       field: options.field,
       value: options.value,
+      // A console before 0.10.0 refuses these keys, even without a value.
+      ...(options.address !== undefined && { address: options.address }),
+      ...(options["leave-out"] && { leaveOut: options["leave-out"] }),
       includeMentions: options["include-mentions"],
       endRunning: options["end-running"],
     };
@@ -69,38 +76,21 @@ export const eraseShow = defineCommand({
 
 function print({ output }: Invocation, erasure: Erasure): void {
   const { id, hash, status, plan } = erasure;
-  const { counts, warnings, remains } = erasure.words;
+  const { counts, warnings, remains, next = [] } = erasure.words;
   const rows = counts.map(({ label, count }) => [label, String(count)]);
   const lines = [
     plan === null
       ? `erasure ${id} is done`
       : `dry run: ${plural(plan.subjects.length, "subject")} would be erased${plan.subjects.map((subject) => `\n  ${subject}${machinesText(plan, subject)}`).join("")}`,
     tableText(["DATA", "ROWS"], rows, "no data was found"),
-    ...(plan === null ? [] : namesakeWarnings(plan)),
     ...warnings.map((warning) => `warning: ${warning}`),
     ...remains.map((remain) => `remains: ${remain}`),
+    ...next.map((line) => `note: ${line}`),
     ...(plan === null
       ? []
       : [`to erase: sagascope erase run ${id} --hash ${hash} --yes --reason TEXT`]),
   ];
   output.result(erasure, status === "expired" ? `dry run ${id} has expired` : lines.join("\n"));
-}
-
-/** A number is erased in every machine, whether or not its instances belong together. */
-export function namesakeWarnings({
-  subjects,
-  instances,
-}: {
-  readonly subjects: readonly string[];
-  readonly instances: readonly { readonly subject: string }[];
-}): string[] {
-  const numbers = subjects.filter(
-    (subject) => isSerial(subject) && instances.filter((one) => one.subject === subject).length > 1,
-  );
-  if (numbers.length === 0) return [];
-  return [
-    `warning: Instances with the same number may be unrelated, and belong to different customers. All of them would be erased, so check first: sagascope diagnose ${numbers[0]}`,
-  ];
 }
 
 /** The machines whose instances of a subject would be erased, because unrelated instances can have one number. */

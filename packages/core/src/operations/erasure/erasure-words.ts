@@ -1,10 +1,13 @@
 import { plural } from "../../kernel/plural.ts";
+import { type Share, shareText } from "../../kernel/share.ts";
+import { isSerial } from "../story/namesakes.ts";
 import {
   ERASED_KINDS,
   type ErasedKind,
   type Erasure,
   type ErasurePlan,
   type ErasureWords,
+  type KeptInstance,
 } from "./erasure.ts";
 
 const NAMED_MAX = 20;
@@ -12,17 +15,24 @@ const NAMED_MAX = 20;
 const OUTSIDE =
   "Backups, the database's write-ahead log, brokers, logs, exports, whatever relays and feeds already delivered, and the error texts that alerts already sent to their channels.";
 
+const KEPT: Readonly<Record<KeptInstance["reason"], string>> = {
+  otherValue: "Instances with another customer's value",
+  sameNumber: "Instances that only have the same number",
+  leftOut: "Instances that were left out",
+};
+
 /** Describe a dry run or a finished erasure. */
-export function describeErasurePlan({
-  counts,
-  plan,
-}: Pick<Erasure, "counts" | "plan">): ErasureWords {
+export function describeErasurePlan(
+  { counts, plan }: Pick<Erasure, "counts" | "plan">,
+  share?: Share,
+): ErasureWords {
   return {
     counts: Object.entries(ERASED_KINDS)
       .map(([kind, label]) => ({ label, count: counts[kind as ErasedKind] }))
       .filter(({ count }) => count > 0),
     warnings: plan === null ? [] : warningsOf(plan),
     remains: plan === null ? [OUTSIDE] : [...remainsOf(plan), OUTSIDE],
+    next: [...(plan === null ? [] : searchesOf(plan)), ...sharesOf(share)],
   };
 }
 
@@ -31,7 +41,12 @@ function warningsOf({ unfinished, target, instances, remaining }: ErasurePlan): 
   const { runningParents = 0 } = remaining;
   const bySubject = instances.filter(({ isBySubjectOnly }) => isBySubjectOnly);
   const machines = [...new Set(bySubject.map(({ machineId }) => machineId))];
+  const numbers = (target.subjects ?? []).filter(
+    (subject) => isSerial(subject) && instances.filter((one) => one.subject === subject).length > 1,
+  );
   return [
+    numbers.length > 0 &&
+      `Instances with the same number may be unrelated, and belong to different customers: ${named(numbers)}. A subject that you name is erased in all machines, so check each instance, and leave out those of other customers.`,
     runningInstances > 0 &&
       (target.endRunning
         ? `${plural(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
@@ -44,14 +59,26 @@ function warningsOf({ unfinished, target, instances, remaining }: ErasurePlan): 
       `${plural(pendingCalls, "service call")} in flight or awaiting a retry may still take effect, and the result will not be recorded. This may be money that is still owed.`,
     pendingMessages > 0 && `${plural(pendingMessages, "pending message")} will never be delivered.`,
     machines.length > 0 &&
-      `Instances of ${named(machines)} are included because they share a subject with a match. Check that they belong to this customer.`,
+      `Instances of ${named(machines)} are included because they share a subject with a match. Check that they belong to this customer, and leave out any that do not.`,
   ].filter((line) => line !== false);
 }
 
-function remainsOf({ remaining, reused }: ErasurePlan): string[] {
+function remainsOf({ remaining, reused, kept = [], narrowed = [] }: ErasurePlan): string[] {
   const { mentions, related, auditEntries, unsearchedMessages = 0 } = remaining;
   const subjects = mentions.filter((subject) => subject !== "");
+  const keptLines = Object.entries(KEPT).map(([reason, label]) => {
+    const names = kept
+      .filter((one) => one.reason === reason)
+      .map((one) => `${one.machineId}/${one.subject}`);
+    return (
+      names.length > 0 &&
+      `${label}, with their history, calls, events and dead letters: ${names.join(", ")}.`
+    );
+  });
   return [
+    ...keptLines,
+    narrowed.length > 0 &&
+      `Messages that neither belong to an erased instance nor mention the customer, under subjects that other customers may use too: ${narrowed.join(", ")}. If a subject is only this customer's, name it to erase all of it.`,
     reused !== undefined &&
       `The current instances of these subjects, which started after the customer's data was stored: ${named(reused)}.`,
     subjects.length > 0 && `Other subjects that mention the customer: ${named(subjects)}.`,
@@ -62,6 +89,30 @@ function remainsOf({ remaining, reused }: ErasurePlan): string[] {
     auditEntries > 0 &&
       `Audit entries that mention the customer and were not written in erasable form: ${auditEntries}.`,
   ].filter((line) => line !== false);
+}
+
+function searchesOf({ target, searched }: ErasurePlan): string[] {
+  const others =
+    "Also search for other spellings of the name, other addresses and phone numbers: give each as a subject, and include mentions.";
+  return [
+    searched !== undefined &&
+      (searched.length > 0
+        ? `Searched for mentions of: ${named(searched)}.`
+        : "No mentions were searched for, because no subject or value is long enough."),
+    target.address === undefined &&
+      "Messages without a subject that have only the customer's e-mail address may remain. Erase by that address too.",
+    others,
+  ].filter((line) => line !== false);
+}
+
+function sharesOf(share: Share | undefined): string[] {
+  if (share === undefined || share.count === 1) return [];
+  const others = Array.from({ length: share.count }, (_, at) => ({ ...share, index: at + 1 }))
+    .filter(({ index }) => index !== share.index)
+    .map(shareText);
+  return [
+    `This database holds only share ${shareText(share)}. Run the same erasure in ${others.join(", ")}.`,
+  ];
 }
 
 function named(names: readonly string[]): string {

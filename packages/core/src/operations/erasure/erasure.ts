@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { fieldKeyOf } from "../../projects/searchable-fields.ts";
+import { addressOf, fieldKeyOf } from "../../projects/searchable-fields.ts";
 import { OperationRefusedError } from "../errors.ts";
 
 /**
@@ -11,11 +11,15 @@ export const ERASED_ROWS_MAX = 200_000;
 /** How long after its dry run an erasure can be applied. */
 export const ERASURE_PLAN_TTL_MS = 24 * 60 * 60 * 1000;
 
-/** Whose data to erase: some subjects, the subjects whose searchable field has a value, or both. */
+/** Whose data to erase: that of some subjects, of a searchable field's value, of an e-mail address, or of several of these. */
 export interface ErasureTarget {
   readonly subjects?: readonly string[];
   readonly field?: string;
   readonly value?: string;
+  /** Finds the instances that have it in any searchable field, and the messages without a subject that mention it. */
+  readonly address?: string;
+  /** Instances to keep, as `machine/subject`. */
+  readonly leaveOut?: readonly string[];
   /** Also erase the other subjects whose data mentions the customer. */
   readonly includeMentions?: boolean;
   /** Delete running instances too. They are not compensated. */
@@ -56,12 +60,25 @@ export interface UnfinishedWork {
   readonly pendingMessages: number;
 }
 
+/** An instance that an erasure keeps, with its history, calls, events and dead letters. */
+export interface KeptInstance {
+  readonly machineId: string;
+  readonly subject: string;
+  /** It was named in `leaveOut`, it has another customer's value, or only its number links it to the customer. */
+  readonly reason: "leftOut" | "otherValue" | "sameNumber";
+}
+
 /** The result of a dry run. It contains data that identifies the customer. */
 export interface ErasurePlan {
   readonly target: ErasureTarget;
   readonly subjects: readonly string[];
   /** Those of `subjects` that are in use again, and their children. Their current instances remain. Absent if there are none. */
   readonly reused?: readonly string[];
+  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like `kept` and `searched`. */
+  readonly narrowed?: readonly string[];
+  readonly kept?: readonly KeptInstance[];
+  /** The texts whose mentions were searched for. */
+  readonly searched?: readonly string[];
   /** The first few instances to be erased, with running instances listed first. */
   readonly instances: readonly {
     readonly machineId: string;
@@ -91,6 +108,8 @@ export interface ErasureWords {
   readonly counts: readonly { readonly label: string; readonly count: number }[];
   readonly warnings: readonly string[];
   readonly remains: readonly string[];
+  /** What was searched for, and what to do next. Absent from the answers of consoles before 0.10.0. */
+  readonly next?: readonly string[];
 }
 
 /** An erasure, from its dry run to its completion. */
@@ -124,8 +143,12 @@ export function checkedTarget(target: ErasureTarget): ErasureTarget {
   if ((field === undefined) !== (value === undefined)) {
     throw erasureRefused("a field and a value must be given together");
   }
-  if (value === undefined && subjects.length === 0) {
-    throw erasureRefused("give a subject, or a searchable field and its value");
+  const address = target.address === undefined ? undefined : addressOf(target.address);
+  if (target.address !== undefined && address === undefined) {
+    throw erasureRefused("the address must be one e-mail address, such as ada@example.org");
+  }
+  if (value === undefined && address === undefined && subjects.length === 0) {
+    throw erasureRefused("give a subject, an e-mail address, or a searchable field and its value");
   }
   if (value !== undefined && fieldKeyOf(value) === "") {
     throw erasureRefused("the value must contain a letter or a digit");
@@ -136,7 +159,8 @@ export function checkedTarget(target: ErasureTarget): ErasureTarget {
   if ([...subjects, value ?? ""].some((text) => /[\p{Cc}\p{Cs}]/u.test(text))) {
     throw erasureRefused("subjects and values must be printable text");
   }
-  return { subjects, field, value, includeMentions, endRunning };
+  const leaveOut = target.leaveOut?.length ? [...new Set(target.leaveOut)].sort() : undefined;
+  return { subjects, field, value, address, leaveOut, includeMentions, endRunning };
 }
 
 /** See {@link Erasure.hash}. */

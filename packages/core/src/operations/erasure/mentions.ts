@@ -47,6 +47,11 @@ export function fieldPattern(field: string, value: string): string {
   return `${path.join(".*")}\\s*"?(?:${spellingsOf(value).join("|")})"?\\s*[,}]`;
 }
 
+/** A regular expression for JSON text that has the last name of any of these dotted paths as a key. */
+export function keyPattern(fields: readonly string[]): string {
+  return `"(?:${fields.map((field) => literal(field.replace(/^.*\./, ""))).join("|")})"\\s*:`;
+}
+
 /** Replace each mention with `ERASED`. */
 export function withoutMentions(text: string, patterns: readonly string[]): string {
   const replaceAll = (within: string) =>

@@ -108,12 +108,14 @@ function ErasureDryRun({ id }: { readonly id: string }) {
   );
 }
 
-function planWords({ target, subjects, unfinished }: ErasurePlan): string {
+function planWords({ target, subjects, unfinished, kept = [] }: ErasurePlan): string {
   const byField = target.value === undefined ? [] : [`${target.field} ${target.value}`];
   const counts = [
     formatPlural(subjects.length, "subject"),
     formatPlural(unfinished.runningInstances, "running instance"),
     formatPlural(unfinished.openDeadLetters, "open dead letter"),
+    ...(kept.length === 0 ? [] : [`${formatPlural(kept.length, "instance")} kept`]),
   ];
-  return `${[...byField, ...(target.subjects ?? [])].join(", ")}: ${counts.join(", ")}`;
+  const address = target.address === undefined ? [] : [target.address];
+  return `${[...address, ...byField, ...(target.subjects ?? [])].join(", ")}: ${counts.join(", ")}`;
 }

@@ -15,6 +15,8 @@ const target = z.strictObject({
   subjects: z.array(name).max(ERASED_SUBJECTS_MAX).optional(),
   field: name.optional(),
   value: name.optional(),
+  address: name.optional(),
+  leaveOut: z.array(z.string().max(2_000)).max(ERASED_SUBJECTS_MAX).optional(),
   includeMentions: z.boolean().optional(),
   endRunning: z.boolean().optional(),
 });

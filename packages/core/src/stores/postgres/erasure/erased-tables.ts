@@ -28,7 +28,34 @@ export const TEXT_OF = {
 } as const;
 
 const OF_SUBJECT = "x.subject = ANY (:subjects)";
-export const OF_INSTANCE = `x.machine_id = ANY (:machines) AND ${OF_SUBJECT}`;
+const OF_NARROWED = "x.subject = ANY (:narrowed)";
+
+/** Whether a machine and a subject name an instance of the customer. */
+export function isErasedInstance(machineId: string, subject: string): string {
+  return `(${subject} = ANY (:subjects) OR (${subject} = ANY (:narrowed) AND concat(${machineId}, '/', ${subject}) = ANY (:keys)))`;
+}
+
+export const IS_INSTANCE = isErasedInstance("x.machine_id", "x.subject");
+export const OF_INSTANCE = `x.machine_id = ANY (:machines) AND ${IS_INSTANCE}`;
+
+/** The instances that published an event or that it is addressed to, as an array of `machine/subject`. */
+export function instancesOf(event: string): string {
+  return `ARRAY(
+    SELECT ${event}.machine_id || '/' || ${event}.subject WHERE ${event}.machine_id IS NOT NULL
+    UNION ALL SELECT substr(${event}.topic, 2) || '/' || ${event}.subject WHERE starts_with(${event}.topic, '@')
+    UNION ALL SELECT concat(s.sink, '/', CASE WHEN s.key_from IS NULL THEN ${event}.subject ELSE sagascope.event_key(${event}.envelope, s.key_from) END)
+    FROM sagascope.subscription s WHERE s.topic = ${event}.topic AND s.type = ${event}.type AND s.kind = 'queue')`;
+}
+
+/** Whether a message that belongs to no instance is the customer's, although its subject is narrowed. */
+const isOwnMessage = (subject: string, columns: string): string =>
+  `(${subject} = ANY (:undisputed) OR (${subject} = ANY (:narrowed) AND ${mentions(columns, ":ownerPatterns")}))`;
+
+/** Whether event `x` stays with an instance that is left out. */
+export const IS_KEPT_EVENT = `(${instancesOf("x")} && :kept AND concat(x.machine_id, '/', x.subject) <> ALL (:keys))`;
+/** Whether event `x`, which has a narrowed subject or is keyed by one, is the customer's. */
+export const IS_OWN_EVENT = `(NOT ${IS_KEPT_EVENT} AND (${instancesOf("x")} && :keys OR ${isOwnMessage("x.subject", "envelope")}))`;
+export const IS_NARROWED_EVENT = `(${OF_NARROWED} OR (cardinality(:narrowed) > 0 AND ${isKeyedBySubject("x", ":narrowed")}))`;
 
 /** Whether row `x` is older than its machine's instance or, without one, than every instance `i` of its subject. */
 const precedesInstances = (isOwn: string): string => `coalesce((
@@ -51,21 +78,27 @@ export const ofEarlierLife = (table: keyof typeof IS_EARLIER): string =>
 const isEarlierAction = (subject: string, at: string): string => `(${subject} = ANY (:reused)
   AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = ${subject} AND ${hadStartedSql("i", at)}))`;
 
-export const HISTORY_TO_ERASE_SQL = `x.machine_id = ANY (:machines) AND (${OF_SUBJECT} OR ${ofEarlierLife("history")})`;
-export const IS_RESULT = `(${OF_SUBJECT} OR ${ofEarlierLife("history_result")})`;
-export const IS_EVENT = `(${OF_SUBJECT} OR x.seq = ANY (:eventSeqs))`;
-export const IS_LETTER = `(${OF_SUBJECT} OR x.id = ANY (:letterIds))`;
-export const IS_RECEIPT = "split_part(x.scope, '/', 3) = ANY (:scopeSubjects)";
-export const IS_SCHEDULED = `(${OF_SUBJECT} OR ${isKeyedBySubject("x")}
+export const HISTORY_TO_ERASE_SQL = `x.machine_id = ANY (:machines) AND (${IS_INSTANCE} OR ${ofEarlierLife("history")})`;
+export const IS_RESULT = `(${IS_INSTANCE} OR ${ofEarlierLife("history_result")})`;
+export const IS_EVENT = `(${OF_SUBJECT} OR x.seq = ANY (:eventSeqs) OR (${OF_NARROWED} AND ${IS_OWN_EVENT}))`;
+export const IS_LETTER = `(${isErasedInstance("x.consumer", "x.subject")} OR x.id = ANY (:letterIds))`;
+/** Whether dead letter `x` of a narrowed subject is the customer's, although none of the customer's instances has it. */
+export const IS_OWN_LETTER = `(${OF_NARROWED} AND x.consumer || '/' || x.subject <> ALL (:kept)
+  AND ${isOwnMessage("x.subject", TEXT_OF.dead_letter)}
+  AND NOT EXISTS (SELECT FROM sagascope.event e WHERE e.id = x.envelope_id AND ${instancesOf("e")} && :kept))`;
+export const IS_RECEIPT = `(split_part(x.scope, '/', 3) = ANY (:scopeSubjects)
+  OR split_part(x.scope, '/', 2) || '/' || split_part(x.scope, '/', 3) = ANY (:scopeKeys))`;
+export const IS_SCHEDULED = `(${OF_SUBJECT} OR ${isKeyedBySubject("x")} OR (${IS_NARROWED_EVENT} AND ${IS_OWN_EVENT})
   OR (x.subject = '' AND ${mentions(TEXT_OF.scheduled_event, ":ownPatterns")}))`;
-export const IS_OUTBOX_MESSAGE = `(x.key = ANY (:subjects) OR (x.key IS NULL AND ${mentions(TEXT_OF.outbox_message, ":ownPatterns")}))`;
+export const IS_OUTBOX_MESSAGE = `(x.key = ANY (:subjects) OR ${isOwnMessage("x.key", TEXT_OF.outbox_message)}
+  OR (x.key IS NULL AND ${mentions(TEXT_OF.outbox_message, ":ownPatterns")}))`;
 /**
  * Matches the subjects' deliveries, and other consumers' deliveries of an erased event, which would otherwise stay
  * forever.
  */
 export const IS_DELIVERY = `x.id IN (
   SELECT d.id FROM sagascope.delivery d
-  WHERE hashtext(d.subject) = ANY (ARRAY(SELECT hashtext(unnest(:subjects)))) AND d.subject = ANY (:subjects)
+  WHERE hashtext(d.subject) = ANY (ARRAY(SELECT hashtext(unnest(:subjects || :narrowed)))) AND ${isErasedInstance("d.sink", "d.subject")}
   UNION ALL
   SELECT d.id FROM sagascope.delivery d WHERE d.event_seq = ANY (ARRAY(SELECT x.seq FROM sagascope.event x WHERE ${IS_EVENT})))`;
 
@@ -73,13 +106,13 @@ export const IS_DELIVERY = `x.id IN (
  * SQL for whether an event that is stored under another key belongs to one of the subjects, through its own `subject`
  * attribute or a route's `keyFrom`.
  */
-export function isKeyedBySubject(event: string): string {
+export function isKeyedBySubject(event: string, subjects = ":subjects"): string {
   const keys = `SELECT topic, key_from FROM sagascope.subscription WHERE key_from IS NOT NULL
     UNION ALL SELECT name, '/subject' FROM sagascope.topic WHERE key_from IS NOT NULL`;
   // The CASE skips the subquery for events of all other topics.
   return `CASE WHEN ${event}.topic = ANY (ARRAY(SELECT topic FROM (${keys}) k)) THEN EXISTS (
     SELECT FROM (${keys}) k
-    WHERE k.topic = ${event}.topic AND sagascope.event_key(${event}.envelope, k.key_from) = ANY (:subjects)) ELSE false END`;
+    WHERE k.topic = ${event}.topic AND sagascope.event_key(${event}.envelope, k.key_from) = ANY (${subjects})) ELSE false END`;
 }
 
 const LETTERS = `SELECT x.id FROM sagascope.dead_letter x WHERE ${IS_LETTER}`;
@@ -88,11 +121,23 @@ const OWN_CAUSES = `
   SELECT fingerprint FROM sagascope.dead_letter x WHERE ${IS_LETTER} AND ${mentions("cause_title")}
     AND NOT EXISTS (SELECT FROM sagascope.dead_letter o
                     WHERE o.fingerprint = x.fingerprint AND o.subject <> ALL (:subjects) AND o.id <> ALL (:letterIds))`;
-const IS_OWN_COMMAND = `(x.target ->> 'subject' = ANY (:subjects) OR x.target ->> 'letterId' IN (${LETTERS})
+const IS_OWN_COMMAND = `(${isErasedInstance("x.target ->> 'machineId'", "x.target ->> 'subject'")}
+  OR x.target ->> 'letterId' IN (${LETTERS})
   OR ${isEarlierAction("x.target ->> 'subject'", "x.requested_at")})`;
 const HAS_SUBJECT_HASH = `x.subject_hash = ANY (ARRAY(SELECT hashtextextended(unnest(:subjects), 0)))`;
 /** Anonymizes a job item. No instance has revision 0, so the job skips the item. The job's counts are unchanged. */
 const ANONYMOUS_ITEM = `subject = '${ERASED}', revision = 0`;
+
+/** Whether a job item is about an instance of the customer. */
+export function isOwnItem(item: string, selectionNo = `${item}.selection_no`): string {
+  const machineId = `(SELECT machine_id FROM sagascope.letter_selection WHERE no = ${selectionNo})`;
+  return isErasedInstance(machineId, `${item}.subject`);
+}
+
+/** A selection's action without its payload, and without the error that its dead letters had in common. */
+const ANONYMOUS_ACTION = unescapedJson(
+  `jsonb_set(${escapedJson("action")}::jsonb - 'payload', '{work,cause}', '{"fingerprint":"","error":"${ERASED}"}', false)`,
+);
 
 const AUDITED_SUBJECT = "substring(x.target FROM '^instance [^/]*/(.*)$')";
 
@@ -100,7 +145,7 @@ const AUDITED_SUBJECT = "substring(x.target FROM '^instance [^/]*/(.*)$')";
  * Matches the audit entries about the customer. `detail` is read as text, because JSON operators fail on some escapes.
  */
 export const IS_AUDIT_ENTRY = `(
-  ${AUDITED_SUBJECT} = ANY (:subjects)
+  ${AUDITED_SUBJECT} = ANY (:subjects) OR x.target IN (SELECT 'instance ' || unnest(:keys))
   OR ${isEarlierAction(AUDITED_SUBJECT, "(SELECT a.at FROM sagascope.audit a WHERE a.seq = x.seq)")}
   OR substring(x.detail::text FROM '"subject":("(?:[^"\\\\]|\\\\.)*")') = ANY (:jsonSubjects)
   OR x.target IN (SELECT 'dead letter ' || unnest(:letterIds))
@@ -118,10 +163,15 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: "x.no = ANY (:selections)",
     // Clear the hash, so that the selection cannot be started again.
     set: `hash = '', filter = '{"value":"${ERASED}"}', parameters = CASE WHEN machine_id IS NOT NULL THEN '{}'::json END,
-          action = CASE WHEN purpose = 'send' THEN ${unescapedJson(`${escapedJson("action")}::jsonb - 'payload'`)} ELSE action END`,
+          action = ${ANONYMOUS_ACTION}`,
   },
-  { table: "letter_selection_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
-  { table: "replay_item", kind: "bulkJobs", where: OF_SUBJECT, set: ANONYMOUS_ITEM },
+  { table: "letter_selection_item", kind: "bulkJobs", where: isOwnItem("x"), set: ANONYMOUS_ITEM },
+  {
+    table: "replay_item",
+    kind: "bulkJobs",
+    where: isOwnItem("x", "(SELECT selection_no FROM sagascope.replay_job WHERE no = x.job_no)"),
+    set: ANONYMOUS_ITEM,
+  },
   { table: "approval", where: mentions("reason") },
   { table: "replay_job", kind: "bulkJobs", where: mentions("reason"), set: `reason = '${ERASED}'` },
   {
@@ -141,7 +191,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     table: "remembered_place",
     kind: "notes",
     where: `substring(place FROM '^[^/]*/(.*)$') = ANY (:subjects) OR place = ANY (:subjects) OR place = ANY (:letterIds)
-            OR ${mentions("place")}`,
+            OR place = ANY (:keys) OR ${mentions("place")}`,
   },
   // Keep only the shard bits of the subject's hash, which are all that a feed needs. A feed skips a position whose
   // event is gone.
@@ -195,7 +245,7 @@ export const WORK: readonly ErasedRows[] = [
 export const RECORDS: readonly ErasedRows[] = [
   { table: "instance_field", kind: "searchFields", where: OF_INSTANCE },
   { table: "instance_address", kind: "searchFields", where: OF_INSTANCE },
-  { table: "instance", kind: "instances", where: OF_SUBJECT },
+  { table: "instance", kind: "instances", where: IS_INSTANCE },
   { table: "instance_field_change", where: OF_INSTANCE },
   { table: "history", kind: "history", where: HISTORY_TO_ERASE_SQL },
   { table: "history_result", where: IS_RESULT },

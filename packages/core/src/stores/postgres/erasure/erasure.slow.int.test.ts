@@ -310,6 +310,56 @@ describe("erasing a customer", () => {
   });
 });
 
+describe("an erasure that leaves out an instance", () => {
+  it("refuses a name that the dry run does not find, and an address that is none", async () => {
+    await start("l-1", "Lena Orsk");
+    const target = { field: "customer", value: "Lena Orsk" };
+    for (const key of ["l-1", "ship/l-2", "shp/l-1"])
+      await expect(dryRun({ ...target, leaveOut: [key] })).rejects.toThrow("MACHINE/SUBJECT");
+    await expect(dryRun({ address: "Lena Orsk" })).rejects.toThrow("one e-mail address");
+  });
+
+  it("keeps a subject that only mentions the customer whole, and reports it", async () => {
+    await start("l-3", "Lars Quibb");
+    await start("l-4", "Gift Giver");
+    await client.send(ship, "l-4", { type: "NOTE", note: "for Lars Quibb" });
+    await publish(database.pool, "in", "other", "l-4", { at: "Giver Street" });
+    await idle();
+    const target = { field: "customer", value: "Lars Quibb", includeMentions: true };
+    const plan = await dryRun({ ...target, leaveOut: ["ship/l-4"], endRunning: true });
+    expect(plan.plan?.remaining.mentions).toEqual(["l-4"]);
+    expect((await apply(plan)).counts).toMatchObject({ instances: 1, events: 1 });
+    expect(await tablesWith("Giver Street")).toContain("event");
+  });
+});
+
+it("removes a name that an earlier release left in a job's error, if the name is given as a subject", async () => {
+  const action = {
+    work: { consumer: "ship", cause: { fingerprint: "f", error: "no label for Edda Pirn" } },
+  };
+  await database.pool.query(
+    `INSERT INTO sagascope.letter_selection (id, project, filter, cut_off_at, letters, subjects, hash, left_out, action, created_by)
+     VALUES ('left', 'post', '{"value":"[erased]"}', now(), 1, 1, '', '{}', $1, 'ada')`,
+    [JSON.stringify(action)],
+  );
+  expect((await erase({ subjects: ["Edda Pirn"] })).counts.bulkJobs).toBe(1);
+  expect(await tablesWith("Pirn")).toEqual([]);
+});
+
+describe("an erasure by address", () => {
+  it("finds an instance that is not indexed yet, but none whose address differs in punctuation", async () => {
+    await start("a-1", "ann.a@x.org");
+    await start("a-2", "Other Ann");
+    await client.send(ship, "a-2", { type: "NOTE", note: "copy to anna@x.org" });
+    const release = await holding("SELECT pg_advisory_xact_lock(727081, hashtext('post'))");
+    await start("a-3", "Anna@X.org");
+    const { plan, words } = await dryRun({ address: " anna@x.org" });
+    await release();
+    expect(plan).toMatchObject({ subjects: ["a-3"], remaining: { mentions: ["a-2"] } });
+    expect(words.next?.[0]).toBe("Searched for mentions of: anna@x.org.");
+  });
+});
+
 describe("an erasure", () => {
   it("searches the sealed originals of imported messages, and counts those that it cannot read", async () => {
     await database.pool.query("DELETE FROM sagascope.dead_letter WHERE source = 'external'");

@@ -1,5 +1,6 @@
 import type { Erasure } from "../../../operations/erasure/erasure.ts";
 import { describeErasurePlan } from "../../../operations/erasure/erasure-words.ts";
+import { findShare } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 
 const IS_PLANNED = "plan IS NOT NULL AND expires_at > clock_timestamp()";
@@ -18,7 +19,7 @@ const EXPIRE = `
 /** A dry run or a finished erasure. */
 export async function findErasure(sql: Sql, id: string): Promise<Erasure | undefined> {
   const [row] = await sql.query<Omit<Erasure, "words">>("find erasure", FIND, [id]);
-  return row && { ...row, words: describeErasurePlan(row) };
+  return row && { ...row, words: describeErasurePlan(row, await findShare(sql)) };
 }
 
 /** Delete the customer names from expired dry runs, and delete the digests whose deduplication window has ended. */

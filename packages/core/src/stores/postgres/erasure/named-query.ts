@@ -2,7 +2,18 @@ import type { Sql } from "../sql.ts";
 
 /** The values that an erasure's statements refer to by name, as in `:subjects`. */
 export interface ErasureValues {
+  /** Subjects that are erased whole. */
   readonly subjects: readonly string[];
+  /** Subjects of which only the customer's part is erased. */
+  readonly narrowed: readonly string[];
+  /** Those of `narrowed` that no other customer uses, so that their messages outside any instance are erased too. */
+  readonly undisputed: readonly string[];
+  /** The customer's instances, as `machine/subject`. Some may be deleted, or have failed to start. */
+  readonly keys: readonly string[];
+  /** The instances that are left out, as `machine/subject`. */
+  readonly kept: readonly string[];
+  /** The patterns that select a narrowed subject's messages. They contain no subject. */
+  readonly ownerPatterns: readonly string[];
   /** Subjects that are in use again. Only what their earlier lives have left is erased. */
   readonly reused: readonly string[];
   /** Every machine that ever had an instance, so that indexes with the machine as leading column can be used. */
@@ -20,13 +31,15 @@ export interface ErasureValues {
   readonly jsonSubjects: readonly string[];
   /** The subjects as encoded in a receipt's scope. */
   readonly scopeSubjects: readonly string[];
+  /** The keys as encoded in a receipt's scope. */
+  readonly scopeKeys: readonly string[];
   readonly id: string;
   readonly afterSeq: string;
   readonly until: string;
 }
 
 const NAMED =
-  /(?<![:\w]):(subjects|reused|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
+  /(?<![:\w]):(subjects|narrowed|undisputed|keys|kept|ownerPatterns|scopeKeys|reused|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
 const TYPES: Partial<Record<string, string>> = {
   eventSeqs: "bigint[]",
   selections: "int[]",

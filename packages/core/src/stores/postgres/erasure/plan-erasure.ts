@@ -20,6 +20,7 @@ import {
   ANNOTATIONS,
   IS_AUDIT_ENTRY,
   IS_DELIVERY,
+  IS_INSTANCE,
   IS_LETTER,
   IS_OUTBOX_MESSAGE,
   IS_SCHEDULED,
@@ -45,7 +46,7 @@ const count = (table: string, where: string) =>
   `(SELECT count(*)::int FROM sagascope.${table} x WHERE ${where})`;
 
 const COUNT_UNFINISHED = `
-  SELECT ${count("instance", "subject = ANY (:subjects) AND status = 'active'")} AS "runningInstances",
+  SELECT ${count("instance", `${IS_INSTANCE} AND status = 'active'`)} AS "runningInstances",
          ${count("dead_letter", `${IS_LETTER} AND resolved_at IS NULL`)}
            + ${count("outbox_dead_letter", `resolved_at IS NULL AND ${IS_OUTBOX_MESSAGE}`)}
            + ${count("outbox_message", `status = 'dead' AND ${IS_OUTBOX_MESSAGE}`)} AS "openDeadLetters",
@@ -54,12 +55,12 @@ const COUNT_UNFINISHED = `
            + ${count("outbox_message", `status = 'pending' AND ${IS_OUTBOX_MESSAGE}`)} AS "pendingMessages"`;
 
 const LIST_INSTANCES = `
-  SELECT machine_id AS "machineId", subject, status = 'active' AS "isRunning" FROM sagascope.instance
-  WHERE subject = ANY (:subjects) ORDER BY 3 DESC, 2, 1 LIMIT ${LISTED_MAX}`;
+  SELECT machine_id AS "machineId", subject, status = 'active' AS "isRunning" FROM sagascope.instance x
+  WHERE ${IS_INSTANCE} ORDER BY 3 DESC, 2, 1 LIMIT ${LISTED_MAX}`;
 
 const LIST_RELATED = `
   SELECT DISTINCT subject AS found FROM sagascope.instance
-  WHERE subject <> ALL (:subjects) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance WHERE subject = ANY (:subjects))
+  WHERE subject <> ALL (:subjects || :narrowed) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance x WHERE ${IS_INSTANCE})
   ORDER BY 1 LIMIT ${LISTED_MAX}`;
 
 /**
@@ -169,6 +170,9 @@ async function describe(
     target,
     subjects: subjectsOf(scope),
     ...(scope.reused.length > 0 && { reused: scope.reused }),
+    narrowed: scope.narrowed.filter((subject) => !scope.undisputed.includes(subject)),
+    kept: scope.keptInstances,
+    searched: scope.terms,
     instances: instances.map((row) => ({
       ...row,
       isBySubjectOnly:

@@ -1,13 +1,17 @@
 import { childOfCall } from "../instances/family-sql.ts";
 import type { Sql } from "../sql.ts";
+import { isErasedInstance } from "./erased-tables.ts";
 import type { ErasureScope } from "./find-scope.ts";
 import { namedQuery } from "./named-query.ts";
 
-const RUNS_ERASED_CHILD = `${childOfCall("e")} ->> 'subject' = ANY (:subjects)`;
+const RUNS_ERASED_CHILD = isErasedInstance(
+  `${childOfCall("e")} ->> 'machineId'`,
+  `${childOfCall("e")} ->> 'subject'`,
+);
 
 const COUNT_PARENTS = `
   SELECT count(*)::int AS n FROM sagascope.instance i
-  WHERE i.status = 'active' AND i.subject <> ALL (:subjects) AND EXISTS (
+  WHERE i.status = 'active' AND NOT ${isErasedInstance("i.machine_id", "i.subject")} AND EXISTS (
     SELECT FROM sagascope.effect e WHERE e.machine_id = i.machine_id AND e.subject = i.subject AND ${RUNS_ERASED_CHILD})`;
 
 /** The new token keeps a worker that has already read the child from parking the call again. A dead call stays dead. */

@@ -17,7 +17,7 @@ import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
 import { eraseRows } from "./erase-rows.ts";
-import { IS_AUDIT_ENTRY } from "./erased-tables.ts";
+import { IS_AUDIT_ENTRY, isOwnItem } from "./erased-tables.ts";
 import { findErasure } from "./find-erasure.ts";
 import { type ErasureScope, findScope, hashOf, listUnsearched, subjectsOf } from "./find-scope.ts";
 import { mentions, namedList, namedQuery } from "./named-query.ts";
@@ -36,7 +36,7 @@ const LAST_ENTRY = "SELECT coalesce(max(seq), 0)::text AS found FROM sagascope.a
 const FIND_ACTIVE_JOB = `
   SELECT j.id AS found FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE s.no = ANY (:selections) AND s.machine_id IS NOT NULL AND (j.state IN ('running', 'paused') OR j.open > 0)
-    AND EXISTS (SELECT FROM sagascope.letter_selection_item i WHERE i.selection_no = s.no AND i.subject <> ALL (:subjects))`;
+    AND EXISTS (SELECT FROM sagascope.letter_selection_item i WHERE i.selection_no = s.no AND NOT ${isOwnItem("i")})`;
 
 const ERASE_AUDIT_VALUES = `
   UPDATE sagascope.audit_value x SET salt = NULL, target = NULL, reason = NULL, detail = NULL, erasure_id = :id
@@ -45,7 +45,8 @@ const ERASE_AUDIT_VALUES = `
 const CLEAR_PLANS = `
   UPDATE sagascope.erasure SET plan = NULL
   WHERE plan IS NOT NULL AND (id = :id OR (plan -> 'found' -> 'subjects')::jsonb ?| :subjects
-    OR ${mentions("plan -> 'found' -> 'target', plan -> 'found' -> 'remaining'")})`;
+    OR EXISTS (SELECT FROM json_array_elements(plan -> 'found' -> 'instances') i WHERE concat(i ->> 'machineId', '/', i ->> 'subject') = ANY (:keys))
+    OR ${mentions("plan -> 'found' -> 'target', plan -> 'found' -> 'remaining', plan -> 'found' -> 'searched'")})`;
 
 const FINISH = `
   UPDATE sagascope.erasure SET counts = $2::json, erased_by = $3, finished_at = clock_timestamp() WHERE id = $1

@@ -23,7 +23,7 @@ const READ_BATCH =
 
 /** What the sealed originals of broker messages say about a customer. */
 export interface SealedSearch {
-  /** The dead letters without a subject that are the customer's. */
+  /** The dead letters without a subject, or with a narrowed one, that are the customer's. */
   readonly ownIds: readonly string[];
   /** Other dead letters that mention the customer. */
   readonly mentions: readonly { readonly id: string; readonly subject: string }[];
@@ -35,14 +35,19 @@ export interface SealedSearch {
 export async function searchSealed(
   sql: Sql,
   keys: SealKeyRing | undefined,
-  { subjects, patterns, ownPatterns }: Pick<ErasureValues, "subjects" | "patterns" | "ownPatterns">,
+  values: Pick<
+    ErasureValues,
+    "subjects" | "narrowed" | "patterns" | "ownPatterns" | "ownerPatterns"
+  >,
 ): Promise<SealedSearch> {
+  const { subjects, narrowed, patterns, ownPatterns, ownerPatterns } = values;
   const batches = await sql.query<{ ids: string[] }>("list sealed messages", LIST_BATCHES, [
     subjects,
   ]);
   if (keys === undefined)
     return { ownIds: [], mentions: [], unsearchedIds: batches.flatMap(({ ids }) => ids) };
   const [isMention, isOwn] = [matcherOf(patterns), matcherOf(ownPatterns)];
+  const isOwners = matcherOf(ownerPatterns);
   const ownIds: string[] = [];
   const mentions: SealedSearch["mentions"][number][] = [];
   const unsearchedIds: string[] = [];
@@ -55,7 +60,8 @@ export async function searchSealed(
       );
       const text = versions.map((one) => one.text).join(" ");
       const isComplete = versions.every((one) => one.isComplete);
-      if (subject === "" && isOwn(text)) ownIds.push(id);
+      if (subject === "" ? isOwn(text) : narrowed.includes(subject) && isOwners(text))
+        ownIds.push(id);
       else if (isMention(text)) mentions.push({ id, subject });
       else if (!isComplete) unsearchedIds.push(id);
     }

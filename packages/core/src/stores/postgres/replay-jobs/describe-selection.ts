@@ -9,7 +9,7 @@ import type { Sql } from "../sql.ts";
 
 /** What the dead letters of a selection have in common. */
 export interface SelectedWork extends LetterWork {
-  /** Set if they also have one cause. The error has no ids or values, so it names no customer. */
+  /** Set if they also have one cause. The error has no ids, but may name a customer, so an erasure replaces it. */
   readonly cause?: { readonly fingerprint: string; readonly error: string };
 }
 
