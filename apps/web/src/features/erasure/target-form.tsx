@@ -63,7 +63,7 @@ export function TargetForm(props: {
         )}
         <TextField
           label="E-mail address"
-          hint="in any searchable field, or in a message without a subject"
+          hint="the exact address; it also finds messages without a subject"
           autoComplete="off"
           value={address}
           onChange={(event) => setAddress(event.target.value)}

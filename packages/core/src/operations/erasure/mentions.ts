@@ -11,7 +11,10 @@ const WORD = "0-9A-Za-z\\u00c0-\\u024f";
  * `a.li@x.org`.
  */
 const JOINER = "_.@\\-";
-const BEFORE = `(^|[^${WORD}${JOINER}]|(?:^|[^${WORD}])[${JOINER}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
+/** `jo+li@x.org` and `o'li@x.org` are other addresses than `li@x.org`. */
+const ADDRESS_JOINER = `${JOINER}+'`;
+const before = (joiner: string): string =>
+  `(^|[^${WORD}${joiner}]|(?:^|[^${WORD}])[${joiner}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
 const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
 /**
  * The maximum number of regular expressions, and the usual number of terms in each. PostgreSQL caches only 32 compiled
@@ -33,12 +36,19 @@ export function isDistinctive(term: string): boolean {
 export function mentionPatterns(terms: readonly string[]): string[] {
   const distinct = [...new Set(terms.filter(isDistinctive))];
   const size = Math.max(TERMS_PER_PATTERN, Math.ceil(distinct.length / PATTERNS_MAX));
-  const patterns: string[] = [];
-  for (let at = 0; at < distinct.length; at += size) {
-    const spellings = distinct.slice(at, at + size).flatMap(spellingsOf);
-    patterns.push(`${BEFORE}(?:${spellings.join("|")})${AFTER}`);
-  }
-  return patterns;
+  const patternsOf = (group: readonly string[], joiner: string): string[] =>
+    Array.from({ length: Math.ceil(group.length / size) }, (_, at) => {
+      const spellings = group.slice(at * size, (at + 1) * size).flatMap(spellingsOf);
+      return `${before(joiner)}(?:${spellings.join("|")})${AFTER}`;
+    });
+  const isAddress = (term: string): boolean => term.includes("@");
+  return [
+    ...patternsOf(
+      distinct.filter((term) => !isAddress(term)),
+      JOINER,
+    ),
+    ...patternsOf(distinct.filter(isAddress), ADDRESS_JOINER),
+  ];
 }
 
 /** A regular expression for JSON text in which a dotted path has exactly this value. */

@@ -351,11 +351,14 @@ describe("an erasure by address", () => {
     await start("a-1", "ann.a@x.org");
     await start("a-2", "Other Ann");
     await client.send(ship, "a-2", { type: "NOTE", note: "copy to anna@x.org" });
+    for (const to of ["'anna@x.org'", "jo+anna@x.org", "d'anna@x.org"])
+      await publish(database.pool, "events", "mailed", "", { to });
     const release = await holding("SELECT pg_advisory_xact_lock(727081, hashtext('post'))");
     await start("a-3", "Anna@X.org");
-    const { plan, words } = await dryRun({ address: " anna@x.org" });
+    const { plan, words, counts } = await dryRun({ address: " anna@x.org" });
     await release();
     expect(plan).toMatchObject({ subjects: ["a-3"], remaining: { mentions: ["a-2"] } });
+    expect(counts.events).toBe(1 + (await count("sagascope.event WHERE subject = 'a-3'")));
     expect(words.next?.[0]).toBe("Searched for mentions of: anna@x.org.");
   });
 });
