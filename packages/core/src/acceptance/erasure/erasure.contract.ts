@@ -127,11 +127,10 @@ function isReported(
   const { subject } = (rows.find(({ columns }) => letterId && columns.id === letterId) ?? row)
     .columns;
   const { remains, next = [] } = report.words;
-  if (subject !== "")
-    return remains
-      .join(" ")
-      .split(/[\s,.:]+/)
-      .includes(String(subject));
+  // A partner's event may have its own subject, and is then found through the one that it is routed to.
+  const names = [subject, /"reference":"([^"]*)"/.exec(row.text)?.[1]];
+  const named: unknown[] = remains.join(" ").split(/[\s,.:]+/);
+  if (subject !== "") return names.some((name) => named.includes(name));
   if (remains.some((line) => line.startsWith("Messages without a subject that mention")))
     return true;
   const isOnlyAddress =
