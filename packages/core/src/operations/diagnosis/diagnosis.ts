@@ -58,7 +58,6 @@ export interface DiagnosedCause extends FoundCause {
 
 /** Why an instance or subject is in its current state. */
 export interface Diagnosis {
-  /** That of the causes, or `blocked` if they have `lateEvents`. */
   readonly status: DiagnosisStatus;
   /** The first cause in one short sentence. Absent from a console before 0.10. */
   readonly lead?: string;
