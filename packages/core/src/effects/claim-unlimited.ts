@@ -20,8 +20,8 @@ export async function claimUnlimited(
   shards: readonly number[],
   slots: number,
 ): Promise<number> {
-  // One more than can start, which shows whether any are left.
-  const due = await store.listDueCalls?.(shards, slots + 1);
+  // One more than there is room for, which shows whether any must wait.
+  const due = await store.listDueCalls?.(shards, Math.max(slots, effects.room()) + 1);
   const { started, toClaim } = effects.startWaiting(slots, due ?? []);
   const room = Math.min(slots - started, effects.room());
   if (room === 0) return started;

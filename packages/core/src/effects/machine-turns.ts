@@ -13,6 +13,8 @@ const FREE_SHARE = 1 / 8;
 interface Usage {
   readonly retries: Map<string, number>;
   others: number;
+  /** Whether there are slots for all calls that are due, so that none needs to wait. */
+  readonly fitsAll: boolean;
 }
 
 /** The calls that wait in a worker's memory. */
@@ -28,11 +30,13 @@ interface InMemory {
  */
 export interface MachineTurns {
   noteStart(effect: EffectRecord): void;
+  noteEnd(effect: EffectRecord, wasAborted: boolean): void;
   /** Record a call that this worker has left in the store. */
   noteDeferred(effect: EffectRecord, isLarge: boolean): void;
   /**
    * Record which calls are due in the store, and divide `slots` among them and the calls in memory, which start at once.
    *
+   * @param due - within a machine, the kind that is listed first goes first
    * @returns the calls to claim
    */
   divide(slots: number, due: readonly DueCalls[], inMemory: InMemory): readonly DueCalls[];
@@ -55,24 +59,28 @@ export function createMachineTurns(deps: {
   /** How many small or large calls may be claimed. */
   readonly room: (isLarge: boolean) => number;
 }): MachineTurns {
-  /** When each machine, and the first attempts or one service's retries within it, last started a call. */
+  /** When each machine last started a call. */
   const lastStarts = new Map<string, number>();
+  /** The services whose latest attempt was aborted, as by its timeout. Their retries are bounded even while all calls fit. */
+  const hanging = new Set<string>();
   let startCount = 0;
   let stored: readonly DueCalls[] = [];
 
-  const measure = (): Usage => {
-    const usage: Usage = { retries: new Map(), others: 0 };
-    for (const effect of deps.held()) use(usage, kindOf(effect, false));
+  const measure = (due: readonly DueCalls[]): Usage => {
+    const held = deps.held();
+    const fitsAll = due.reduce((sum, { count }) => sum + count, held.length) <= deps.slots;
+    const usage: Usage = { retries: new Map(), others: 0, fitsAll };
+    for (const effect of held) use(usage, kindOf(effect, false));
     return usage;
   };
 
-  const note = (starts: Map<string, number>, calls: DueCalls): void => {
+  const note = (starts: Map<string, number>, machineId: string): void => {
     startCount += 1;
-    starts.set(calls.machineId, startCount).set(serviceKey(calls), startCount);
+    starts.set(machineId, startCount);
   };
 
-  const mayRetry = ({ retries, others }: Usage, calls: DueCalls): boolean => {
-    if (calls.retryOf === undefined) return true;
+  const mayRetry = ({ retries, others, fitsAll }: Usage, calls: DueCalls): boolean => {
+    if (calls.retryOf === undefined || (fitsAll && !hanging.has(serviceKey(calls)))) return true;
     const own = retries.get(serviceKey(calls)) ?? 0;
     const all = [...retries.values()].reduce((sum, count) => sum + count, 0);
     const share = Math.max(1, Math.floor((deps.slots - all + own) * RETRY_SHARE));
@@ -83,12 +91,16 @@ export function createMachineTurns(deps: {
   const claimable = (): readonly DueCalls[] => {
     const fitting = stored.filter(({ isLarge }) => deps.room(isLarge) > 0);
     if (fitting.every(({ retryOf }) => retryOf === undefined)) return fitting;
-    const usage = measure();
+    const usage = measure(stored);
     return fitting.filter((one) => mayRetry(usage, one));
   };
 
   return {
-    noteStart: (effect) => note(lastStarts, kindOf(effect, false)),
+    noteStart: (effect) => note(lastStarts, effect.machineId),
+    noteEnd({ machineId, src }, wasAborted) {
+      if (wasAborted) hanging.add(serviceKey({ machineId, retryOf: src }));
+      else if (hanging.size > 0) hanging.delete(serviceKey({ machineId, retryOf: src }));
+    },
     noteDeferred(effect, isLarge) {
       const own = kindOf(effect, isLarge);
       if (!stored.some((one) => isSameKind(one, own))) stored = [...stored, own];
@@ -99,22 +111,19 @@ export function createMachineTurns(deps: {
       for (const machineId of inMemory.machineIds)
         waiting.add({ machineId, isLarge: false, count: Infinity });
       const starts = new Map(lastStarts);
-      const usage = measure();
+      const usage = measure(stored);
       const taken = new Map<DueCalls, number>();
       const room = { all: deps.room(false), large: deps.room(true) };
       const mayClaim = (one: DueCalls): boolean =>
         (taken.get(one) ?? 0) < one.count &&
         Math.min(room.all, one.isLarge ? room.large : 1) > 0 &&
         mayRetry(usage, one);
-      const byTurn = (first: DueCalls, second: DueCalls): number =>
-        compare(starts, first.machineId, second.machineId) ||
-        compare(starts, serviceKey(first), serviceKey(second));
       for (let left = slots; left > 0; left -= 1) {
         const next = [...waiting, ...due.filter(mayClaim)]
-          .sort(byTurn)
+          .sort((first, second) => compare(starts, first.machineId, second.machineId))
           .find((one) => !waiting.has(one) || inMemory.start(one.machineId));
         if (next === undefined) break;
-        note(starts, next);
+        note(starts, next.machineId);
         if (waiting.has(next)) continue;
         increment(taken, next);
         use(usage, next);
@@ -139,7 +148,9 @@ export function createMachineTurns(deps: {
     holdsBack(effect) {
       if (retriedServiceOf(effect) === undefined) return false;
       const own = kindOf(effect, false);
-      return stored.some((one) => isSameKind(one, own)) || !mayRetry(measure(), own);
+      return (
+        stored.some((one) => isSameKind(one, own)) || !mayRetry(measure([...stored, own]), own)
+      );
     },
   };
 }
@@ -153,7 +164,7 @@ function use(usage: Usage, call: DueCalls): void {
   else increment(usage.retries, serviceKey(call));
 }
 
-function serviceKey({ machineId, retryOf = "" }: DueCalls): string {
+function serviceKey({ machineId, retryOf = "" }: Pick<DueCalls, "machineId" | "retryOf">): string {
   return `${machineId}\n${retryOf}`;
 }
 

@@ -234,7 +234,7 @@ export interface EffectStore extends Partial<ItemStore> {
     only?: readonly DueCalls[],
   ): Promise<readonly EffectRecord[]>;
   /**
-   * Count the claimable calls that have no declared limit, up to `countMax` of each kind. Without this method, machines
+   * Count the claimable calls that have no declared limit, up to `countMax` of each kind, earliest kind first. Without this method, machines
    * do not take turns for slots, and one service's retries can hold them all.
    */
   listDueCalls?(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;

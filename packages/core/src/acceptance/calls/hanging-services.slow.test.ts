@@ -114,8 +114,9 @@ describe("while services hang", () => {
           retries.set(name, (retries.get(name) ?? 0) + (call.attempt > 1 ? change : 0));
           return retries.get(name) ?? 0;
         };
-        // A retry beyond its service's quarter must leave an eighth of the slots free.
-        if (count(1) > slots / 4 && call.attempt > 1 && held > (slots * 7) / 8)
+        // A retry beyond a hanging service's quarter must leave an eighth of the slots free.
+        const isBeyond = count(1) > slots / 4 && call.attempt > 1;
+        if (isBeyond && kind === "hanging" && isDown && held > (slots * 7) / 8)
           excesses.push(`${call.subject} took slot ${held}`);
         try {
           if (kind === "flaky" && call.attempt === 1) throw new Error("503");
@@ -213,7 +214,7 @@ it("a charge and a refund that fail once are retried at once while the same saga
   expect(Math.max(...Object.values(delaysMs).flat())).toBeLessThanOrEqual(500);
 });
 
-it("retries use idle slots, so that a brief outage uses up no saga's time for retries", async () => {
+it("no retry waits while all calls fit, so that a brief outage uses up no saga's time for retries", async () => {
   const clock = simulatedClock();
   const ship = async ({ attempt }: Call): Promise<null> => {
     await clock.sleep(2_000);
@@ -224,7 +225,7 @@ it("retries use idle slots, so that a brief outage uses up no saga's time for re
   const order = defineSaga("order").step("ship", { invoke: ship, retry: brief }).machine();
   const project = defineProject({ name: "shop", machines: [order] });
   const engine = createMemoryEngine(project, { clock, concurrency: 16 });
-  const subjects = Array.from({ length: 14 }, (_, index) => `order-${index}`);
+  const subjects = Array.from({ length: 16 }, (_, index) => `order-${index}`);
   for (const subject of subjects) await engine.client.start("order", subject, {});
   await engine.advance(11_000);
   for (const subject of subjects)
