@@ -2,13 +2,9 @@ import type { JsonValue } from "@sagascope/core";
 import { escapedJson, validTraceparent } from "@sagascope/core/internal";
 import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
+import { type FieldValues, mayAwaitIndexing, readFieldValues } from "../instances/field-values.ts";
 import type { Key } from "../instances/matching-instances.ts";
 import { getOwnSteps } from "../instances/own-steps.ts";
-import {
-  type FieldValues,
-  mayAwaitIndexing,
-  readFieldValues,
-} from "../instances/searchable-fields.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
 import { getSagaModels } from "../sagas/read-saga.ts";
 

@@ -5,6 +5,7 @@ import { getChart } from "../../reads/charts/get-chart.ts";
 import { listMachines } from "../../reads/charts/list-machines.ts";
 import { listVersions } from "../../reads/charts/list-versions.ts";
 import { compareContexts } from "../../reads/instances/compare-contexts.ts";
+import { mayAwaitIndexing, readFieldValues } from "../../reads/instances/field-values.ts";
 import { getInstance } from "../../reads/instances/get-instance.ts";
 import { getStep } from "../../reads/instances/get-step.ts";
 import { instanceFilterSchema } from "../../reads/instances/instance-filter.ts";
@@ -13,11 +14,7 @@ import { listFacets } from "../../reads/instances/list-facets.ts";
 import { listHistory } from "../../reads/instances/list-history.ts";
 import { listInstances } from "../../reads/instances/list-instances.ts";
 import { listLetters } from "../../reads/instances/list-letters.ts";
-import {
-  listSearchableFields,
-  mayAwaitIndexing,
-  readFieldValues,
-} from "../../reads/instances/searchable-fields.ts";
+import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
 import { getSagaRun } from "../../reads/sagas/get-saga-run.ts";
 import { getSagaStep } from "../../reads/sagas/get-saga-step.ts";
 import { readProcedure, router } from "../init.ts";

@@ -1,0 +1,37 @@
+import type { PrismaClient } from "@sagascope/database";
+import { type Key, keysQuery } from "./matching-instances.ts";
+
+const SHOWN_VALUES_MAX = 3;
+/** Workers index an instance within this time of its last step. */
+const INDEXED_WITHIN_MS = 3_000;
+
+/** An instance's first values of a searchable field, and the number of further ones. None of them is masked. */
+export interface FieldValues {
+  readonly field: string;
+  readonly values: readonly string[];
+  readonly more: number;
+}
+
+/** Returns the indexed values of each of these instances. */
+export async function readFieldValues(
+  prisma: PrismaClient,
+  keys: readonly Key[],
+): Promise<(key: Key) => FieldValues[]> {
+  const rows = await prisma.$queryRaw<(Key & FieldValues)[]>`
+    SELECT k.machine_id AS "machineId", k.subject, f.field, v.values, v.more FROM (${keysQuery(keys)}) AS k
+    CROSS JOIN LATERAL (
+      SELECT field_id, (array_agg(value ORDER BY key))[1:${SHOWN_VALUES_MAX}::int] AS values,
+             greatest(count(*) - ${SHOWN_VALUES_MAX}::int, 0)::int AS more
+      FROM sagascope.instance_field WHERE machine_id = k.machine_id AND subject = k.subject AND whole GROUP BY field_id) v
+    JOIN sagascope.searchable_field f ON f.id = v.field_id AND NOT f.retired
+    ORDER BY f.id`;
+  return ({ machineId, subject }) =>
+    rows
+      .filter((row) => row.machineId === machineId && row.subject === subject)
+      .map(({ field, values, more }) => ({ field, values, more }));
+}
+
+/** Whether the values of one of these instances may be about to change. No notification announces that. */
+export function mayAwaitIndexing(instances: readonly { readonly updatedAt: Date }[]): boolean {
+  return instances.some(({ updatedAt }) => Date.now() - updatedAt.getTime() < INDEXED_WITHIN_MS);
+}
