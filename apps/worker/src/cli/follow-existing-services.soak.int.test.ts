@@ -9,6 +9,7 @@ import {
   skipReason,
 } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { testKafkaFile } from "../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import { rabbitTopology } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-topology.ts";
 import {
@@ -213,7 +214,7 @@ it.skipIf(noKafka)(
     const groups = [...all.map((topic) => `bus.${topic}`), "warehouse"];
     await followGuide({
       ...{ name, send, configuration: 1, inputs: groups.length },
-      variables: { KAFKA_URL: kafka.url, NODE_OPTIONS: kafkaClientOption() },
+      variables: { KAFKA_URL: kafka.url, NODE_OPTIONS: kafkaClientOption(testKafkaFile()) },
       deletions: [
         new RegExp(
           `--bootstrap-server ${new URL(kafka.url).host} --delete${groups.map((end) => ` --group sagascope.${name}.${end}`).join("")}$`,

@@ -149,7 +149,6 @@ it("installation, work, retention, erasure and an upgrade need only the document
   expect(await client.result(order, "pending")).toEqual({ pack: 1 });
   const findings = await checkDatabaseState(urlOf("operator"));
   expect(findings.filter(({ state }) => state !== "ok").map(({ what }) => what)).toEqual([
-    "workers",
     "admins",
     "incident alerts",
   ]);

@@ -30,7 +30,6 @@ export {
 export {
   isKafkaMissing,
   loadTestKafka,
-  testKafkaFile,
 } from "./fixtures/brokers/kafka-installation.ts";
 export { type MockKafka, startMockKafka } from "./fixtures/brokers/mock-kafka.ts";
 export {

@@ -7,7 +7,12 @@ const ROOT = path.resolve(import.meta.dirname, "../../../../..");
 const TABLES = SEALED_COLUMNS.map(({ table }) => table);
 
 /** Binary columns that are not encrypted. */
-const PLAIN = ["erased_message.digest", "outbox_dead_letter.payload", "outbox_message.payload"];
+const PLAIN = [
+  "erased_message.digest",
+  "instance_address.digest",
+  "outbox_dead_letter.payload",
+  "outbox_message.payload",
+];
 
 /** The files that import `seal`, with the tables that they seal for. */
 const SEALERS = {

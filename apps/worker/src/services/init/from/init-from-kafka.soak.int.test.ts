@@ -5,6 +5,7 @@ import { openGroupOffsets } from "../../../../../../packages/core/src/brokers/ka
 import {
   KAFKA_SKIP,
   loadTestKafka,
+  testKafkaFile,
 } from "../../../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
 import {
   KAFKA_USER,
@@ -51,7 +52,7 @@ describe.skipIf(isKafkaMissing())(`init --from on Kafka${KAFKA_SKIP}`, { timeout
   let server: OwnKafka;
   let kafka: TestKafka;
   const init = async (url: string, ...flags: string[]) => {
-    const folder = userFolder({ NODE_OPTIONS: kafkaClientOption() });
+    const folder = userFolder({ NODE_OPTIONS: kafkaClientOption(testKafkaFile()) });
     return { folder, ...(await folder.start(["init", "--from", url, ...flags]).ended) };
   };
   const offsetsOf = (group: string) =>
