@@ -1,3 +1,4 @@
+import { shownCausesOf } from "@sagascope/core/internal/words";
 import type { LiveFilter } from "@/server/live/live-filter.ts";
 import { useTRPC } from "./react.tsx";
 import { type SubjectKey, subjectKeyOf } from "./subject-key.ts";
@@ -21,7 +22,9 @@ export function useDiagnosis(key: SubjectKey, changes = SUBJECT_CHANGES) {
     pollWhile: ({ instances }) =>
       instances.length === 0 ||
       instances.some(({ diagnosis }) =>
-        diagnosis.causes.some(({ problem }) => ["pending", "awaits-child"].includes(problem.kind)),
+        shownCausesOf(diagnosis).some(({ problem }) =>
+          ["pending", "awaits-child"].includes(problem.kind),
+        ),
       ),
   });
 }

@@ -413,3 +413,4 @@ export function choicesText(
 /** Says that retention has cut a story. */
 export const EXPIRED_STORY_TEXT =
   "Retention has deleted the earliest events or transitions of this story, so parts of it may be missing.";
+export { shownCausesOf, withoutLateCauses } from "./diagnosis/late-events.ts";

@@ -1,5 +1,10 @@
 import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
-import { causesText, hiddenText, stepText } from "@sagascope/core/internal/words";
+import {
+  causesText,
+  hiddenText,
+  stepText,
+  withoutLateCauses,
+} from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -69,11 +74,11 @@ interface DiagnosisPanelProps {
 }
 
 /** What went wrong, what is still in effect, and what to do. Where all is well, it is one sentence. */
-export function DiagnosisPanel(props: DiagnosisPanelProps) {
-  const { diagnosis, run, isBrief = false } = props;
-  const { causes, inEffect, hiddenMachines } = diagnosis;
+export function DiagnosisPanel(given: DiagnosisPanelProps) {
   // A late event makes the diagnosis `blocked`, but not the order.
-  const status = causes[0]?.status ?? diagnosis.status;
+  const props = { ...given, diagnosis: withoutLateCauses(given.diagnosis) };
+  const { diagnosis, run, isBrief = false } = props;
+  const { status, causes, inEffect, hiddenMachines } = diagnosis;
   const repair = useRepair();
   const permissions = useMe().data?.permissions;
   const [showsAll, setShowsAll] = useState(false);

@@ -1,6 +1,6 @@
 "use client";
 
-import { EXPIRED_STORY_TEXT, unrecordedHint } from "@sagascope/core/internal/words";
+import { EXPIRED_STORY_TEXT, shownCausesOf, unrecordedHint } from "@sagascope/core/internal/words";
 import { skipToken } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
@@ -139,7 +139,7 @@ function PathSummary(props: {
         {path.diagnosis && (
           <DiagnosisPanel
             diagnosis={path.diagnosis}
-            isOverdue={path.diagnosis.causes.every((one) => isOverdue(path.instances, one))}
+            isOverdue={shownCausesOf(path.diagnosis).every((one) => isOverdue(path.instances, one))}
             isBrief
           />
         )}

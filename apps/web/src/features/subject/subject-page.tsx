@@ -1,6 +1,6 @@
 "use client";
 
-import { absenceText, unrecordedHint } from "@sagascope/core/internal/words";
+import { absenceText, shownCausesOf, unrecordedHint } from "@sagascope/core/internal/words";
 import { type ReactNode, useState } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { OverallStatus } from "@/components/overall-status.tsx";
@@ -45,7 +45,7 @@ export function SubjectPage({ subject, renderInstance }: SubjectPageProps) {
         <SubjectChoices choices={choices} section={section} />
       </>
     );
-  const shown = chartedInstance(instances, diagnosis?.causes ?? [], chosen ?? opened);
+  const shown = chartedInstance(instances, shownCausesOf(diagnosis), chosen ?? opened);
   // A choice in the URL is not remembered, so that going back shows the choices again.
   if (opened === undefined && key.machineId === undefined && shown && query.isFetchedAfterMount)
     setOpened(shown.machineId);

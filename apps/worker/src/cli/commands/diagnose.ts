@@ -7,6 +7,7 @@ import {
   EXPIRED_STORY_TEXT,
   isSerial,
   ownActionsOf,
+  shownCausesOf,
   unrecordedHint,
 } from "@sagascope/core/internal/words";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -95,9 +96,9 @@ export function statusText({
 const LATE_LETTERS_MAX = 3;
 
 /** Format a diagnosis with its lead, followed by each cause's dead letter and the commands that would help. */
-export function diagnosisText({ lead = "", summary, causes }: Diagnosis): string {
+export function diagnosisText(diagnosis: Diagnosis): string {
   // A console before 0.5 sends no actions.
-  const commands = causes.flatMap(({ letterId, ...cause }) => [
+  const commands = shownCausesOf(diagnosis).flatMap(({ letterId, ...cause }) => [
     ...(letterId === undefined ? [] : [`dead letter: sagascope dlq show ${letterId}`]),
     ...ownActionsOf(cause).map(
       (action, at) => `${at === 0 ? "next" : "or"}: ${suggestionText(action)}`,
@@ -106,7 +107,13 @@ export function diagnosisText({ lead = "", summary, causes }: Diagnosis): string
       .slice(0, LATE_LETTERS_MAX)
       .map((one) => `late event: sagascope dlq show ${one.letterId}`),
   ]);
-  return [...(summary.startsWith(lead) ? [] : [lead]), summary, ...commands].join("\n");
+  return [...answerLines(diagnosis), ...commands].join("\n");
+}
+
+/** The lead comes first, and is printed once. In a numbered list of causes, it stays in its place. */
+function answerLines({ lead = "", summary }: Diagnosis): string[] {
+  if (summary.startsWith(lead) || summary.includes(`(1) ${lead}`)) return [summary];
+  return [lead, summary.replace(`. ${lead}`, ".")];
 }
 
 function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
@@ -161,7 +168,7 @@ function storyText(subject: string, { story, diagnosis }: SubjectReport): string
     one.relation === "own" ? "origin" : one.relation,
   ]);
   const letters = story.letters
-    .filter(({ id }) => !diagnosis?.causes.some(({ letterId }) => letterId === id))
+    .filter(({ id }) => !shownCausesOf(diagnosis).some(({ letterId }) => letterId === id))
     .map((one) => [one.id, one.subject, one.consumer, shortened(one.error)]);
   return [
     origin !== undefined && `started by ${origin}`,

@@ -48,3 +48,9 @@ export async function ask(
     ...(how !== "machine" && { choices: bare.choices ?? [], unchosen: bare.diagnosis }),
   };
 }
+
+/** A diagnosis with the causes that a person is shown. */
+export function shownOf(diagnosis: Diagnosis): Diagnosis {
+  const { causesWithoutLateEvents: causes } = diagnosis;
+  return causes?.[0] ? { ...diagnosis, status: causes[0].status, causes } : diagnosis;
+}

@@ -1,3 +1,4 @@
+import { shownOf } from "./answer.ts";
 import type { Hearing } from "./hearing.ts";
 import type { Finding } from "./judge.ts";
 
@@ -28,7 +29,7 @@ function situationOf({ order, truth }: Hearing): string {
 }
 
 function gistOf({ answer: { diagnosis } }: Hearing): string {
-  const [first] = diagnosis?.causes ?? [];
+  const [first] = diagnosis ? shownOf(diagnosis).causes : [];
   if (first === undefined || first.status === "finished") return "finished";
   return `${first.status} at ${[...first.links, first].map(({ at }) => at.machineId).join(" > ")}`;
 }

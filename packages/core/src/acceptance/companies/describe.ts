@@ -76,7 +76,7 @@ function describeDiagnosis(diagnosis: Diagnosis | undefined): string[] {
   return [
     `lead: ${diagnosis.lead}`,
     `said: ${diagnosis.status}: ${diagnosis.summary}`,
-    ...diagnosis.causes.map(describeCause),
+    ...[...diagnosis.causes, ...(diagnosis.causesWithoutLateEvents ?? [])].map(describeCause),
   ];
 }
 

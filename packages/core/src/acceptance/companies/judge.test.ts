@@ -190,12 +190,22 @@ it("requires a repeated event to be mentioned, and resolved first, without becom
   const known = { ...truth(withheld), letters: [repeat], repeats: [repeat] };
   const mention = { lateEvents: [{ letterId: "late" }] };
   const actions = [{ kind: "resolve", ...replay("late") }];
-  const rulesFor = (more: object, status = "blocked") =>
-    rulesOf(known, amended(answer({ ...right, ...more }), { status }));
-  expect(rulesFor({ ...mention, actions })).toBe("");
-  expect(rulesFor({ actions })).toContain("not the repeated ones");
-  expect(rulesFor(mention)).toContain("does not unblock");
-  expect(rulesFor({ ...mention, actions }, "waiting")).toContain("status blocked");
+  const letter = { status: "blocked", letterId: "late", actions };
+  const rulesFor = (more: object, cause: object = letter, status = "blocked") =>
+    rulesOf(
+      known,
+      amended(answer(right), {
+        status,
+        causes: [cause],
+        causesWithoutLateEvents: [{ ...right, ...more }],
+      }),
+    );
+  expect(rulesFor(mention)).toBe("");
+  expect(rulesFor({})).toContain("not the repeated ones");
+  for (const fault of [{ actions: [] }, { status: "waiting" }, { letterId: undefined }])
+    expect(rulesFor(mention, { ...letter, ...fault })).toContain("does not unblock");
+  expect(rulesFor(mention, letter, "waiting")).toContain("status blocked");
+  expect(rulesFor({ ...mention, status: "blocked" })).toContain("hides a failure");
   expect(rulesOf(known, answer(stopped(order, "late")))).toContain("is a cause");
 });
 

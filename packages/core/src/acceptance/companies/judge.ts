@@ -1,6 +1,6 @@
 // Compares an answer with the truth. Apart from the lead, it reads structured fields only. It imports no code of the diagnosis.
 
-import type { Answer, Cause, Diagnosis } from "./answer.ts";
+import { type Answer, type Cause, type Diagnosis, shownOf } from "./answer.ts";
 import { isSamePlace, nameOf, type Place } from "./company.ts";
 import type { Obstacle, Truth } from "./truth.ts";
 
@@ -33,13 +33,13 @@ const among = (places: readonly Place[], place: Place): boolean =>
   places.some((one) => isSamePlace(one, place));
 
 export function judge(truth: Truth, answer: Answer): Verdict {
-  const { diagnosis } = answer;
-  if (diagnosis === undefined) return { findings: [{ rule: "no diagnosis", detail: "" }] };
+  if (answer.diagnosis === undefined) return { findings: [{ rule: "no diagnosis", detail: "" }] };
+  const diagnosis = shownOf(answer.diagnosis);
   const verdict = judgeFirstCause(truth, diagnosis);
   const findings = [
     ...verdict.findings,
     ...diagnosis.causes.flatMap((cause, at) => judgeCause(truth, cause, at === 0)),
-    ...judgeRepeats(truth, diagnosis),
+    ...judgeRepeats(truth, answer.diagnosis),
     ...judgeLead(diagnosis, verdict.named),
     ...judgeStory(truth, answer),
     ...judgeChoices(truth, answer),
@@ -67,8 +67,7 @@ function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle)
 }
 
 function judgeFirstCause({ obstacles }: Truth, diagnosis: Diagnosis): Verdict {
-  const { causes } = diagnosis;
-  const status = causes.some(({ lateEvents }) => lateEvents) ? causes[0]?.status : diagnosis.status;
+  const { status, causes } = diagnosis;
   const fail = (rule: string, detail = ""): Verdict => ({ findings: [{ rule, detail }] });
   const required = obstacles.filter(({ isOptional }) => !isOptional);
   if (status === "finished") {
@@ -114,13 +113,22 @@ function isAlternative(obstacle: Obstacle, first: Cause, causes: readonly Cause[
   );
 }
 
-/** A repeat's dead letter is mentioned, and is no cause. A program that sees `blocked` must be led to it, not to a restart. */
-function judgeRepeats({ repeats, carts, order }: Truth, { status, causes }: Diagnosis): Finding[] {
+/** A repeat's dead letter is mentioned, and is no cause that is shown. A program that sees `blocked` must be led to it, not to a restart. */
+function judgeRepeats({ repeats, carts, order }: Truth, diagnosis: Diagnosis): Finding[] {
+  const { status, causes: forPrograms } = diagnosis;
+  const { causes } = shownOf(diagnosis);
   const ids = repeats.map(({ id }) => id);
   const mentioned = causes.flatMap(({ lateEvents = [] }) => lateEvents.map((one) => one.letterId));
   // A cart with a subject of its own came before the order, and the diagnosis looks forward.
   const required = repeats.filter((one) => !among(carts, one) || one.subject === order.subject);
   const [first] = causes;
+  const isRepeat = ({ status, letterId = "", actions }: Cause): boolean =>
+    status === "blocked" &&
+    mentioned.includes(letterId) &&
+    actions[0]?.kind === "resolve" &&
+    actions.every(
+      ({ request }) => request.kind !== "instance" && request.target.letterId === letterId,
+    );
   const faults = {
     "a repeated event is a cause": causes.some(({ letterId = "" }) => ids.includes(letterId)),
     "the late events are not the repeated ones":
@@ -129,7 +137,9 @@ function judgeRepeats({ repeats, carts, order }: Truth, { status, causes }: Diag
     "a repeat's dead letter does not make the status blocked":
       mentioned.length > 0 && status !== "blocked",
     "the first action does not unblock the order":
-      mentioned.length > 0 && first?.status !== "blocked" && first?.actions[0]?.kind !== "resolve",
+      mentioned.length > 0 && first?.status !== "blocked" && !forPrograms.every(isRepeat),
+    "a late event hides a failure, or is invented":
+      forPrograms !== causes && (mentioned.length === 0 || first?.status === "blocked"),
   };
   return Object.entries(faults).flatMap(([rule, isSo]) => (isSo ? { rule, detail: "" } : []));
 }
@@ -220,7 +230,11 @@ function judgeChoices(truth: Truth, { choices, diagnosis, unchosen }: Answer): F
     return isAmbiguous ? [{ rule: "an ambiguous subject has no choices", detail }] : [];
   }
   if (rivals.length === 0) return [{ rule: "an unambiguous subject has choices", detail }];
-  if (unchosen?.causes.some(({ actions }) => actions.length > 0))
+  if (
+    [...(unchosen?.causes ?? []), ...(unchosen?.causesWithoutLateEvents ?? [])].some(
+      ({ actions }) => actions.length > 0,
+    )
+  )
     return [{ rule: "an ambiguous subject offers an action", detail }];
   const chosen = choices.filter((choice) => among([...own, ...carts], choice));
   if (chosen.length !== 1) return [{ rule: "the order is not one of the choices", detail }];
@@ -231,7 +245,7 @@ function judgeChoices(truth: Truth, { choices, diagnosis, unchosen }: Answer): F
 }
 
 function gistOf(diagnosis: Diagnosis | undefined): string {
-  const [first] = diagnosis?.causes ?? [];
+  const [first] = diagnosis ? shownOf(diagnosis).causes : [];
   return first && first.status !== "finished"
     ? `${first.status} at ${nameOf(first.at)}`
     : "finished";

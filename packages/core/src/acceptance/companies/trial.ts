@@ -84,5 +84,7 @@ async function hear(running: RunningCompany, order: Order, round: number): Promi
 }
 
 function findRepair({ diagnosis }: Answer): Cause["actions"][number] | undefined {
-  return diagnosis?.causes[0]?.actions.find(({ kind }) => REPAIRS.includes(kind));
+  return (diagnosis?.causesWithoutLateEvents ?? diagnosis?.causes)?.[0]?.actions.find(({ kind }) =>
+    REPAIRS.includes(kind),
+  );
 }

@@ -165,7 +165,16 @@ it("a parent's diagnosis includes the payment that came too late for its child",
   await engine.advance(HOUR_MS);
   expect(diagnose()).toMatchObject({
     status: "blocked",
+    lead: expect.stringContaining("failed at step"),
     causes: [
+      {
+        status: "blocked",
+        letterId: expect.any(String),
+        problem: { kind: "dead-letter", reason: "instance_done" },
+        actions: [{ kind: "resolve" }],
+      },
+    ],
+    causesWithoutLateEvents: [
       {
         problem: { kind: "step-failed" },
         lateEvents: [{ machineId: "payment", event: "PAID", reason: "instance_done" }],

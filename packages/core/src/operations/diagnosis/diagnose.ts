@@ -8,7 +8,7 @@ import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diag
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses } from "./follow-causes.ts";
-import { isLate, toLateEvent } from "./late-events.ts";
+import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
 import { letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
@@ -49,8 +49,22 @@ export interface SubjectDiagnosis {
 
 /** Diagnose a subject and each of its instances. The console's pages and the CLI all show this result. */
 export function diagnose(read: SubjectFacts): SubjectDiagnosis {
-  // Late events take no part in the search, so they cannot change its result.
   const late = read.letters.filter((letter) => isLate(letter, read.instances));
+  const answer = search(read, late);
+  if (late.length === 0) return answer;
+  const noisy = search(read, []);
+  return {
+    ...answer,
+    diagnosis: answer.diagnosis && withLateCauses(answer.diagnosis, noisy.diagnosis),
+    instances: answer.instances.map((one) => ({
+      ...one,
+      diagnosis: withLateCauses(one.diagnosis, noisy.instances.find(isAt(one))?.diagnosis),
+    })),
+  };
+}
+
+/** The `late` dead letters take no part in the search, so they cannot change its result. They are only mentioned. */
+function search(read: SubjectFacts, late: readonly LetterFacts[]): SubjectDiagnosis {
   const facts = { ...read, letters: read.letters.filter((letter) => !late.includes(letter)) };
   const inquiry = inquiryOf(facts);
   const { subject } = facts;

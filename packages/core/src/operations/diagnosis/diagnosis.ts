@@ -52,7 +52,7 @@ export interface DiagnosedCause extends FoundCause {
   readonly canRetryNow?: true;
   /** From the top of the family that has the problem, down to the step that threw its error. */
   readonly path: readonly PathLevel[];
-  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary, and it ends with the repairs of `otherFailures`. Those of `lateEvents` then come first. */
+  /** What an operator can do, best first. Unless the status is `blocked`, none of it is necessary, and it ends with the repairs of `otherFailures`. */
   readonly actions: readonly SuggestedAction[];
 }
 
@@ -67,6 +67,8 @@ export interface Diagnosis {
   readonly isAmbiguous: boolean;
   /** At least one cause, in the order in which to deal with them; several only if `isAmbiguous` is set. */
   readonly causes: readonly DiagnosedCause[];
+  /** Set if `causes` are only the dead letters of late events: the causes that `lead` and `summary` describe. */
+  readonly causesWithoutLateEvents?: readonly DiagnosedCause[];
   /** For a saga that has failed, was cancelled or has a dead letter: the steps of its family that are or may be in effect. */
   readonly inEffect: readonly RemainingEffect[];
   /** How many such steps there are, because a long `inEffect` is cut. */
@@ -98,7 +100,7 @@ export function toDiagnosis(
   const [first] = causes;
   const hidden = effects.hiddenMachines;
   return {
-    status: lateEvents.length > 0 ? "blocked" : (first?.status ?? "unknown"),
+    status: first?.status ?? "unknown",
     ...(first && { lead: leadOf(first, { now: facts.readAt }) }),
     summary: summaryOf(causes, { now: facts.readAt }) + (hidden ? ` ${hiddenText(hidden)}` : ""),
     isAmbiguous: causes.length > 1,
@@ -117,10 +119,6 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
     onLetter("replay", one.letterId),
     onLetter("resolve", one.letterId),
   ]);
-  // A program that takes the first action while the status is `blocked` must not restart a saga, or send it an event.
-  const late = (cause.status === "blocked" ? [] : (cause.lateEvents ?? [])).map((one) =>
-    onLetter("resolve", one.letterId),
-  );
   return {
     ...cause,
     text: summaryOf([found], { now: facts.readAt }),
@@ -130,7 +128,7 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
     ...(isFailedSaga(cause) && { isFailedSaga: true }),
     ...(actions.some(({ kind }) => kind === "retry") && { canRetryNow: true }),
     path: pathOf(cause),
-    actions: [...late, ...actions, ...others],
+    actions: [...actions, ...others],
   };
 }
 

@@ -3,6 +3,7 @@ import { withoutListeners } from "../../sagas/saga-state.ts";
 import type { StoryInstance } from "../story/story.ts";
 import type { DiagnosedInstance } from "./diagnose.ts";
 import type { Diagnosis } from "./diagnosis.ts";
+import { shownCausesOf } from "./late-events.ts";
 import { isAt } from "./place.ts";
 
 /**
@@ -17,7 +18,7 @@ export function overallStatusOf(
 ): StatusFacts | undefined {
   const own = withoutListeners(instances);
   const listeners = instances.filter((one) => !own.includes(one));
-  const causes = (diagnosis?.causes ?? []).filter(
+  const causes = shownCausesOf(diagnosis).filter(
     ({ links, at }) => !listeners.some(isAt(links[0]?.at ?? at)),
   );
   const named = causes.flatMap(({ links, at }) => [...links.map((link) => link.at), at]);

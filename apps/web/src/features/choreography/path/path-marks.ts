@@ -1,6 +1,6 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { SHOWN_STATUS_TEXTS, shownStatusOf } from "@sagascope/core/internal/status";
-import { isSerial, stepText } from "@sagascope/core/internal/words";
+import { isSerial, shownCausesOf, stepText } from "@sagascope/core/internal/words";
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Outline, Tone } from "@/ui/state-table.ts";
@@ -65,7 +65,7 @@ export function isOverdue(
 }
 
 export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
-  const [cause] = path.diagnosis?.causes ?? [];
+  const [cause] = shownCausesOf(path.diagnosis);
   return {
     nodes: nodeMarks(path, traced),
     arrows: arrowMarks(traced),
@@ -118,9 +118,9 @@ function nodeMarks(
     if (machineId) marks.set(`machine:${machineId}`, FAILED);
     else if (source === "external") marks.set(`service:${rejectedBy?.name ?? consumer}`, FAILED);
   }
-  for (const { service } of diagnosis?.causes.flatMap(({ silent = [] }) => silent) ?? [])
+  for (const { service } of shownCausesOf(diagnosis).flatMap(({ silent = [] }) => silent))
     marks.set(`service:${service}`, SILENT);
-  for (const cause of diagnosis?.causes.toReversed() ?? []) {
+  for (const cause of shownCausesOf(diagnosis).toReversed()) {
     const { status, machineId } = cause;
     if (status === "finished" || machineId === undefined) continue;
     const stop = isOverdue(instances, cause) ? OVERDUE : STOPS[status];

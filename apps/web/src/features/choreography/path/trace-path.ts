@@ -1,5 +1,5 @@
 import type { DiagnosedCause, Usually } from "@sagascope/core/internal";
-import { withTied } from "@sagascope/core/internal/words";
+import { shownCausesOf, withTied } from "@sagascope/core/internal/words";
 import type { MapLink, MapNode, SubjectPath } from "../choreography.ts";
 import { mapNodeName } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
@@ -47,7 +47,7 @@ export interface TracedPath {
 }
 
 export function tracePath(graph: MapGraph, path: SubjectPath): TracedPath {
-  const expected = (path.diagnosis?.causes ?? []).flatMap((cause) => expectedBy(graph, cause));
+  const expected = shownCausesOf(path.diagnosis).flatMap((cause) => expectedBy(graph, cause));
   return { steps: stepsOf(graph, path.envelopes), expected: distinct(expected) };
 }
 

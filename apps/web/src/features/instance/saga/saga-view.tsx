@@ -1,4 +1,5 @@
 import { ownerNameOf } from "@sagascope/core/internal/sagas";
+import { shownCausesOf } from "@sagascope/core/internal/words";
 import { useRef } from "react";
 import { statedErrorsOf } from "@/components/diagnosis/cause-words.ts";
 import { isRefusedStep } from "@/components/diagnosis/repair-choices.ts";
@@ -62,12 +63,10 @@ function Run({ run, children, ...found }: SagaViewProps & { readonly run: SagaRu
             run={run}
             open={open}
             onToggle={toggle}
-            refusedSteps={
-              found.diagnosis?.causes.flatMap(({ problem }) =>
-                isRefusedStep(problem) ? problem.step : [],
-              ) ?? []
-            }
-            statedErrors={found.diagnosis?.causes.flatMap(statedErrorsOf) ?? []}
+            refusedSteps={shownCausesOf(found.diagnosis).flatMap(({ problem }) =>
+              isRefusedStep(problem) ? problem.step : [],
+            )}
+            statedErrors={shownCausesOf(found.diagnosis).flatMap(statedErrorsOf)}
           />
         </div>
       </Card>

@@ -9,6 +9,7 @@ import {
 import { omit } from "../../../kernel/omit.ts";
 import { diagnose, type SubjectDiagnosis } from "../../../operations/diagnosis/diagnose.ts";
 import { DIAGNOSIS_STATUSES, type Diagnosis } from "../../../operations/diagnosis/diagnosis.ts";
+import { shownCausesOf } from "../../../operations/diagnosis/late-events.ts";
 import { overallStatusOf } from "../../../operations/diagnosis/overall-status.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import { awaitedRequest } from "../../../operations/diagnosis/saga-waits.ts";
@@ -145,8 +146,14 @@ function withChoices(
 
 /** A program that does not read `choices` would otherwise repair whichever of them is the most urgent. */
 function withoutActions(diagnosis: Diagnosis): Diagnosis {
-  const causes = diagnosis.causes.map((one) => ({ ...omit(one, ["canRetryNow"]), actions: [] }));
-  return { ...diagnosis, causes };
+  const strip = (causes: Diagnosis["causes"]) =>
+    causes.map((one) => ({ ...omit(one, ["canRetryNow"]), actions: [] }));
+  const { causes, causesWithoutLateEvents: others } = diagnosis;
+  return {
+    ...diagnosis,
+    causes: strip(causes),
+    ...(others && { causesWithoutLateEvents: strip(others) }),
+  };
 }
 
 function urgencyOf({ diagnosis }: SubjectChoice): number {
@@ -166,7 +173,7 @@ async function diagnoseInStory(
   const read = { ...facts, ...commands, isPartial, readAt: new Date() };
   const plain = diagnose(read);
   const compared = story.subject === subject ? story.comparison : undefined;
-  const found = plain.diagnosis?.causes.some(
+  const found = shownCausesOf(plain.diagnosis).some(
     ({ problem, doubt }) => problem.kind === "last-seen" || (doubt?.seen.length ?? 0) > 1,
   )
     ? diagnose({ ...read, comparison: compared ?? (await compareSubject(sql, facts, subject)) })

@@ -1,4 +1,5 @@
 import { isLookupOutcome } from "../../../dead-letters/lookups.ts";
+import { shownCausesOf } from "../../../operations/diagnosis/late-events.ts";
 import type { Position } from "../../../operations/diagnosis/place.ts";
 import {
   judgeReply,
@@ -140,9 +141,9 @@ async function explain(
     machineId: at.machineId,
   });
   const { diagnosis } = instances.find(({ machineId }) => machineId === at.machineId) ?? {};
-  const problem = diagnosis?.causes[0]?.problem;
+  const problem = shownCausesOf(diagnosis)[0]?.problem;
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
-  const paths = diagnosis?.causes.map(({ path }) => path);
+  const paths = diagnosis && shownCausesOf(diagnosis).map(({ path }) => path);
   const isEarlier = isCancellation && problem?.kind === "unknown-outcome";
   return {
     error: ofReplay ?? (isEarlier ? undefined : problem?.error),
