@@ -4,30 +4,35 @@ import { describeErasurePlan } from "./erasure-words.ts";
 
 const counts = {} as ErasureCounts;
 
-function warningsFor(subject: string, machines: readonly string[]): readonly string[] {
+function wordsFor(more: Partial<ErasurePlan>, mentions: readonly string[] = []) {
   const plan: ErasurePlan = {
-    target: { subjects: [subject] },
-    subjects: [subject],
-    instances: machines.map((machineId) => ({
-      machineId,
-      subject,
-      isRunning: false,
-      isBySubjectOnly: false,
-    })),
+    target: { subjects: ["42"] },
+    subjects: ["42"],
+    instances: [],
     unfinished: { runningInstances: 0, openDeadLetters: 0, pendingCalls: 0, pendingMessages: 0 },
-    remaining: { mentions: [], related: [], auditEntries: 0 },
+    remaining: { mentions, related: [], auditEntries: 0 },
+    ...more,
   };
-  return describeErasurePlan({ counts, plan }).warnings;
+  return describeErasurePlan({ counts, plan });
 }
 
 it("warns that instances may be unrelated only if several have the same number", () => {
-  expect(warningsFor("42", ["order", "payment"])).toEqual([
-    expect.stringMatching(/may be unrelated.*: 42\./),
+  const sharedNumbers = [{ subject: "42", consumers: ["order", "payment"] }];
+  expect(wordsFor({ sharedNumbers }).warnings).toEqual([
+    expect.stringMatching(/may be unrelated.*: 42 \(order, payment\)\./),
   ]);
-  expect([warningsFor("42", ["order"]), warningsFor("order-42", ["order", "payment"])]).toEqual([
-    [],
-    [],
-  ]);
+  expect(wordsFor({}).warnings).toEqual([]);
+});
+
+it("advises to include mentions before applying, and to give a field with an address", () => {
+  const address = "ada@example.org";
+  const advice = (target: ErasurePlan["target"], mentions: string[]) =>
+    wordsFor({ target }, mentions)
+      .next?.join(" ")
+      .match(/--[a-z-]+/g) ?? [];
+  expect(advice({ address }, ["51"])).toEqual(["--include-mentions", "--field", "--value"]);
+  expect(advice({ address, field: "customer", value: "Ada" }, [])).toEqual([]);
+  expect(advice({ subjects: ["42"], includeMentions: true }, ["51"])).toEqual([]);
 });
 
 it("names the other shares, also after the erasure", () => {

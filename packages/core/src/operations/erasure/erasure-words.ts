@@ -1,6 +1,5 @@
 import { plural } from "../../kernel/plural.ts";
 import { type Share, shareText } from "../../kernel/share.ts";
-import { isSerial } from "../story/namesakes.ts";
 import {
   ERASED_KINDS,
   type ErasedKind,
@@ -36,17 +35,18 @@ export function describeErasurePlan(
   };
 }
 
-function warningsOf({ unfinished, target, instances, remaining }: ErasurePlan): string[] {
+function warningsOf(plan: ErasurePlan): string[] {
+  const { unfinished, target, instances, remaining, sharedNumbers = [] } = plan;
   const { runningInstances, openDeadLetters, pendingCalls, pendingMessages } = unfinished;
   const { runningParents = 0 } = remaining;
   const bySubject = instances.filter(({ isBySubjectOnly }) => isBySubjectOnly);
   const machines = [...new Set(bySubject.map(({ machineId }) => machineId))];
-  const numbers = (target.subjects ?? []).filter(
-    (subject) => isSerial(subject) && instances.filter((one) => one.subject === subject).length > 1,
+  const numbers = sharedNumbers.map(
+    ({ subject, consumers }) => `${subject} (${consumers.join(", ")})`,
   );
   return [
     numbers.length > 0 &&
-      `Instances with the same number may be unrelated, and belong to different customers: ${named(numbers)}. A subject that you name is erased in all machines, so check each instance, and leave out those of other customers.`,
+      `Instances and dead letters with the same number may be unrelated, and belong to different customers: ${named(numbers)}. A subject that you name is erased in all machines and consumers. Erase by field or address with --include-mentions instead, or leave out what belongs to other customers.`,
     runningInstances > 0 &&
       (target.endRunning
         ? `${plural(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
@@ -63,7 +63,8 @@ function warningsOf({ unfinished, target, instances, remaining }: ErasurePlan): 
   ].filter((line) => line !== false);
 }
 
-function remainsOf({ remaining, reused, kept = [], narrowed = [] }: ErasurePlan): string[] {
+function remainsOf(plan: ErasurePlan): string[] {
+  const { remaining, reused, kept = [], keptLetters = [], narrowed = [] } = plan;
   const { mentions, related, auditEntries, unsearchedMessages = 0 } = remaining;
   const subjects = mentions.filter((subject) => subject !== "");
   const keptLines = Object.entries(KEPT).map(([reason, label]) => {
@@ -77,8 +78,10 @@ function remainsOf({ remaining, reused, kept = [], narrowed = [] }: ErasurePlan)
   });
   return [
     ...keptLines,
+    keptLetters.length > 0 &&
+      `Failed starts and other dead letters that only have the same number: ${keptLetters.join(", ")}.`,
     narrowed.length > 0 &&
-      `Messages that neither belong to an erased instance nor mention the customer, under subjects that other customers may use too: ${narrowed.join(", ")}. If a subject is only this customer's, name it to erase all of it.`,
+      `Messages that neither belong to an erased instance nor contain the value, address or subject that you gave, under subjects that other customers may use too: ${narrowed.join(", ")}. To erase more of them, give the customer's name or address too, with --include-mentions. Naming a number erases it for every customer.`,
     reused !== undefined &&
       `The current instances of these subjects, which started after the customer's data was stored: ${named(reused)}.`,
     subjects.length > 0 && `Other subjects that mention the customer: ${named(subjects)}.`,
@@ -91,7 +94,7 @@ function remainsOf({ remaining, reused, kept = [], narrowed = [] }: ErasurePlan)
   ].filter((line) => line !== false);
 }
 
-function searchesOf({ target, searched }: ErasurePlan): string[] {
+function searchesOf({ target, searched, remaining }: ErasurePlan): string[] {
   const others =
     "Also search for other spellings of the name, other addresses and phone numbers: give each as a subject, and include mentions.";
   return [
@@ -99,6 +102,12 @@ function searchesOf({ target, searched }: ErasurePlan): string[] {
       (searched.length > 0
         ? `Searched for mentions of: ${named(searched)}.`
         : "No mentions were searched for, because no subject or value is long enough."),
+    !target.includeMentions &&
+      remaining.mentions.length > 0 &&
+      "To erase the mentions too, repeat the dry run with --include-mentions before you apply it. The erasure deletes the values by which they were found, so a later search may find nothing.",
+    target.address !== undefined &&
+      target.field === undefined &&
+      "An address does not find the customer's instances that have another address, or none. Give the name too, with --field and --value.",
     target.address === undefined &&
       "Messages without a subject that have only the customer's e-mail address may remain. Erase by that address too.",
     others,

@@ -68,15 +68,24 @@ export interface KeptInstance {
   readonly reason: "leftOut" | "otherValue" | "sameNumber";
 }
 
+/** A named number that is erased in several machines or consumers. */
+export interface SharedNumber {
+  readonly subject: string;
+  readonly consumers: readonly string[];
+}
+
 /** The result of a dry run. It contains data that identifies the customer. */
 export interface ErasurePlan {
   readonly target: ErasureTarget;
   readonly subjects: readonly string[];
   /** Those of `subjects` that are in use again, and their children. Their current instances remain. Absent if there are none. */
   readonly reused?: readonly string[];
-  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like `kept` and `searched`. */
+  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like the next four. */
   readonly narrowed?: readonly string[];
   readonly kept?: readonly KeptInstance[];
+  /** Other dead letters that remain under those subjects, such as failed starts, as `consumer/subject`. */
+  readonly keptLetters?: readonly string[];
+  readonly sharedNumbers?: readonly SharedNumber[];
   /** The texts whose mentions were searched for. */
   readonly searched?: readonly string[];
   /** The first few instances to be erased, with running instances listed first. */

@@ -168,6 +168,12 @@ export function keyOf({ machineId, subject }: InstanceKey): string {
   return `${machineId}/${subject}`;
 }
 
+/** The inverse of {@link keyOf}. */
+export function instanceOf(key: string): InstanceKey {
+  const at = key.indexOf("/");
+  return { machineId: key.slice(0, at), subject: key.slice(at + 1) };
+}
+
 /** A snapshot with a missing result still has its input. */
 export function contextOf(snapshot: string): unknown {
   const parsed = JSON.parse(snapshot);

@@ -32,7 +32,7 @@ import {
   TEXT_OF,
 } from "./erased-tables.ts";
 import { findDescendants } from "./find-descendants.ts";
-import { bounded, findMatches, keyOf, LIMIT } from "./find-matches.ts";
+import { bounded, findMatches, instanceOf, keyOf, LIMIT } from "./find-matches.ts";
 import { type ErasureValues, mentions, namedList } from "./named-query.ts";
 import { type Customer, listNamesakes, type Narrowing, narrowSubjects } from "./narrow-subjects.ts";
 import { type SealedSearch, searchSealed } from "./search-sealed.ts";
@@ -111,7 +111,7 @@ export async function findScope(
   target: ErasureTarget,
   keys: SealKeyRing | undefined,
 ): Promise<ErasureScope> {
-  const { field, value, address } = target;
+  const { value, address } = target;
   // Compiling these statements takes longer than running them, and not every pool has turned that off.
   await sql.query("turn off compilation", "SET LOCAL jit = off");
   const matches = await findMatches(sql, target);
@@ -128,12 +128,10 @@ export async function findScope(
   const named = [value, address].filter((term) => term !== undefined);
   const earlier = [...matches.reused, ...(await findDescendants(sql, matches.reused))].sort();
 
-  const scopeOf = async (parents: readonly string[]): Promise<ErasureScope> => {
-    const ownerPatterns = [
-      ...mentionPatterns([...named, ...values.filter((term) => !parents.includes(term))]),
-      ...(field === undefined || value === undefined ? [] : [fieldPattern(field, value)]),
-    ];
-    const parts = await findFamilies(sql, customer, { subjects: parents, machines, ownerPatterns });
+  const ownerPatterns = ownerPatternsOf(target);
+
+  const scopeOf = async (whose: Customer, parents: readonly string[]): Promise<ErasureScope> => {
+    const parts = await findFamilies(sql, whose, { subjects: parents, machines, ownerPatterns });
     const { subjects, narrowed } = parts;
     // A narrowed subject is also another instance's name. Children count towards no limit on subjects and need no
     // pattern: a readable child subject contains its parent's.
@@ -167,22 +165,75 @@ export async function findScope(
       }),
       jsonSubjects: subjects.map((subject) => JSON.stringify(subject)),
       scopeSubjects: subjects.map((subject) => inboxScope("", "", subject).slice("//".length)),
-      scopeKeys: parts.keys.map((key) => {
-        const at = key.indexOf("/");
-        return inboxScope("", key.slice(0, at), key.slice(at + 1)).slice("/".length);
-      }),
+      scopeKeys: parts.keys
+        .map(instanceOf)
+        .map(({ machineId, subject }) => inboxScope("", machineId, subject).slice("/".length)),
       matched: matches.matched,
       terms: [...new Set(terms.filter(isDistinctive))],
     };
   };
 
-  const first = await scopeOf(own);
+  const first = await scopeOf(customer, own);
   const others = target.includeMentions
     ? (await listMentions(sql, first)).filter((subject) => subject !== "")
     : [];
-  const scope = others.length === 0 ? first : await scopeOf(bounded([...own, ...others]));
+  let scope = first;
+  if (others.length > 0) {
+    const { subjects, unshared } = await judgeMentions(sql, customer, first, bounded(others));
+    scope = await scopeOf({ ...customer, unshared }, bounded([...own, ...subjects]));
+  }
   await requireLeftOut(sql, target, scope);
   return scope;
+}
+
+/**
+ * Only what the operator gave proves ownership under a shared subject. The customer's other searchable values do not,
+ * because a product that only one order has can be on anyone's invoice.
+ */
+function ownerPatternsOf(target: ErasureTarget): string[] {
+  const { field, value, address, subjects = [], leaveOut = [] } = target;
+  // A subject with an instance to leave out is shared itself, and each of its rows would match it.
+  const shared = leaveOut.map((key) => instanceOf(key).subject);
+  const terms = [value, address, ...subjects.filter((subject) => !shared.includes(subject))];
+  return [
+    ...mentionPatterns(terms.filter((term) => term !== undefined)),
+    ...(field === undefined || value === undefined ? [] : [fieldPattern(field, value)]),
+  ];
+}
+
+/**
+ * Choose which of the subjects that mention the customer to include. Any mention suffices for a subject that has
+ * nothing of another customer (`unshared`). The others, and the child sagas of their kept instances, need proof.
+ */
+async function judgeMentions(
+  sql: Sql,
+  customer: Customer,
+  first: ErasureScope,
+  mentioning: readonly string[],
+): Promise<{ subjects: string[]; unshared: string[] }> {
+  const { machines, ownerPatterns } = first;
+  const others = mentioning.filter((subject) => !first.narrowed.includes(subject));
+  const terms = first.terms.filter((term) => !others.includes(term));
+  const { narrowed } = await narrowSubjects(sql, customer, {
+    subjects: others,
+    machines,
+    ownerPatterns: [...ownerPatterns, ...mentionPatterns(terms)],
+  });
+  const shared = await narrowSubjects(sql, customer, {
+    subjects: [...first.narrowed, ...narrowed],
+    machines,
+    ownerPatterns,
+  });
+  const children = await findDescendants(
+    sql,
+    shared.narrowed,
+    async () => (machineId, subject) => !shared.keys.includes(keyOf({ machineId, subject })),
+  );
+  const proven = others.some((subject) => children.includes(subject))
+    ? await namedList(sql, "list mentions", LIST_MENTIONS, { ...first, patterns: ownerPatterns })
+    : [];
+  const subjects = others.filter((one) => !children.includes(one) || proven.includes(one));
+  return { subjects, unshared: subjects.filter((subject) => !narrowed.includes(subject)) };
 }
 
 /** Narrow some subjects, and those of the customer's child sagas. */
@@ -218,13 +269,13 @@ async function requireLeftOut(
   const children = missing.length === 0 ? [] : await findDescendants(sql, scope.narrowed);
   const erased = subjectsOf(scope);
   const keptChildren = children.filter((subject) => !erased.includes(subject));
-  if (missing.every((key) => keptChildren.includes(key.slice(key.indexOf("/") + 1)))) return;
+  if (missing.every((key) => keptChildren.includes(instanceOf(key).subject))) return;
   throw erasureRefused(
     "an instance to leave out is not among those that the dry run finds; name it as MACHINE/SUBJECT",
   );
 }
 
-/** Every subject that loses data. */
+/** Every subject that may lose data. */
 export function subjectsOf({ subjects, narrowed, reused }: ErasureScope): string[] {
   return [...[...subjects, ...narrowed].sort(), ...reused];
 }

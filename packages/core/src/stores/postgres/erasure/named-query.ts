@@ -12,7 +12,7 @@ export interface ErasureValues {
   readonly keys: readonly string[];
   /** The instances that are left out, as `machine/subject`. */
   readonly kept: readonly string[];
-  /** The patterns that select a narrowed subject's messages. They contain no subject. */
+  /** The patterns that select a narrowed subject's instances and messages. They find only what the operator gave. */
   readonly ownerPatterns: readonly string[];
   /** Subjects that are in use again. Only what their earlier lives have left is erased. */
   readonly reused: readonly string[];

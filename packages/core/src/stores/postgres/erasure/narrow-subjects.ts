@@ -11,7 +11,7 @@ import {
 } from "../../../projects/searchable-fields.ts";
 import type { Sql } from "../sql.ts";
 import { IS_NARROWED_EVENT, instancesOf, TEXT_OF } from "./erased-tables.ts";
-import { contextOf, keyOf, type Matches } from "./find-matches.ts";
+import { contextOf, instanceOf, keyOf, type Matches } from "./find-matches.ts";
 import { type ErasureValues, mentions, namedList, namedQuery } from "./named-query.ts";
 
 /** A snapshot is read only if it has the name of a field (`:patterns`). */
@@ -34,6 +34,15 @@ const LIST_MENTIONING = `
     UNION ${mentioning("dead_letter")}
     UNION ${mentioning("event", `unnest(${instancesOf("x")})`)}) m
   WHERE substring(found FROM '/(.*)$') = ANY (:narrowed)`;
+
+/** Those of `:kept` that have left something, although they were deleted or never started. */
+const LIST_TRACED = `
+  SELECT found FROM (
+    SELECT machine_id || '/' || subject AS found FROM sagascope.history
+    WHERE machine_id = ANY (:machines) AND subject = ANY (:subjects)
+    UNION SELECT consumer || '/' || subject FROM sagascope.dead_letter WHERE subject = ANY (:subjects)
+    UNION SELECT unnest(${instancesOf("x")}) FROM sagascope.event x WHERE subject = ANY (:subjects)) m
+  WHERE found = ANY (:kept) ORDER BY 1`;
 
 const isUnclaimed = (table: keyof typeof TEXT_OF, instances: string): string =>
   `NOT ${instances} && :keys AND NOT ${mentions(TEXT_OF[table], ":ownerPatterns")}`;
@@ -59,6 +68,8 @@ const LIST_DISPUTED = `
 export interface Customer {
   readonly target: ErasureTarget;
   readonly matches: Matches;
+  /** Subjects that mention the customer and have nothing of another. They are erased as if they were named. */
+  readonly unshared?: readonly string[];
 }
 
 /** An instance of a subject to erase, with the reason to keep it if there is one. */
@@ -90,14 +101,35 @@ export async function listNamesakes(
   }));
 }
 
-function reasonToKeep(
-  { target, matches }: Customer,
-  key: InstanceKey,
-  context: unknown,
-): Namesake["reason"] {
+/** The failed starts and deleted instances that the operator leaves out. */
+async function listAbsentLeftOut(
+  sql: Sql,
+  { leaveOut = [] }: ErasureTarget,
+  values: Pick<ErasureValues, "subjects" | "machines">,
+  existing: readonly InstanceKey[],
+): Promise<KeptInstance[]> {
+  const kept = leaveOut.filter(
+    (key) =>
+      values.subjects.includes(instanceOf(key).subject) &&
+      !existing.some((one) => keyOf(one) === key),
+  );
+  if (kept.length === 0) return [];
+  const keys = await namedList(sql, "list instances to leave out", LIST_TRACED, {
+    ...values,
+    kept,
+  });
+  return keys.map((key) => ({ ...instanceOf(key), reason: "leftOut" }));
+}
+
+function isNamed({ target, unshared }: Customer, subject: string): boolean {
+  return target.subjects?.includes(subject) === true || unshared?.includes(subject) === true;
+}
+
+function reasonToKeep(customer: Customer, key: InstanceKey, context: unknown): Namesake["reason"] {
+  const { target, matches } = customer;
   const { field, value = "", address = "" } = target;
   if (target.leaveOut?.includes(keyOf(key))) return "leftOut";
-  if (target.subjects?.includes(key.subject) || matches.matched.has(keyOf(key))) return undefined;
+  if (isNamed(customer, key.subject) || matches.matched.has(keyOf(key))) return undefined;
   if (field !== undefined && hasFieldValue(field, context, value)) return undefined;
   const addresses = matches.addressFields.flatMap((name) => fieldAddressesOf(name, context));
   if (addresses.includes(address)) return undefined;
@@ -117,14 +149,15 @@ export async function narrowSubjects(
 ): Promise<Narrowing> {
   const { target, matches } = customer;
   const { subjects } = values;
-  const instances = await listNamesakes(sql, customer, subjects);
-  const isNamed = (subject: string) => target.subjects?.includes(subject) === true;
+  const existing = await listNamesakes(sql, customer, subjects);
+  const instances = [...existing, ...(await listAbsentLeftOut(sql, target, values, existing))];
   const doubted = new Set(instances.filter(({ reason }) => reason).map(({ subject }) => subject));
-  const numbers = subjects.filter((subject) => isSerial(subject) && !isNamed(subject));
+  const numbers = subjects.filter((subject) => isSerial(subject) && !isNamed(customer, subject));
   const undisputed = [...doubted].filter((subject) => {
     const own = instances.filter((one) => one.subject === subject);
     const isFound =
-      isNamed(subject) || own.some((one) => !one.reason && matches.matched.has(keyOf(one)));
+      isNamed(customer, subject) ||
+      own.some((one) => !one.reason && matches.matched.has(keyOf(one)));
     return isFound && !isSerial(subject) && own.every(({ reason }) => reason !== "otherValue");
   });
   const search = { ...values, undisputed, narrowed: [...doubted, ...numbers] };

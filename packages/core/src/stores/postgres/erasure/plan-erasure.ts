@@ -12,14 +12,18 @@ import {
   type ErasurePlan,
   type ErasureTarget,
   erasureRefused,
+  type SharedNumber,
   type UnfinishedWork,
 } from "../../../operations/erasure/erasure.ts";
+import { isSerial } from "../../../operations/story/namesakes.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import {
   ANNOTATIONS,
+  HISTORY_TO_ERASE_SQL,
   IS_AUDIT_ENTRY,
   IS_DELIVERY,
+  IS_EVENT,
   IS_INSTANCE,
   IS_LETTER,
   IS_OUTBOX_MESSAGE,
@@ -29,6 +33,7 @@ import {
   WORK,
 } from "./erased-tables.ts";
 import { expireErasures, findErasure } from "./find-erasure.ts";
+import { instanceOf } from "./find-matches.ts";
 import {
   type ErasureScope,
   findScope,
@@ -61,6 +66,29 @@ const LIST_INSTANCES = `
 const LIST_RELATED = `
   SELECT DISTINCT subject AS found FROM sagascope.instance
   WHERE subject <> ALL (:subjects || :narrowed) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance x WHERE ${IS_INSTANCE})
+  ORDER BY 1 LIMIT ${LISTED_MAX}`;
+
+/** The narrowed subjects that lose a message. */
+const LIST_LOSING = `
+  SELECT subject AS found FROM sagascope.event x WHERE subject = ANY (:narrowed) AND ${IS_EVENT}
+  UNION SELECT subject FROM sagascope.scheduled_event x WHERE subject = ANY (:narrowed) AND ${IS_SCHEDULED}
+  UNION SELECT subject FROM sagascope.dead_letter x WHERE subject = ANY (:narrowed) AND ${IS_LETTER}
+  UNION SELECT key FROM sagascope.outbox_message x WHERE key = ANY (:narrowed) AND ${IS_OUTBOX_MESSAGE}
+  UNION SELECT key FROM sagascope.outbox_dead_letter x WHERE key = ANY (:narrowed) AND ${IS_OUTBOX_MESSAGE}`;
+
+/** The subjects that lose data in several machines or consumers. */
+const LIST_SHARED = `
+  SELECT subject, array_agg(consumer ORDER BY consumer) AS consumers FROM (
+    SELECT subject, machine_id AS consumer FROM sagascope.instance x WHERE ${IS_INSTANCE}
+    UNION SELECT subject, machine_id FROM sagascope.history x WHERE ${HISTORY_TO_ERASE_SQL}
+    UNION SELECT subject, consumer FROM sagascope.dead_letter x WHERE ${IS_LETTER}
+    UNION SELECT subject, substr(topic, 2) FROM sagascope.event x WHERE starts_with(topic, '@') AND ${IS_EVENT}) m
+  GROUP BY 1 HAVING count(*) > 1 ORDER BY 1`;
+
+/** The dead letters that remain under a narrowed subject, other than those of the kept instances. */
+const LIST_KEPT_LETTERS = `
+  SELECT DISTINCT consumer || '/' || subject AS found FROM sagascope.dead_letter x
+  WHERE subject = ANY (:narrowed) AND NOT ${IS_LETTER} AND consumer || '/' || subject <> ALL (:kept)
   ORDER BY 1 LIMIT ${LISTED_MAX}`;
 
 /**
@@ -158,6 +186,27 @@ async function countRows(
   return row?.n ?? 0;
 }
 
+/** A narrowed subject loses nothing if all of it is kept. */
+async function listErasedSubjects(sql: Sql, scope: ErasureScope): Promise<string[]> {
+  if (scope.narrowed.length === 0) return subjectsOf(scope);
+  const losing = new Set([
+    ...scope.keys.map((key) => instanceOf(key).subject),
+    ...(await namedList(sql, "list subjects to erase", LIST_LOSING, scope)),
+  ]);
+  return subjectsOf({ ...scope, narrowed: scope.narrowed.filter((one) => losing.has(one)) });
+}
+
+async function listSharedNumbers(
+  sql: Sql,
+  { subjects = [] }: ErasureTarget,
+  scope: ErasureScope,
+): Promise<SharedNumber[]> {
+  const numbers = subjects.filter(isSerial);
+  if (numbers.length === 0) return [];
+  const rows = await namedQuery<SharedNumber>(sql, "list shared numbers", LIST_SHARED, scope);
+  return rows.filter(({ subject }) => numbers.includes(subject));
+}
+
 async function describe(
   sql: Sql,
   target: ErasureTarget,
@@ -165,13 +214,15 @@ async function describe(
 ): Promise<ErasurePlan> {
   type Row = Omit<ErasurePlan["instances"][number], "isBySubjectOnly">;
   const instances = await namedQuery<Row>(sql, "list instances to erase", LIST_INSTANCES, scope);
-  const matchedSubjects = new Set([...scope.matched].map((key) => key.slice(key.indexOf("/") + 1)));
+  const matchedSubjects = new Set([...scope.matched].map((key) => instanceOf(key).subject));
   return {
     target,
-    subjects: subjectsOf(scope),
+    subjects: await listErasedSubjects(sql, scope),
     ...(scope.reused.length > 0 && { reused: scope.reused }),
     narrowed: scope.narrowed.filter((subject) => !scope.undisputed.includes(subject)),
     kept: scope.keptInstances,
+    keptLetters: await namedList(sql, "list kept dead letters", LIST_KEPT_LETTERS, scope),
+    sharedNumbers: await listSharedNumbers(sql, target, scope),
     searched: scope.terms,
     instances: instances.map((row) => ({
       ...row,

@@ -19,7 +19,7 @@ const LIST_BATCHES = `
   GROUP BY batch`;
 
 const READ_BATCH =
-  "SELECT id, subject, sealed, original_sealed AS original FROM sagascope.dead_letter WHERE id = ANY ($1::text[])";
+  "SELECT id, consumer, subject, sealed, original_sealed AS original FROM sagascope.dead_letter WHERE id = ANY ($1::text[])";
 
 /** What the sealed originals of broker messages say about a customer. */
 export interface SealedSearch {
@@ -37,10 +37,10 @@ export async function searchSealed(
   keys: SealKeyRing | undefined,
   values: Pick<
     ErasureValues,
-    "subjects" | "narrowed" | "patterns" | "ownPatterns" | "ownerPatterns"
+    "subjects" | "narrowed" | "kept" | "patterns" | "ownPatterns" | "ownerPatterns"
   >,
 ): Promise<SealedSearch> {
-  const { subjects, narrowed, patterns, ownPatterns, ownerPatterns } = values;
+  const { subjects, narrowed, kept, patterns, ownPatterns, ownerPatterns } = values;
   const batches = await sql.query<{ ids: string[] }>("list sealed messages", LIST_BATCHES, [
     subjects,
   ]);
@@ -52,7 +52,13 @@ export async function searchSealed(
   const mentions: SealedSearch["mentions"][number][] = [];
   const unsearchedIds: string[] = [];
   for (const { ids } of batches) {
-    type Row = { id: string; subject: string; sealed: Uint8Array; original: Uint8Array | null };
+    type Row = {
+      id: string;
+      consumer: string;
+      subject: string;
+      sealed: Uint8Array;
+      original: Uint8Array | null;
+    };
     for (const row of await sql.query<Row>("read sealed messages", READ_BATCH, [ids])) {
       const { id, subject } = row;
       const versions = [row.sealed, ...(row.original ? [row.original] : [])].map((sealed) =>
@@ -60,8 +66,8 @@ export async function searchSealed(
       );
       const text = versions.map((one) => one.text).join(" ");
       const isComplete = versions.every((one) => one.isComplete);
-      if (subject === "" ? isOwn(text) : narrowed.includes(subject) && isOwners(text))
-        ownIds.push(id);
+      const isEligible = narrowed.includes(subject) && !kept.includes(`${row.consumer}/${subject}`);
+      if (subject === "" ? isOwn(text) : isEligible && isOwners(text)) ownIds.push(id);
       else if (isMention(text)) mentions.push({ id, subject });
       else if (!isComplete) unsearchedIds.push(id);
     }
