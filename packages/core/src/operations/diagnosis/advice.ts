@@ -159,9 +159,11 @@ function stoppedActions(
   const compensates = canCompensate ? [onInstance("compensate", at, { kind: "compensate" })] : [];
   // The call was never made, so there is nothing to look up or confirm.
   if (problem.hold === "cancelled" || problem.hold === "lifted") return [resume, ...compensates];
+  // A read-only step has no effect to check, so the operator only supplies its result.
+  const condition = !problem.isReadOnly && ({ onlyIf: "took-effect" } as const);
   const confirms =
-    confirm && (mayBeDone || pivot === "after")
-      ? [{ ...confirm, onlyIf: "took-effect", needsResult: true } as const]
+    confirm && (mayBeDone || pivot === "after" || problem.isReadOnly)
+      ? [{ ...confirm, ...condition, needsResult: true } as const]
       : [];
   const others = [
     ...(pivot === "at" ? [{ ...abandon, onlyIf: "no-effect" } as const] : []),

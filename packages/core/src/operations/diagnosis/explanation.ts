@@ -107,6 +107,8 @@ interface Stopped {
   readonly isPaused: boolean;
   /** Whether any attempt may have taken effect. */
   readonly isInDoubt: boolean;
+  /** Set if the step is declared `readOnly`. */
+  readonly isReadOnly?: true | undefined;
   /** Set if a follow-up has found the call refused since it stopped. A resume gives the saga that refusal. */
   readonly isRefusedSince?: true | undefined;
   /** What failed last, if the call has succeeded: the transition on its result, or a later retry. */

@@ -277,6 +277,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   const history =
     call.isInDoubt && !letter?.afterSuccess ? historyOfCall(instance.reading, id) : undefined;
   const isRefusedSince = history?.isRefused === true;
+  const isReadOnly = isReadOnlyStep(instance.chart, place.step);
   const hold = call.isInDoubt ? undefined : holdOf(instance.reading, id);
   return {
     status: "blocked",
@@ -290,8 +291,8 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       attempts,
       error: findingText(history) ?? error ?? letter?.error,
       isPaused: letter?.reason === "paused",
-      isInDoubt:
-        call.isInDoubt === true && !isRefusedSince && !isReadOnlyStep(instance.chart, place.step),
+      isInDoubt: call.isInDoubt === true && !isRefusedSince && !isReadOnly,
+      ...(isReadOnly && { isReadOnly }),
       ...(isRefusedSince && { isRefusedSince }),
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),

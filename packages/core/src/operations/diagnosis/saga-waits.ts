@@ -61,6 +61,7 @@ function pauseCause(
   // The dead letter also gets a second occurrence if the first refusal arrives after the timeout.
   const isResent = runOf(instance.reading?.instance.snapshot)?.retried === step;
   const entry = ledger?.findLast((one) => one.step === step && !one.isSuperseded);
+  const isReadOnly = isReadOnlyStep(chart, step);
   const isUnanswered =
     letter === undefined ? entry?.state === "unknown" : letter.isInDoubt === true;
   return {
@@ -75,7 +76,8 @@ function pauseCause(
       attempts: letter?.attempts ?? 0,
       error: letter?.error,
       isPaused: true,
-      isInDoubt: isUnanswered && !isReadOnlyStep(chart, step),
+      isInDoubt: isUnanswered && !isReadOnly,
+      ...(isReadOnly && { isReadOnly }),
       ...(isResent && letter?.isRetryRefused && { isRetryRefused: true }),
       pivot: pivotOf(chart, step),
     },
