@@ -9,7 +9,7 @@ const INPUT_LENGTH_MAX = 240;
 const MACHINES_MAX = 20;
 const LINK = "text-12 text-ink-2 underline hover:text-ink";
 
-/** The lines under a subject's title: its searchable values, its trace, and the masked input of its first saga in `machineIds`. */
+/** The lines under a subject's title: its searchable values, its trace, and the masked input of its oldest saga in `machineIds`. */
 export function SubjectFacts(props: {
   readonly subject: string;
   readonly machineIds: readonly string[];

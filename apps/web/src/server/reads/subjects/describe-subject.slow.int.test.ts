@@ -50,7 +50,7 @@ it("gives each searchable value once, the masked input and the trace", async () 
     input: { machineId: "order", value: { ...INPUT, email: "***" } },
     traceUrl: `https://traces.test/trace/${TRACE_ID}?again=${TRACE_ID}`,
   });
-  expect((await describe("order-1", ["payment", "order"])).input?.machineId).toBe("payment");
+  expect((await describe("order-1", ["payment", "order"])).input?.machineId).toBe("order");
 });
 
 it("links to no trace that is only in the data, that was not sampled, or without a template", async () => {

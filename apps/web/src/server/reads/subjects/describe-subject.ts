@@ -17,7 +17,7 @@ export interface SubjectDescription {
   readonly fields: readonly FieldValues[];
   /** Whether `fields` may not yet reflect the last step. */
   readonly isIndexing: boolean;
-  /** The masked input of the first machine that is a saga; absent if it was started without one. */
+  /** The masked input of the oldest saga; absent if it was started without one. */
   readonly input: { readonly machineId: string; readonly value: JsonValue } | undefined;
   readonly traceUrl: string | undefined;
 }
@@ -46,8 +46,8 @@ export async function describeSubject(
     ),
     traceUrl && first && findTraceId(prisma, { machineId: first.machineId, subject }),
   ]);
-  const sagas = oldestFirst.filter(({ chartId }) => models.get(chartId)?.saga);
-  const machineId = machineIds.find((id) => sagas.some((saga) => saga.machineId === id));
+  // A saga starts before its children, and before the sagas that its events start.
+  const machineId = oldestFirst.find(({ chartId }) => models.get(chartId)?.saga)?.machineId;
   const distinct = new Map(oldestFirst.flatMap(valuesOf).map((one) => [JSON.stringify(one), one]));
   return {
     fields: [...distinct.values()],
