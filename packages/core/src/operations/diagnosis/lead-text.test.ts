@@ -24,10 +24,12 @@ const paused = (error: string, more?: Partial<Worded>): Worded => ({
 
 it.each([
   ["bank answered 503", "bank answered 503"],
-  ["Your card was declined. Call your bank.", "Your card was declined"],
-  ["no route to 10.0.0.7\n    at connect", "no route to 10.0.0.7"],
+  ["Your card was declined. Call your bank.", "Your card was declined. Call your bank"],
+  ["Request failed. Bank said: account frozen", "Request failed. Bank said: account frozen"],
+  [`Request failed. ${"x".repeat(70)}`, "Request failed…"],
+  ["no route to 10.0.0.7\n    at connect", "no route to 10.0.0.7…"],
   ["very ".repeat(100), `${"very ".repeat(14).trim()}…`],
-])("keeps the lead to one short sentence for the error %j", (error, shown) => {
+])("keeps the lead short, and marks a cut, for the error %j", (error, shown) => {
   expect(leadOf(paused(error))).toBe(`Paused at charge: ${shown} (2 attempts).`);
   expect(outlineOf(paused(error)).notes).toContain(error);
 });

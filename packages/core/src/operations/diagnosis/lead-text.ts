@@ -180,12 +180,13 @@ function withShortErrors(cause: Worded, length: number): Worded {
   };
 }
 
-/** An error's first sentence, cut after a word. */
+/** As much of an error's first line as fits, cut after a word. An ellipsis marks every cut. */
 function shorten(error: string | undefined, length: number): string | undefined {
-  const first = error?.split(/\.?\n|\.\s|\.$/)[0];
-  if (first === undefined || first.length <= length) return first;
+  if (error === undefined) return undefined;
+  const [first = "", ...rest] = error.trim().split(/\r?\n/);
+  if (first.length <= length) return first.replace(/\.$/, "") + (rest.length > 0 ? "…" : "");
   return `${[...first]
     .slice(0, length)
     .join("")
-    .replace(/[\s:,]+\S*$/, "")}…`;
+    .replace(/\.?[\s:,]+\S*$/, "")}…`;
 }
