@@ -101,7 +101,7 @@ export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<voi
 }
 
 function nameOf(kind: string, { machineId, subject }: Target): string {
-  return `the ${kind === "resume" ? kind : "compensation"} of ${machineId}/${subject}`;
+  return `the ${kind === "resume" ? kind : "cancellation"} of ${machineId}/${subject}`;
 }
 
 /** For a job's item, whose command may be gone, and for a console before 0.5. */
@@ -151,10 +151,12 @@ async function poll(
   for (;;) {
     const first = await read();
     // A diagnosis is not read atomically, so its text can be older than the status that shows the failure.
-    const { status, detail = "" } = first.status === "failed" ? await read() : first;
+    const { status, detail = "", paths, error } = first.status === "failed" ? await read() : first;
     if (signal.aborted) throw new CommandFailedError(`stopped waiting for ${what}`);
     if (status === "succeeded") return;
-    if (status === "failed") throw new CommandFailedError(`${what} did not succeed: ${detail}`);
+    // Without an error of its own, the work has only left a problem behind, such as an unknown outcome.
+    const ending = paths && error === undefined ? "did not end cleanly" : "did not succeed";
+    if (status === "failed") throw new CommandFailedError(`${what} ${ending}: ${detail}`);
     if (performance.now() >= deadline)
       throw new CommandFailedError(
         `${what} has not finished within --wait, and continues: ${detail}`,

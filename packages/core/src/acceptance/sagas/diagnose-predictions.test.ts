@@ -86,8 +86,31 @@ it.each([true, false])(
     expect(summary()).toContain("which paused the saga");
     expect(summary().includes("may have taken effect")).toBe(!readOnly);
     expect(actions.some(({ onlyIf }) => onlyIf === "took-effect")).toBe(!readOnly);
+    expect(actions).toMatchObject([
+      { kind: "resume" },
+      { kind: "skip", needsResult: true },
+      { kind: "compensate" },
+    ]);
   },
 );
+
+it("does not say that a step which may have taken effect needs no compensation", async () => {
+  const bench = sagaBench(() =>
+    defineSaga("order")
+      .step("charge", {
+        invoke: () => Promise.reject(new Error("bank answered 503")),
+        compensate: async () => {},
+        retry: new RetryPolicy({ maxAttempts: 1 }),
+      })
+      .machine(),
+  );
+  await bench.client.start("order", "o-1");
+  await bench.runUntilQuiet();
+  const report = JSON.stringify(await bench.act({ kind: "compensate" }));
+  expect(report).toContain("an attempt of step 'charge' may have taken effect");
+  expect(report).toContain("no compensation runs");
+  expect(report).not.toContain("no step needs compensation");
+});
 
 it("reports the error of a cancelled, paused step as that step's", async () => {
   const { bench, summary } = await charged((saga) =>

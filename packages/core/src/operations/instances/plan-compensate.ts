@@ -101,9 +101,10 @@ function pivotFindings(
   const { outstanding, irreversible } = summarizeLedger(
     earlier.filter(({ isSuperseded }) => !isSuperseded),
   );
+  const remaining = [...irreversible.map(keptFinding), ...leftoverFindings(saga, earlier)];
   const undone =
     outstanding.length === 0
-      ? "no step needs compensation"
+      ? noCompensationText(remaining)
       : `the saga compensates '${outstanding.toReversed().join("', then '")}'`;
   return [
     finding(
@@ -112,9 +113,13 @@ function pivotFindings(
       `the saga is at its pivot '${pivot}': the cancellation is too late if that succeeds, and waits while its outcome is unknown; ${ABANDON_ADVICE}`,
     ),
     finding("Compensation", "fine", `if the pivot has no effect, ${undone}`),
-    ...irreversible.map(keptFinding),
-    ...leftoverFindings(saga, earlier),
+    ...remaining,
   ];
+}
+
+/** @param remaining - the warnings about effects that are not compensated */
+function noCompensationText(remaining: readonly Finding[]): string {
+  return remaining.length === 0 ? "no step needs compensation" : "no compensation runs";
 }
 
 function keptFinding(step: string): Finding {
@@ -161,6 +166,11 @@ function sagaFindings(
   const decisive = saga.steps
     .filter((step) => isInLastStage(saga, step))
     .find(({ name }) => kept.includes(name));
+  const leftovers = leftoverFindings(
+    saga,
+    ledger.filter((one) => one.isSuperseded || !isRunning(one.step)),
+  );
+  const none = noCompensationText([...kept.map(keptFinding), ...leftovers]);
   return [
     ...open.map((call) => endings.get(call.ref)?.finding ?? awaitedFinding(call)),
     ...awaited.map(({ command, service }) =>
@@ -173,7 +183,7 @@ function sagaFindings(
     finding(
       "Compensation",
       "fine",
-      undone.length === 0 ? "no step needs compensation" : `compensates ${undone.join(", then ")}`,
+      undone.length === 0 ? none : `compensates ${undone.join(", then ")}`,
     ),
     ...kept.map(keptFinding),
     ...saga.steps
@@ -188,10 +198,7 @@ function sagaFindings(
           `each child saga '${child}' is cancelled or undone: if one cannot be undone, compensation stops there`,
         ),
       ),
-    ...leftoverFindings(
-      saga,
-      ledger.filter((one) => one.isSuperseded || !isRunning(one.step)),
-    ),
+    ...leftovers,
     ...(decisive === undefined
       ? []
       : [
