@@ -24,19 +24,20 @@ function generatedTypesOf(chart: Chart): readonly string[] {
 /**
  * The generated event types of the current charts that no route, relay, feed or imported document consumes by name.
  *
- * @param isLimited - whether the role is limited to machines, and so sees only their routes
+ * @param isLimited - whether the role is limited to machines, and so cannot know that a type has no consumer
  */
 export async function listGeneratedTypes(
   prisma: PrismaClient,
   isLimited: boolean,
 ): Promise<readonly string[]> {
+  if (isLimited) return [];
   const machines = await prisma.machine.findMany({ select: { chartId: true } });
   const generated = await getGenerated(
     prisma,
     machines.map(({ chartId }) => chartId),
   );
   const routes = await prisma.subscription.findMany({ select: { type: true } });
-  const feeds = isLimited ? [] : await prisma.feed.findMany({ select: { typeFilter: true } });
+  const feeds = await prisma.feed.findMany({ select: { typeFilter: true } });
   const services = await listImportedServices(fromPrisma(prisma));
   const received = services.flatMap(({ passages }) =>
     passages.filter(({ direction }) => direction === "receives"),

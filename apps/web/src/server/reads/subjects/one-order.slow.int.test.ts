@@ -77,9 +77,8 @@ it("lists the generated types that no route consumes", async () => {
 it("tells a limited role nothing of other machines", async () => {
   const actor = { ...actorAs("viewer"), machines: ["order"] };
   const limited = callerAs("viewer", { ...database, actor });
-  const types = await limited.asyncapi.generatedTypes();
-  expect(types).toContain("order.pay.completed");
-  expect(types.join()).not.toMatch(/gift|payout/);
+  // The role cannot see the payout's route, so it cannot know which types have no consumer.
+  expect(await limited.asyncapi.generatedTypes()).toEqual([]);
   const { groups } = await limited.search.all({ text: "order-1" });
   expect(groups[0]?.hits).toMatchObject([{ displayStatus: "completed", shownAs: undefined }]);
 });
