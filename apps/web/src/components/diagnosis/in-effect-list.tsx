@@ -36,6 +36,8 @@ function Effects({ inEffect, inEffectCount, causes }: EffectsProps) {
     ...inEffect.filter((one) => one.disposition !== "applied"),
     ...inEffect.filter((one) => one.disposition === "applied").toReversed(),
   ];
+  const tops = [...inEffect, ...causes].flatMap(({ path }) => path.slice(0, 1));
+  const hasSeveralSagas = new Set(tops.map(({ machineId }) => machineId)).size > 1;
   const shown = showsAll ? ordered : ordered.slice(0, SHOWN_AT_FIRST);
   return (
     <>
@@ -44,6 +46,7 @@ function Effects({ inEffect, inEffectCount, causes }: EffectsProps) {
           <Row
             key={`${one.subject} ${one.key ?? stepText(one)}`}
             effect={one}
+            namesSaga={hasSeveralSagas || one.path.length > 1}
             isPending={causes.some((cause) => isPendingAt(cause, one))}
             isBrief={shown.length > WHOLE_KEYS_MAX && one.disposition === "applied"}
           />
@@ -79,10 +82,11 @@ function isPendingAt({ at, problem }: DiagnosedCause, effect: RemainingEffect): 
 
 function Row(props: {
   readonly effect: RemainingEffect;
+  readonly namesSaga: boolean;
   readonly isBrief: boolean;
   readonly isPending: boolean;
 }) {
-  const { effect, isBrief, isPending } = props;
+  const { effect, namesSaga, isBrief, isPending } = props;
   const { path, key, result, isIrreversible, disposition } = effect;
   const { label, tone, meaning } = effectStyle(
     isPending ? "accepted" : effect.isConfirmed ? "confirmed" : disposition,
@@ -91,7 +95,7 @@ function Row(props: {
   return (
     <li className="flex flex-wrap items-baseline gap-x-2 text-12 wrap-anywhere">
       <b className="text-13 font-strong">{stepText(effect)}</b>{" "}
-      {path.length > 1 && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
+      {namesSaga && <span className="text-ink-2">in {pathText(path)}</span>}{" "}
       {disposition !== "applied" && (
         <Chip tone={tone} title={meaning}>
           {label}
