@@ -47,6 +47,15 @@ describe("layoutConversation", () => {
     expect(counts).toMatchObject({ services: 5, shut: 0, hidden: 0 });
   });
 
+  it("draws a late, dead-lettered event below the start", () => {
+    const { items } = draw([
+      envelope("start", undefined, at(0)),
+      envelope("repeat", undefined, { status: "dead-letter", ...at(6) }),
+    ]).layout;
+    const topDown = items.toSorted((a, b) => a.box.y - b.box.y);
+    expect(topDown.map(({ item }) => item.id)).toEqual(["start", "repeat"]);
+  });
+
   it("gives each service a swimlane, subtitled with its machine version or 'no chart'", () => {
     expect(
       layout.lanes.map(({ name, subtitles, count }) => [name, subtitles.join(" "), count]),

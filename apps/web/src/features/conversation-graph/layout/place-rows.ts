@@ -81,7 +81,9 @@ function assignRows(described: readonly Described[]): ReadonlyMap<string, number
   const rows = new Map<string, number>();
   const laneOfItem = new Map(described.map(({ item }) => [item.id, item.lane]));
   const taken = new Set<string>();
-  const inOrder = [...described].sort((a, b) => a.item.hop - b.item.hop);
+  const inOrder = [...described].sort(
+    (a, b) => a.item.hop - b.item.hop || a.item.rank - b.item.rank,
+  );
   for (const { item } of inOrder) {
     const cell = (row: number) => `${item.lane} ${item.hop} ${row}`;
     const sameLane = item.cause !== undefined && laneOfItem.get(item.cause) === item.lane;
