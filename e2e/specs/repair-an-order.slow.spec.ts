@@ -180,7 +180,7 @@ for (const [fault, choice, verb, ending, expected] of [
     const order = `pivot-${verb.split(" ")[0]}`;
     await place(order, { carrier: fault });
     await expect(diagnosis()).toContainText(
-      /order has stopped at step handOverParcelToCarrier: .*which paused the saga/,
+      /order is paused at handOverParcelToCarrier: .*This step is the point of no return/,
     );
     setFaults({});
     await form().getByLabel(choice).check();

@@ -31,7 +31,9 @@ it.each([
   ["very ".repeat(100), `${"very ".repeat(14).trim()}…`],
 ])("keeps the lead short, and marks a cut, for the error %j", (error, shown) => {
   expect(leadOf(paused(error))).toBe(`Paused at charge: ${shown} (2 attempts).`);
-  expect(outlineOf(paused(error)).notes).toContain(error);
+  const { notes } = outlineOf(paused(error));
+  if (shown.endsWith("…")) expect(notes).toContain(error);
+  else expect(notes).toBe("The step may have taken effect.");
 });
 
 it("outlines a chain from the order down, and mentions a late event last", () => {

@@ -16,6 +16,7 @@ import type { ProblemOf, Situation } from "./explanation.ts";
 import { endClause, withFailedItem } from "./failure-text.ts";
 import {
   capitalised,
+  doubtNote,
   needsReport,
   outcomeClause,
   stepText,
@@ -58,7 +59,7 @@ export function outlineOf(cause: Worded, given: Wording = {}): Outline {
       : [],
   );
   if (waits.length === 0 && !isElsewhere)
-    return { lead, hops: [], notes: join(sentencesOf(cause, wording)) };
+    return { lead, hops: [], notes: join(sentencesAfter(lead, cause, wording)) };
   const name = nameAt(cause, links.length);
   const sentences = problemSentences(cause, wording).filter(Boolean);
   // A second sentence refers to the first, even if that is the lead.
@@ -67,6 +68,18 @@ export function outlineOf(cause: Worded, given: Wording = {}): Outline {
   const stranded = deadEnd ? sentencesOf(deadEnd, wording) : [];
   const notes = join([...stranded, ...closingSentences(cause, wording)]);
   return { lead, hops: [...waits, { at, name, text }], notes };
+}
+
+/** A cause's sentences, without the failure of a stopped step if the lead has stated all of it. */
+function sentencesAfter(lead: string, cause: Worded, wording: Wording): readonly string[] {
+  const { at, problem } = cause;
+  const sentences = sentencesOf(cause, wording);
+  if (problem.kind !== "stopped" || !wording.isBrief || at.ending || at.round) return sentences;
+  const { error, thrownAt, progress } = problem;
+  if (!error || !lead.includes(error.replace(/\.$/, "")) || thrownAt || progress) return sentences;
+  const [stated] = problemSentences(cause, wording);
+  const note = doubtNote(problem, wording).replace(/^\. /, "");
+  return sentences.map((one) => (one === stated ? note && `${note}.` : one));
 }
 
 /** The answer in one short sentence: `Paused at charge: bank answered 503 (2 attempts).` */

@@ -278,7 +278,7 @@ function itemName(place: StepPlace): string {
 }
 
 /** What the pivot, or an attempt in doubt, means for a step that has stopped, as text to append to its clause. */
-function doubtNote(
+export function doubtNote(
   problem: ProblemOf<"stopped">,
   { isBrief, pivot: name = "pivot" }: Wording,
 ): string {
