@@ -187,7 +187,7 @@ describe.each(["database", "console"] as const)("a command that waits on the %s"
     bank.charge = crash;
     const id = await startUntilLetter(machine);
     expect(await apply("instances", "compensate", subject)).toMatchObject(
-      failure("did not end cleanly"),
+      failure("did not succeed"),
     );
     const argv = action === "replay" ? ["dlq", action, id] : ["instances", action, subject];
     expect(await apply(...argv)).toMatchObject(failure("ended as failed: total is undefined"));
