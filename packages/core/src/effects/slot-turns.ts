@@ -73,12 +73,14 @@ export function createSlotTurns(deps: {
     async serve(claims) {
       const asked = new Set<Source>();
       let count = 0;
+      let share = 1;
       isServing = true;
       try {
         // A source that moves to the end during this loop is visited there.
         for (const source of order) {
           if (asked.has(source)) continue;
-          const share = Math.ceil(deps.freeSlots() / (order.size - asked.size));
+          // Once a source has gone without, slots that are freed meanwhile wait for the next pass, in which it goes first.
+          share &&= Math.ceil(deps.freeSlots() / (order.size - asked.size));
           asked.add(source);
           count += await (source === UNLIMITED
             ? claims.unlimited(share)
