@@ -25,7 +25,7 @@ export function SubjectFacts(props: {
   const { fields = [], input, traceUrl } = data ?? {};
   if (fields.length === 0 && !input && !traceUrl) return null;
   return (
-    <section aria-label="About the subject" className="-mt-2 flex flex-none flex-col gap-1 pb-1">
+    <section aria-label="About the subject" className="-mt-3 -mb-1 flex flex-none flex-col gap-0.5">
       <p className="flex flex-wrap items-baseline gap-x-4 gap-y-0.5 text-13 empty:hidden">
         {fields.map((one) => (
           <span

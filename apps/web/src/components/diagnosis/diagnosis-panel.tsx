@@ -113,12 +113,16 @@ export function DiagnosisPanel(given: DiagnosisPanelProps) {
       )}
     >
       <section aria-label="Diagnosis" className="flex min-w-0 flex-col">
-        <div className="flex gap-2.5 px-3.5 py-2">
+        <div className={cx("flex gap-2.5 px-3.5", hasHeadings ? "py-1.5" : "py-2")}>
           <Glyph
             name={glyph}
-            className={cx("max-narrow:hidden", hasHeadings ? "mt-1" : "mt-[7px]", TONE_TEXT[tone])}
+            className={cx(
+              "max-narrow:hidden",
+              hasHeadings ? "mt-0.5" : "mt-[7px]",
+              TONE_TEXT[tone],
+            )}
           />
-          <div className="grid min-w-0 flex-1 grid-cols-1 gap-1">
+          <div className="grid min-w-0 flex-1 grid-cols-1 gap-0.5">
             {hasHeadings && (
               <Heading>
                 {["red", "amber", "violet"].includes(tone) ? "What went wrong" : "What happened"}
@@ -187,7 +191,7 @@ export function DiagnosisPanel(given: DiagnosisPanelProps) {
           aria-label="What to do"
           className={cx(
             "min-w-0 border-t border-line bg-surface-2 px-3.5 py-2.5",
-            isEditing && "pt-2 drawer:border-t-0 drawer:border-l",
+            isEditing && "pt-1.5 pb-2 drawer:border-t-0 drawer:border-l",
           )}
         >
           {isEditing && <Heading>What to do</Heading>}
@@ -228,7 +232,7 @@ function appearanceOf(
 }
 
 function Heading({ children }: { readonly children: ReactNode }) {
-  return <h2 className="py-0.5 text-12 leading-5 font-strong text-ink-2">{children}</h2>;
+  return <h2 className="text-12 leading-5 font-strong text-ink-2">{children}</h2>;
 }
 
 function CauseRow(
