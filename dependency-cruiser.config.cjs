@@ -39,8 +39,6 @@ const MAY_IMPORT = {
   ),
   // Builders and fakes for every slice. Only tests import them.
   testing: [...SLICES, "stores"],
-  // Tests only: the rows of the acceptance table, run on complete engines.
-  acceptance: [...SLICES, "stores", "testing"],
 };
 for (const [at, slice] of SLICES.entries()) MAY_IMPORT[slice] = SLICES.slice(0, at);
 
@@ -145,8 +143,8 @@ module.exports = {
       name: "no-test-code-in-production",
       severity: "error",
       comment: "contracts, testing/ and vitest are for tests",
-      from: { path: "^(packages|apps|prisma)/", pathNot: `${TESTS}|/testing/|/acceptance/` },
-      to: { path: `${TESTS}|/testing/|/acceptance/|^node_modules/vitest/` },
+      from: { path: "^(packages|apps|prisma)/", pathNot: `${TESTS}|/testing/` },
+      to: { path: `${TESTS}|/testing/|^tests/|^node_modules/vitest/` },
     },
     {
       name: "apps-stand-alone",
@@ -219,7 +217,7 @@ module.exports = {
     tsPreCompilationDeps: true,
     tsConfig: { fileName: "tsconfig.json" },
     doNotFollow: { path: "node_modules|prisma/generated" },
-    exclude: { path: "\\.d\\.ts$|/\\.next/|/\\.tmp/|^scripts/compatibility/programs/" },
+    exclude: { path: "\\.d\\.ts$|/\\.next/|/\\.tmp/|^tests/compatibility/programs/" },
     enhancedResolveOptions: {
       exportsFields: ["exports"],
       conditionNames: ["import", "types"],

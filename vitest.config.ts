@@ -48,8 +48,8 @@ export default defineConfig({
       project({
         name: "unit",
         include: [
-          "{packages,prisma,apps/worker,examples,bench}/**/*.test.ts",
-          "scripts/**/*.test.mjs",
+          "{packages,prisma,apps/worker,examples,bench,tests}/**/*.test.ts",
+          "{scripts,tests}/**/*.test.mjs",
         ],
       }),
       project({

@@ -1,14 +1,11 @@
 // `npx tsx scripts/company.ts SEED [IDS] [MACHINES]`: leaves a generated company, with its faults in place, in the empty and
-// migrated database of DATABASE_URL. See packages/core/src/acceptance/companies/README.md.
+// migrated database of DATABASE_URL. See tests/engine/companies/README.md.
 
-import {
-  describeCompany,
-  describeOrder,
-} from "../packages/core/src/acceptance/companies/describe.ts";
-import { generateCompany } from "../packages/core/src/acceptance/companies/generate.ts";
-import { ID_STYLES } from "../packages/core/src/acceptance/companies/ids.ts";
-import { runCompany } from "../packages/core/src/acceptance/companies/run-company.ts";
-import { MACHINE_STYLES } from "../packages/core/src/acceptance/companies/styles.ts";
+import { describeCompany, describeOrder } from "../tests/engine/companies/describe.ts";
+import { generateCompany } from "../tests/engine/companies/generate.ts";
+import { ID_STYLES } from "../tests/engine/companies/ids.ts";
+import { runCompany } from "../tests/engine/companies/run-company.ts";
+import { MACHINE_STYLES } from "../tests/engine/companies/styles.ts";
 
 const STYLES = [...MACHINE_STYLES, "mixed"] as const;
 const [seed = "", idStyle = "named", machineStyle = "mixed"] = process.argv.slice(2);

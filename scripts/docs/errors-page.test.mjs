@@ -60,7 +60,7 @@ it("docs/reference/errors.md has one entry for each error code in the source", (
   const declared = ["packages/core/src", "apps/worker/src", "apps/web/src", "prisma/src"]
     .flatMap((folder) =>
       readdirSync(fromRoot(folder), { recursive: true })
-        .filter((file) => file.endsWith(".ts") && !/\.test\.|fixtures|acceptance/.test(file))
+        .filter((file) => file.endsWith(".ts") && !/\.test\.|fixtures/.test(file))
         .map((file) => readFileSync(fromRoot(folder, file), "utf8")),
     )
     .flatMap((source) => [...source.matchAll(CODE)].map(([, code]) => code));

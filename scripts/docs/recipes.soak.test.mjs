@@ -2,15 +2,11 @@ import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
 import { describe, expect, it } from "vitest";
 import * as xstate from "xstate";
-import {
-  lostAnswer,
-  outage,
-  refusal,
-} from "../../packages/core/src/acceptance/sagas/forward-shop.ts";
 import { assertVerified } from "../../packages/core/src/testing/kit/assert-verified.ts";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../packages/core/src/testing/kit/simulated-clock.ts";
 import * as sagascope from "../../packages/sagascope/src/index.ts";
+import { lostAnswer, outage, refusal } from "../../tests/engine/sagas/forward-shop.ts";
 import { fromRoot } from "../steps/paths.mjs";
 
 const DAY_MS = 86_400_000;

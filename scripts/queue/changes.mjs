@@ -6,7 +6,7 @@ import { listTestFiles } from "./plan.mjs";
 
 /** Every test can depend on these files without importing them. */
 const GLOBAL = /package(-lock)?\.json$|tsconfig|vitest|dom-setup|^prisma\//;
-const TEST_CODE = ["*.test.*", "apps/*/testing/*", "scripts", "bench"];
+const TEST_CODE = ["*.test.*", "apps/*/testing/*", "scripts", "tests", "bench"];
 
 /** @type {(...args: string[]) => string[]} */
 const git = (...args) => `${execFileSync("git", args)}`.split("\0").slice(0, -1);

@@ -6,7 +6,16 @@ import { readdirSync, readFileSync } from "node:fs";
  */
 
 export const TIERS = ["quick", "slow", "soak"];
-const FOLDERS = ["apps", "bench", "e2e/specs", "examples", "packages", "prisma", "scripts"];
+const FOLDERS = [
+  "apps",
+  "bench",
+  "e2e/specs",
+  "examples",
+  "packages",
+  "prisma",
+  "scripts",
+  "tests",
+];
 
 /** Each test file is in one of the first three suites. The others repeat files on other versions of a server, a client or Node. */
 export const SUITES = {
@@ -27,8 +36,8 @@ const SAMPLES = ["versions", "newest-node"];
 
 /** The long files that the soak runs in this many slices of a few minutes; see `SLICE` in the fixture `soak.ts`. */
 const SLICES = {
-  "packages/core/src/acceptance/simulation/families.slow.test.ts": 25,
-  "packages/core/src/acceptance/races/races.slow.int.test.ts": 15,
+  "tests/engine/simulation/families.slow.test.ts": 25,
+  "tests/engine/races/races.slow.int.test.ts": 15,
   "apps/web/src/app/hostile-input.soak.test.tsx": 20,
 };
 /** Marks a file whose size or seed the soak changes. One that gets its size from an import says `@soak` in a comment. */

@@ -24,7 +24,7 @@ const CHECKS = {
   imports: () => [
     [
       ...[...CRUISE, "dependency-cruiser.config.cjs"],
-      ...["packages", "apps", "prisma/src", "examples", "scripts", "e2e"],
+      ...["packages", "apps", "prisma/src", "examples", "scripts", "tests", "e2e"],
     ],
     [...CRUISE, "dependency-cruiser.runtime.cjs", "packages/sagascope/src/client-postgres.ts"],
   ],

@@ -23,7 +23,7 @@ export type DisplayStatus = (typeof DISPLAY_STATUSES)[number];
 
 /**
  * An instance has the first status whose condition it meets, or else `otherwise`. Each store evaluates the conditions:
- * PostgreSQL in `displayStatusSql`. `acceptance/client/get-status` compares the stores.
+ * PostgreSQL in `displayStatusSql`. `tests/engine/client/get-status` compares the stores.
  */
 export const STATUS_RULES = {
   whileActive: {

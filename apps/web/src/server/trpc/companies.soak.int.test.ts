@@ -1,9 +1,9 @@
 // The subject's page, the map and the CLI must say the same about the orders of generated companies.
 import { expect, it } from "vitest";
-import { generateCompany } from "../../../../../packages/core/src/acceptance/companies/generate.ts";
-import { runCompany } from "../../../../../packages/core/src/acceptance/companies/run-company.ts";
-import { SAMPLE_SEEDS } from "../../../../../packages/core/src/acceptance/companies/sample.ts";
-import { variantsOf } from "../../../../../packages/core/src/acceptance/companies/styles.ts";
+import { generateCompany } from "../../../../../tests/engine/companies/generate.ts";
+import { runCompany } from "../../../../../tests/engine/companies/run-company.ts";
+import { SAMPLE_SEEDS } from "../../../../../tests/engine/companies/sample.ts";
+import { variantsOf } from "../../../../../tests/engine/companies/styles.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { callerAs } from "./testing/caller-as.ts";

@@ -24,9 +24,9 @@ export const SOURCE_CLI: string = path.join(WORKER, "bin/sagascope.mjs");
 const ENTRIES = [
   SOURCE_CLI,
   path.join(WORKER, "src/services/up/testing/fake-stack.ts"),
-  path.join(WORKER, "../../scripts/faults/fault-project.ts"),
-  path.join(WORKER, "../../scripts/faults/application.ts"),
-  path.join(WORKER, "../../scripts/upgrades/shop-project.ts"),
+  path.join(WORKER, "../../tests/faults/fault-project.ts"),
+  path.join(WORKER, "../../tests/faults/application.ts"),
+  path.join(WORKER, "../../tests/upgrades/shop-project.ts"),
   ...readdirSync(PROJECTS)
     .filter((name) => name.endsWith("project.ts"))
     .map((name) => path.join(PROJECTS, name)),

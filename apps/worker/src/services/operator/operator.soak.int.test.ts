@@ -8,7 +8,7 @@ import {
 import { fromPg } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { createBank } from "../../../../../packages/core/src/acceptance/children/family-shop.ts";
+import { createBank } from "../../../../../tests/engine/children/family-shop.ts";
 import {
   createOperator,
   migrate,

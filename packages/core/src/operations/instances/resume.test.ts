@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { failing } from "../../acceptance/sagas/saga-project.ts";
+import { failing } from "../../../../../tests/engine/sagas/saga-project.ts";
 import {
   fakeShop,
   ORDER_CHART,

@@ -5,7 +5,7 @@ import {
   type PayrollOptions,
   payees,
   payroll,
-} from "../../acceptance/large-sagas/payroll.ts";
+} from "../../../../../tests/engine/large-sagas/payroll.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";

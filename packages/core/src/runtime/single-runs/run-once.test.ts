@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { failing, sagaBench, startOf } from "../../acceptance/sagas/saga-project.ts";
+import { failing, sagaBench, startOf } from "../../../../../tests/engine/sagas/saga-project.ts";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";

@@ -1,4 +1,4 @@
-// The database's refusal of a command that its worker would misread. `scripts/upgrades` shows it with a real worker of 0.5.0.
+// The database's refusal of a command that its worker would misread. `tests/upgrades` shows it with a real worker of 0.5.0.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { CommandRequest } from "../../../operations/commands/command-request.ts";
 import { emptyInstanceReport } from "../../../operations/instances/instance-report.ts";

@@ -1,7 +1,0 @@
-import { describe } from "vitest";
-import { sized } from "../../testing/fixtures/soak.ts";
-import { openMemoryBackend } from "../simulation/memory-backend.ts";
-import { pausedOrderContract } from "./paused-order.contract.ts";
-
-describe("cancelling a paused order, in memory", () =>
-  pausedOrderContract(openMemoryBackend, sized(180, 1_800)));

@@ -1,0 +1,126 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { z } from "zod";
+import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
+import {
+  type LogFields,
+  type Logger,
+  silentLogger,
+} from "../../../packages/core/src/kernel/logger.ts";
+import {
+  createLossLog,
+  LOSSES_MAX,
+  loggingLosses,
+  toStoredJson,
+} from "../../../packages/core/src/kernel/lost-values.ts";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import { HOUR_MS, startOrder } from "../sagas/forward-shop.ts";
+
+class Money {
+  readonly currency = "EUR";
+  readonly #cents = 1_999;
+  cents(): number {
+    return this.#cents;
+  }
+}
+class Fee extends Money {}
+class Serializable extends Money {
+  toJSON(): number {
+    return this.cents();
+  }
+}
+class Lazy {
+  get total(): number {
+    throw new Error("not loaded");
+  }
+}
+class Row {
+  readonly id = 1;
+  label(): string {
+    return this.#format();
+  }
+  #format(): string {
+    return `row ${this.id}`;
+  }
+}
+const invoke = async (): Promise<unknown> => ({ total: new Money() });
+
+afterEach(() => void vi.restoreAllMocks());
+
+describe("a value that JSON does not keep", () => {
+  it.each<[string, unknown, string[]]>([
+    ["private and public fields", new Money(), ["Money"]],
+    ["inherited, nested fields", { lines: [{ fee: new Fee() }] }, ["Fee"]],
+    ["a getter", new Lazy(), ["Lazy"]],
+    ["a missing await", [Promise.resolve()], ["Promise"]],
+    ["a data class with a private method", new Row(), []],
+    ["toJSON", new Serializable(), []],
+    ["supported built-ins", [new Date(), Buffer.of(1), new Error("x"), Object.create(null)], []],
+  ])("is judged by its class: %s", (_kind, value, expected) => {
+    const names: string[] = [];
+    loggingLosses(
+      (_owner, _place, name) => names.push(name),
+      {},
+      () => toStoredJson(value, "result"),
+    );
+    expect(names).toEqual(expected);
+  });
+
+  it("is logged once for each step, unless no step can read it", async () => {
+    const lines: (LogFields | undefined)[] = [];
+    const logger: Logger = { ...silentLogger, warn: (_message, fields) => lines.push(fields) };
+    const order = sagaBuilder("order", { input: z.object({}).transform(() => new Fee()) })
+      .step("price", { invoke, compensate: invoke })
+      .forEach("pay", { items: () => [new Fee(), new Fee()], invoke })
+      .request("hold", {
+        service: "bank",
+        command: "hold",
+        success: "held",
+        timeoutMs: 1,
+        data: () => new Fee(),
+      })
+      .machine();
+    const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }), {
+      logger,
+    });
+    for (const subject of ["o-1", "o-2"]) {
+      await engine.client.start("order", subject, {});
+      await engine.advance(HOUR_MS);
+    }
+    expect(lines.filter((line) => line?.className)).toMatchObject([
+      { machineId: "order", place: "input", className: "Fee" },
+      { machineId: "order", step: "price", place: "result", className: "Money" },
+      { step: "pay", place: "items", className: "Fee" },
+      { step: "pay", place: "result", className: "Money" },
+      { place: "command_hold", className: "Fee" },
+    ]);
+  });
+
+  it("is printed by a test kit without a logger, and refused by the client", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    const { engine, after } = await startOrder([
+      sagaBuilder("order").step("price", { invoke }).machine(),
+    ]);
+    expect(await after()).toMatchObject({ state: "completed" });
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/Money.*price/)]]);
+    const event = { type: "PAID", total: new Money() };
+    await expect(engine.client.start("order", "o-2", event)).rejects.toThrow("Money");
+    await expect(engine.client.send("order", "o-1", event)).rejects.toThrow("Money");
+  });
+
+  it("is printed once for each type of event", () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    for (const subject of ["o-1", "o-2"])
+      createEnvelope({ type: "priced", subject, data: new Money() });
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/Money.*priced/)]]);
+  });
+
+  it("is remembered in bounded memory", () => {
+    const warn = vi.fn();
+    const log = createLossLog({ warn });
+    for (let at = 0; at <= LOSSES_MAX; at += 1) log({}, String(at), "Money");
+    for (const place of ["1", "0"]) log({}, place, "Money");
+    expect(warn).toHaveBeenCalledTimes(LOSSES_MAX + 2);
+  });
+});

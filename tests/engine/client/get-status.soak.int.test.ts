@@ -1,0 +1,91 @@
+import { expect, it, onTestFinished } from "vitest";
+import type { InstanceState } from "../../../packages/core/src/client/client.ts";
+import { shownStatusOf } from "../../../packages/core/src/kernel/display-status.ts";
+import type { InstanceKey } from "../../../packages/core/src/ports/engine-store.ts";
+import { withDisplayStatus } from "../../../packages/core/src/stores/postgres/instances/read-statuses.ts";
+import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
+import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { withForwardSagas } from "../simulation/forward-scenario.ts";
+import { openMemoryBackend } from "../simulation/memory-backend.ts";
+import { openPostgresBackend } from "../simulation/postgres-backend.ts";
+import { buildScenario, type Scenario } from "../simulation/scenario.ts";
+import { simulate } from "../simulation/simulate.ts";
+import type { Backend } from "../simulation/worker.ts";
+
+interface Sample extends InstanceKey {
+  readonly state: InstanceState;
+}
+
+/** Run a scenario, and return the statuses that `client.get` reports in every third tick, by time, state and ledger. */
+async function sample(
+  scenario: Scenario,
+  backend: Backend,
+  onTick?: (samples: readonly Sample[]) => Promise<void>,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  const statuses = new Map<string, string | undefined>();
+  const read = async (key: InstanceKey): Promise<readonly Sample[]> => {
+    const state = await backend.client.get(key.machineId, key.subject);
+    const children = state?.ledger?.flatMap(({ child }) => child ?? []) ?? [];
+    const below = await Promise.all(children.map(read));
+    return state
+      ? [{ machineId: key.machineId, subject: key.subject, state }, ...below.flat()]
+      : [];
+  };
+  let tick = 0;
+  const advance = async (ms: number) => {
+    const keys = scenario.orders.map(({ saga, subject }) => ({ machineId: saga.name, subject }));
+    const samples = tick % 3 === 0 ? (await Promise.all(keys.map(read))).flat() : [];
+    await onTick?.(samples);
+    for (const { subject, state } of samples) {
+      const facts = JSON.stringify(
+        [tick, subject, state.status, state.value, state.ledger],
+        (key, value) => (key === "deadLetterId" ? true : value),
+      );
+      statuses.set(facts, state.shownStatus);
+    }
+    tick += 1;
+    return backend.advance(ms);
+  };
+  await simulate(scenario, { ...backend, advance });
+  return statuses;
+}
+
+it(
+  "client.get reports the status that the console shows, on both stores",
+  async () => {
+    const compared = new Set<string | undefined>();
+    for (let seed = 1; seed <= sized(1, 12); seed += 1) {
+      const drawn = withForwardSagas(buildScenario(seed, 14), 2);
+      // The simulation's in-memory client cannot ask a worker which code it lacks.
+      const scenario = { ...drawn, outages: drawn.outages.filter(({ kind }) => kind !== "hold") };
+      const postgres = await openPostgresBackend();
+      onTestFinished(postgres.close);
+      const expected = await sample(scenario, postgres, async (samples) => {
+        const rows = await withDisplayStatus(fromPgPool(postgres.pool), samples);
+        expect(samples.map(({ subject, state }) => [subject, state.shownStatus])).toEqual(
+          rows.map((row) => [row.subject, shownStatusOf(row)]),
+        );
+      });
+      const inMemory = await sample(scenario, await openMemoryBackend());
+      const common = [...inMemory].filter(([facts]) => expected.has(facts));
+      const wrong = common.filter(([facts, status]) => expected.get(facts) !== status);
+      expect(wrong.map(([facts, status]) => [status, expected.get(facts), facts])).toEqual([]);
+      for (const [, status] of common) compared.add(status);
+    }
+    expect([...compared]).toEqual(
+      expect.arrayContaining([
+        ...["active", "retrying", "paused", "compensating", "failed", "outcome_unknown"],
+        ...[
+          "compensated",
+          "cancelled",
+          "completed",
+          "stuck",
+          "overdue",
+          "needs_decision",
+          "in_doubt",
+        ],
+      ]),
+    );
+  },
+  sized(600_000, 3_600_000),
+);

@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import type { MemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import { createProviders, refusal, startOrder } from "../sagas/forward-shop.ts";
+
+const MIB = 2 ** 20;
+
+async function endEventOf(engine: MemoryEngine) {
+  const event = (await engine.inspect.events()).findLast(({ type }) => type.startsWith("xsm."));
+  return JSON.parse(event?.envelope ?? "{}");
+}
+
+it.each([
+  ["completed", undefined],
+  ["failed", refusal],
+])("a saga whose results exceed an event ends as %s", async (state, error) => {
+  const shop = createProviders();
+  if (error) shop.errors.set("report", error);
+  const order = sagaBuilder("order")
+    .step("small", { invoke: async () => "kept", readOnly: true })
+    .forEach("pay", {
+      items: () => [1, 2, 3],
+      invoke: async (call) => ({ ...(await shop.perform("pay", call)), text: "é".repeat(MIB / 5) }),
+      compensate: shop.compensate,
+    })
+    .step("report", shop.final("report"));
+  const { engine, after } = await startOrder([order.machine()]);
+  expect(await after()).toMatchObject({ state, letters: [], results: { pay: { length: 3 } } });
+  expect(shop.books()).toHaveLength(error ? 0 : 4);
+  const { omitted, data } = await endEventOf(engine);
+  expect([omitted, data.results.small, data.results.pay]).toEqual([
+    "results.pay",
+    "kept",
+    undefined,
+  ]);
+});
+
+it.each([
+  [62, undefined],
+  [63, "results.fetch"],
+])("a saga whose result is nested %d levels deep completes", async (levels, omitted) => {
+  const nested = Array.from({ length: levels }).reduce<unknown>((inner) => [inner], 1);
+  const order = sagaBuilder("order").step("fetch", { invoke: async () => nested });
+  const { engine, after } = await startOrder([order.machine()]);
+  expect(await after()).toMatchObject({ state: "completed", results: { fetch: nested } });
+  expect((await endEventOf(engine)).omitted).toBe(omitted);
+});
+
+it("a child saga receives a large number in its input as a number", async () => {
+  const sum = sagaBuilder<{ units: number }>("sum")
+    .step("add", { invoke: async ({ context }) => context.input.units + 1e15 })
+    .machine();
+  const order = sagaBuilder("order").step("send", { invoke: sum, input: () => ({ units: 2e18 }) });
+  const { after } = await startOrder([order.machine(), sum]);
+  expect(await after()).toMatchObject({ results: { send: { add: 2.001e18 } } });
+});

@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+
+it.each([true, false])(
+  "a command of an unknown kind is refused instead of replayed (dry run: %s)",
+  async (dryRun) => {
+    let refunds = 0;
+    const order = sagaBuilder("order")
+      .step("charge", {
+        invoke: () => Promise.reject(Object.assign(new Error("reset"), { code: "ECONNRESET" })),
+        compensate: async () => ++refunds,
+      })
+      .machine();
+    const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }));
+    await engine.client.start(order, "o-1", {});
+    await engine.advance(0);
+    const [letter] = await engine.openLetters();
+    const request = { letterId: letter?.id ?? "", dryRun, reason: "from a later release" };
+
+    const id = engine.request({ ...request, kind: "inspect" as never });
+    await engine.advance(0);
+    expect((await engine.inspect.findCommand(id))?.result).toMatchObject({
+      outcome: "refused",
+      refusals: ["this worker does not know the command 'inspect': upgrade the project's workers"],
+    });
+    expect([refunds, await engine.openLetters()]).toEqual([0, [letter]]);
+
+    engine.request({ ...request, kind: "replay" });
+    await engine.advance(0);
+    expect(refunds).toBe(dryRun ? 0 : 1);
+  },
+);

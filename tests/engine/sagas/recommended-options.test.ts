@@ -1,0 +1,122 @@
+import { describe, expect, it } from "vitest";
+import { describeUnguardedSagas } from "../../../packages/core/src/operations/deploy/unguarded-sagas.ts";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import type { SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
+import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { createProviders, refusal, startOrder } from "./forward-shop.ts";
+
+const bug = new TypeError("address is undefined");
+
+describe("a saga with the recommended options", () => {
+  it.each([
+    ["a refusal", refusal, 1, "failed", [], []],
+    ["an unfamiliar error", new Error("odd"), 5, "failed", ["unknown_outcome"], []],
+    ["a bug", bug, 5, "steps.ship", ["paused"], ["charge"]],
+  ])("handles %s", async (_kind, error, attempts, state, letters, books) => {
+    const shop = createProviders();
+    shop.errors.set("ship", error);
+    const order = sagaBuilder("order", recommendedOptions)
+      .step("charge", shop.undoable("charge"))
+      .step("ship", shop.undoable("ship"));
+    const { after } = await startOrder([order.machine()]);
+    expect(await after()).toMatchObject({ state, letters });
+    expect(shop.calls.filter((call) => call === "ship")).toHaveLength(attempts);
+    expect(shop.books()).toEqual(books);
+  });
+});
+
+describe("a bug in a descendant", () => {
+  function declare(options: SagaOptions, ofStep = {}) {
+    const shop = createProviders();
+    shop.errors.set("label", bug);
+    const parcel = sagaBuilder("parcel")
+      .forEach("label", { items: () => [1], ...shop.undoable("label") })
+      .machine();
+    const shipment = sagaBuilder("shipment")
+      .step("pack", shop.undoable("pack"))
+      .step("send", { invoke: parcel, input: () => ({}) })
+      .machine();
+    const order = sagaBuilder("order", options)
+      .step("charge", shop.undoable("charge"))
+      .step("ship", { invoke: shipment, input: () => ({}), ...ofStep })
+      .machine();
+    return { shop, machines: [order, shipment, parcel] };
+  }
+
+  it.each([
+    ["the parent", { pauseOn: "programming-error" } as const, {}],
+    ["the parent's step", {}, { pauseOn: "programming-error" }],
+  ])(
+    "refunds nothing if %s pauses on bugs, and a resume completes the order",
+    async (_who, options, ofStep) => {
+      const { shop, machines } = declare(options, ofStep);
+      const { engine, after, operate } = await startOrder(machines);
+      expect(await after()).toMatchObject({ state: "steps.ship", letters: ["paused"] });
+      expect(shop.books()).toEqual(["charge", "pack"]);
+      await expect(engine.client.result("order", "o-1", { timeoutMs: 0 })).rejects.toMatchObject({
+        reason: "timeout",
+        deadLetterId: (await engine.openLetters())[0]?.id,
+      });
+      shop.errors.clear();
+      await operate({ kind: "resume" });
+      expect(await after()).toMatchObject({ state: "completed", letters: [] });
+      expect(shop.books()).toHaveLength(3);
+    },
+  );
+
+  it("compensates the family if no ancestor pauses on bugs", async () => {
+    const { shop, machines } = declare({});
+    const { after } = await startOrder(machines);
+    expect(await after()).toMatchObject({ state: "failed" });
+    expect(shop.books()).toEqual([]);
+  });
+});
+
+describe("project check", () => {
+  const invoke = async () => null;
+  const saga = (name: string, options: SagaOptions = {}, step: object = { compensate: invoke }) =>
+    sagaBuilder(name, options)
+      .step("charge", { invoke, ...step })
+      .machine();
+  const noteOf = (...machines: MachineDefinition[]) =>
+    describeUnguardedSagas(defineProject({ name: "shop", machines }));
+
+  it("names the sagas that compensate and set none of the options, in one note", () => {
+    expect(noteOf(saga("a"), saga("b", recommendedOptions), saga("c"))).toMatch(
+      /^sagas 'a', 'c' compensate .*defineSaga/,
+    );
+  });
+
+  it("says nothing of a saga that has made a choice, or does not compensate", () => {
+    const retry = new RetryPolicy();
+    const sagas = [
+      saga("a", { unrecognizedErrors: "assume-no-effect" }),
+      saga("b", { pauseOn: "programming-error" }),
+      saga("c", { defaults: { compensateRetry: retry } }),
+      saga("d", {}, { compensate: invoke, retry }),
+      saga("e", {}, {}),
+    ];
+    expect(noteOf(...sagas)).toBeUndefined();
+  });
+});
+
+it("a resume that completes the cancellation of a child's read-only step has succeeded, although the bug remains", async () => {
+  const shop = createProviders();
+  shop.errors.set("note", bug);
+  const fee = sagaBuilder("fee")
+    .step("note", { invoke: shop.undoable("note").invoke, readOnly: true })
+    .machine();
+  const order = sagaBuilder("order", recommendedOptions)
+    .step("charge", shop.undoable("charge"))
+    .step("fee", { invoke: fee, input: () => ({}) });
+  const { engine, after, operate } = await startOrder([order.machine(), fee]);
+  await after();
+  await engine.client.cancel("order", "o-1");
+  await after();
+  expect(await operate({ kind: "resume" })).toMatchObject({ result: { outcome: "processed" } });
+  expect(await after()).toMatchObject({ state: "failed", letters: [] });
+  expect(shop.books()).toEqual([]);
+});

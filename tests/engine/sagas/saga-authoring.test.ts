@@ -1,0 +1,177 @@
+import { describe, expect, expectTypeOf, it } from "vitest";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { createProviders, HOUR_MS, lostAnswer, outage, startOrder } from "./forward-shop.ts";
+
+const invoke = async () => 1;
+const warningsOf = (machine: MachineDefinition, options: object = {}) =>
+  projectWarningsOf(defineProject({ name: "shop", machines: [machine], ...options }));
+
+describe("a saga's defaults", () => {
+  const retry = new RetryPolicy({ maxAttempts: 3 });
+  const compensateRetry = new RetryPolicy({ maxAttempts: 7 });
+  const ofCall = { retry, timeoutMs: 1_000 };
+  const ofUndo = { compensateRetry, compensateTimeoutMs: 2_000 };
+  const child = sagaBuilder("child").step("a", { invoke }).machine();
+
+  it("declare the same saga as options on each call that sets none", () => {
+    const declare = (defaults: object, call: object, undo: object) =>
+      sagaBuilder("order", { defaults })
+        .step("a", { invoke, compensate: invoke, ...call, ...undo })
+        .step("own", { invoke, ...call, timeoutMs: 5 })
+        .parallel("p", { b: { invoke, compensate: "undoB", ...call, ...undo } })
+        .forEach("c", { items: () => [1], invoke, compensate: invoke, ...call, ...undo })
+        .waitFor("d", { event: "PAID", compensate: invoke, ...undo })
+        .request("e", { service: "s", command: "do", success: "done", timeoutMs: 9 })
+        .step("f", { invoke: child, input: () => null })
+        .machine();
+    const [short, long] = [declare({ ...ofCall, ...ofUndo }, {}, {}), declare({}, ofCall, ofUndo)];
+    expect(short.chart).toEqual(long.chart);
+    for (const field of ["retries", "timeouts", "steps"] as const)
+      expect(short.logic[field]).toEqual(long.logic[field]);
+    expect(short.logic.retries).toMatchObject({ compensate_a: compensateRetry, c: retry });
+  });
+
+  it.each([
+    [{ retries: retry }, "did you mean 'retry'?"],
+    [{ retry: 3 }, "defaults.retry must be a RetryPolicy"],
+    [{ timeoutMs: 0 }, "defaults.timeoutMs must be a positive integer"],
+  ])("are refused as %j", (defaults, message) => {
+    expect(() => sagaBuilder("order", { defaults: defaults as never })).toThrow(message);
+  });
+});
+
+describe("an unknown option gets a warning with the nearest name", () => {
+  const saga = (options: object = {}, step: object = {}) =>
+    sagaBuilder("order", options)
+      .step("a", { invoke, ...step })
+      .machine();
+  const route = { topic: "in", type: "go", machine: "order" };
+
+  it.each<[string, MachineDefinition, object?]>([
+    ["compensate", saga({}, { compensation: invoke })],
+    ["timeoutMs", saga({}, { timeout: 5 })],
+    [
+      "timeoutMs",
+      sagaBuilder("order")
+        .waitFor("answer", { event: "YES", ...{ timeout: 5 } })
+        .machine(),
+    ],
+    ["readOnly", saga({}, { readonly: true })],
+    ["maxAttempts", saga({}, { retry: new RetryPolicy({ attempts: 3 } as object) })],
+    ["defaults.retry", saga({ retry: new RetryPolicy() })],
+    ["unrecognizedErrors", saga({ unrecognisedErrors: "unknown" })],
+    ["previous", { ...saga(), ...{ previus: [] } }],
+    ["attemptsMax", { ...saga(), services: { a: { attempts: 3 } as object } }],
+    ["schedules", saga(), { schedule: [] }],
+    ["validate", saga(), { routes: [{ ...route, validated: true }] }],
+  ])("%s", (nearest, machine, options = {}) => {
+    expect(warningsOf(machine, options)).toEqual([
+      expect.stringContaining(`did you mean '${nearest}'?`),
+    ]);
+  });
+
+  it("or else with all names", () => {
+    expect(warningsOf(saga({}, { owner: "me" }))).toEqual([
+      expect.stringContaining("'owner'; its options are invoke, "),
+    ]);
+  });
+});
+
+describe("a builder that several sagas share", () => {
+  const prefix = () => sagaBuilder("sale").step("hold", { invoke });
+
+  it("gives each branch only its own steps", () => {
+    const shared = prefix();
+    const byCard = shared.branch("byCard").step("card", { invoke });
+    const byTransfer = shared.branch("byTransfer", { version: "2" }).step("transfer", { invoke });
+    const namesOf = ({ steps }: { steps: readonly { name: string }[] }) =>
+      steps.map(({ name }) => name);
+    expect([shared, byCard, byTransfer].map(namesOf)).toEqual([
+      ["hold"],
+      ["hold", "card"],
+      ["hold", "transfer"],
+    ]);
+    expect(byTransfer.build()).toEqual(
+      sagaBuilder("byTransfer", { version: "2" })
+        .step("hold", { invoke })
+        .step("transfer", { invoke })
+        .build(),
+    );
+    expect(warningsOf(byCard.machine())).toEqual([]);
+  });
+
+  it("warns if it is extended after it has built a saga", () => {
+    const shared = prefix();
+    expect(warningsOf(shared.step("card", { invoke }).machine())).toEqual([]);
+    expect(warningsOf(shared.step("transfer", { invoke }).machine())).toEqual([
+      expect.stringMatching(/'transfer' was added after .* up to 'card'; .* call branch\(\)/),
+    ]);
+  });
+});
+
+it("a saga compensates as soon as a step's last attempt has failed", async () => {
+  const shop = createProviders();
+  shop.errors.set("book", outage);
+  const retry = new RetryPolicy({ maxAttempts: 2, baseMs: HOUR_MS, jitter: "none" });
+  const order = sagaBuilder("order")
+    .step("pay", shop.undoable("pay"))
+    .step("book", { ...shop.final("book"), retry });
+  const { after } = await startOrder([order.machine()]);
+  expect(await after(HOUR_MS)).toMatchObject({ state: "failed", compensated: ["pay"] });
+  expect(shop.calls).toEqual(["pay", "book", "book"]);
+});
+
+it("a readOnly step or item that loses its response is not unknown", async () => {
+  const shop = createProviders();
+  shop.errors.set("quote", lostAnswer);
+  const quote = { ...shop.final("quote"), readOnly: true };
+  const order = sagaBuilder("order")
+    .forEach("quotes", { ...quote, items: () => [1], tolerate: { count: 1 } })
+    .step("quote", quote);
+  const { engine, after } = await startOrder([order.machine()]);
+  expect(await after()).toMatchObject({ results: { quotes: [{ status: "failed" }] }, letters: [] });
+  const ledger = (await engine.client.get("order", "o-1"))?.ledger;
+  expect(ledger?.map(({ state }) => state)).toEqual(["assumed", "assumed"]);
+});
+
+it("the error of a rejected wait has the rejection's data", async () => {
+  const order = sagaBuilder("order").waitFor("approval", { event: "YES", rejectEvent: "NO" });
+  const { engine } = await startOrder([order.machine()]);
+  await engine.client.send("order", "o-1", { type: "NO", why: "too expensive" });
+  await expect(engine.client.result("order", "o-1")).rejects.toMatchObject({
+    failure: { step: "approval", reason: "rejected", data: { why: "too expensive" } },
+  });
+});
+
+it("a project can keep the default routes beside its own", () => {
+  const order = sagaBuilder("order")
+    .request("pay", { service: "bank", command: "pay", success: "paid", timeoutMs: 9 })
+    .machine();
+  const routes = [{ topic: "in", type: "ordered", machine: "order", event: "sagascope.start" }];
+  const options = { name: "shop", machines: [order], routes };
+  expect(projectWarningsOf(defineProject(options)).join()).toMatch(/'paid'.*keepDefaultRoutes/);
+  const kept = defineProject({ ...options, keepDefaultRoutes: true });
+  expect(kept.routes.map(({ type }) => type)).toEqual(["ordered", "paid"]);
+  expect(defineProject(kept).routes).toEqual(kept.routes);
+});
+
+it("parallel steps keep their types without annotations", () => {
+  const { steps } = sagaBuilder<{ seats: number }>("show")
+    .parallel("both", {
+      hold: {
+        invoke: async ({ context }) => ({ held: context.input.seats }),
+        compensate: async ({ subject }) => subject,
+      },
+      price: { invoke: async ({ context }) => context.input.seats * 30, readOnly: true },
+    })
+    .step("sum", {
+      async invoke({ context: { results } }) {
+        expectTypeOf([results.hold.held, results.price]).toEqualTypeOf<number[]>();
+      },
+    });
+  expect(steps).toHaveLength(3);
+});

@@ -1,0 +1,60 @@
+import { describe, expect, it } from "vitest";
+import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { withForwardSagas } from "./forward-scenario.ts";
+import { openMemoryBackend } from "./memory-backend.ts";
+import { findViolations } from "./oracle.ts";
+import { buildScenario } from "./scenario.ts";
+import { simulate } from "./simulate.ts";
+import { simulationContract } from "./simulation.contract.ts";
+import { findTimingViolations } from "./timing-rules.ts";
+
+describe("random sagas in memory", () => {
+  simulationContract({ scenarios: sized(1, 8), orders: sized(150, 200) }, openMemoryBackend);
+
+  it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
+    "workers with few call slots delay orders, and keep every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      // A crash excuses a timeout without a request, so the first seed has none.
+      const outages = scenario.outages.filter(({ kind }) => seed > 1 || kind !== "crash");
+      const run = await simulate({ ...scenario, outages }, await openMemoryBackend(), {
+        callsMax: seed > 1 ? 3 : 1,
+      });
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
+
+  it.for(Array.from({ length: sized(1, 6) }, (_, at) => at + 1))(
+    "workers with memory for only a few calls delay orders, and keep every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const capacity = { inFlightBytesMax: 12_000 };
+      const run = await simulate(scenario, await openMemoryBackend(), capacity);
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
+
+  it("releases a reservation that two attempts have each made again after its release", async () => {
+    const scenario = buildScenario(1_500_009_210, 200);
+    const orders = scenario.orders.filter(({ subject }) => subject === "o-218");
+    const run = await simulate({ ...scenario, orders }, await openMemoryBackend());
+    expect(findViolations(run)).toEqual([]);
+    expect(run.requests.map(({ key }) => key)).toContain(
+      "saga8/o-218/compensate_warehouse0/late-3/1",
+    );
+  });
+
+  it("publishes .compensated when replays have undone two items a second time", async () => {
+    const scenario = buildScenario(12, 40);
+    const orders = scenario.orders.filter(({ subject }) => subject === "o-2");
+    const sagas = orders.map(({ saga }) => saga);
+    const run = await simulate({ ...scenario, sagas, orders }, await openMemoryBackend());
+    expect(findViolations(run)).toEqual([]);
+    expect(run.afterOperator[0]?.state?.ledger).toMatchObject(
+      [0, 1].map((item) => ({ item, state: "undone", error: { name: "LateCompensation" } })),
+    );
+    expect(run.published.filter(({ type }) => type === "saga3.payouts.compensated")).toHaveLength(
+      1,
+    );
+  });
+});
