@@ -1,4 +1,4 @@
-// `npm run soak -- [PATH…] [--minutes N] [--failed] [--fresh]`; see "The soak" in CONTRIBUTING.md.
+// `npm run soak -- [PATH…] [--minutes N] [--failed] [--fresh]`; see "The soak" in tests/README.md.
 await import("./steps/ready.mjs");
 const { parseArgs } = await import("node:util");
 const { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } = await import("node:fs");

@@ -1,4 +1,4 @@
-// `npm test -- [SUITE…] [--tier TIER]… [--failed] [--changed COMMIT] [--no-skips]`; see "Tests" in CONTRIBUTING.md.
+// `npm test -- [SUITE…] [--tier TIER]… [--failed] [--changed COMMIT] [--no-skips]`; see tests/README.md.
 await import("./steps/ready.mjs");
 const { parseArgs } = await import("node:util");
 const { existsSync, readdirSync, rmSync } = await import("node:fs");
