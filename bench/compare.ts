@@ -40,10 +40,11 @@ function isEntered({ name, need }: Entrant): boolean {
 }
 
 function progressOf({ round, contender, task, outcome }: Trial): string {
-  const what = `round ${round}/${options.rounds}  ${task.figure} ${task.count}  ${contender}`;
+  const { count } = outcome.kind === "failed" ? task : outcome.measurement;
+  const what = `round ${round}/${options.rounds}  ${task.figure} ${count}  ${contender}`;
   if (outcome.kind === "failed") return `${what}: failed: ${outcome.problem}`;
   const readings = COMPARED[task.figure].map(
-    (reading) => `${reading} ${read(reading, task, outcome.measurement)?.toFixed(1)}`,
+    (reading) => `${reading} ${read(reading, outcome.measurement)?.toFixed(1)}`,
   );
   return `${what}: ${readings.join(", ")}`;
 }
@@ -54,7 +55,7 @@ function toRecord({ outcome, ...trial }: Trial) {
   const { timesMs, afterCommitMs, ...measured } = outcome.measurement;
   const readings = COMPARED[trial.task.figure].map((reading) => [
     reading,
-    read(reading, trial.task, outcome.measurement),
+    read(reading, outcome.measurement),
   ]);
   return { ...trial, ...measured, ...Object.fromEntries(readings) };
 }

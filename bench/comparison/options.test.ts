@@ -24,6 +24,14 @@ describe("parseOptions", () => {
     expect(tasks.map(({ count, atOnce }) => `${count}@${atOnce}`)).toEqual(["9@50", "700@500"]);
   });
 
+  it("lets a shape in --sagas have a short count", () => {
+    const { tasks } = parseOptions(["--figures", "workflows", "--sagas", "3x0:90/9@5,3x0:9"]);
+    expect(tasks).toMatchObject([
+      { count: 90, shortCount: 9, atOnce: 5 },
+      { count: 9, shortCount: undefined, atOnce: 50 },
+    ]);
+  });
+
   it("rejects an unknown benchmark name in --figures", () => {
     expect(() => parseOptions(["--figures", "drain,speed"])).toThrow("got 'speed'");
   });

@@ -5,9 +5,9 @@ import type { Databases } from "./databases.ts";
 import type { Task } from "./measurement.ts";
 import type { Entrant } from "./roster.ts";
 import { runTrial } from "./run-trial.ts";
-import type { Trial } from "./summary.ts";
+import { fastestOf, type Trial } from "./summary.ts";
 
-/** The fraction of a task that is run as a warm-up. */
+/** The fraction of a task, or of its short count, that is run as a warm-up. */
 const WARM_UP_SHARE = 0.1;
 
 /** Settings shared by all trials of a comparison. */
@@ -27,21 +27,39 @@ export async function* runRounds(
   tasks: readonly Task[],
   entrants: readonly Entrant[],
 ): AsyncGenerator<Trial> {
+  const trials: Trial[] = [];
   for (let round = 1; round <= rounds; round += 1) {
     for (const task of tasks) {
       const able = entrants.filter(({ figures }) => figures.includes(task.figure));
       for (const entrant of round % 2 === 1 ? able : able.reverse()) {
-        if (course.signal.aborted) return;
-        yield await tryOnce(course, round, task, entrant);
+        const earlier = trials.filter((one) => one.task === task && one.contender === entrant.name);
+        for (const count of countsOf(task, entrant, earlier)) {
+          if (course.signal.aborted) return;
+          const trial = await tryOnce(course, round, task, count, entrant);
+          trials.push(trial);
+          yield trial;
+        }
       }
     }
   }
+}
+
+/** A peer runs both of a task's counts in the first round, and then only the one at which it was faster. */
+function countsOf(
+  { count, shortCount }: Task,
+  { isOurs }: Entrant,
+  earlier: readonly Trial[],
+): readonly number[] {
+  if (isOurs || shortCount === undefined) return [count];
+  const fastest = fastestOf(earlier);
+  return fastest === undefined ? [count, shortCount] : [fastest.count];
 }
 
 async function tryOnce(
   course: Course,
   round: number,
   task: Task,
+  count: number,
   entrant: Entrant,
 ): Promise<Trial> {
   const { name: contender, isOurs, module } = entrant;
@@ -51,7 +69,7 @@ async function tryOnce(
     const measurement = await withArena(course, (arena) =>
       withArena(course, (warmUpArena) => {
         const warmUp = { task: warmUpOf(task), arena: warmUpArena };
-        return runTrial({ module, task, warmUp, arena }, course.signal);
+        return runTrial({ module, task: { ...task, count }, warmUp, arena }, course.signal);
       }),
     );
     return { ...trial, outcome: { kind: "measured", measurement } };
@@ -62,7 +80,7 @@ async function tryOnce(
 }
 
 function warmUpOf(task: Task): Task {
-  return { ...task, count: Math.ceil(task.count * WARM_UP_SHARE) };
+  return { ...task, count: Math.ceil((task.shortCount ?? task.count) * WARM_UP_SHARE) };
 }
 
 async function withArena<Result>(

@@ -7,7 +7,13 @@ const DRAIN: Task = { figure: "drain", count: 1_000, atOnce: 50 };
 const IDLE: Task = { figure: "idle", count: 3, atOnce: 50 };
 
 function trial(contender: string, round: number, measured: object, task = DRAIN): Trial {
-  const measurement = { seconds: 1, clientCpuSeconds: 0.5, timesMs: [], ...measured };
+  const measurement = {
+    count: task.count,
+    seconds: 1,
+    clientCpuSeconds: 0.5,
+    timesMs: [],
+    ...measured,
+  };
   return {
     contender,
     isOurs: contender === "ours",
@@ -43,6 +49,23 @@ describe("summarize", () => {
     expect(ratios).toEqual([
       { reading: "perSecond", peer: "fast", spread: { median: 3, min: 2, max: 4 } },
     ]);
+  });
+
+  it("compares with a competitor's better rate in each round, if it ran two counts", () => {
+    const trials = [
+      trial("ours", 1, {}),
+      trial("peer", 1, { seconds: 4 }),
+      trial("peer", 1, { count: 100, seconds: 0.2, storedBytes: 200_000 }),
+      trial("ours", 2, {}),
+      trial("peer", 2, { seconds: 4, storedBytes: 3_000_000 }),
+      trial("peer", 2, { count: 100, seconds: 0.8 }),
+    ];
+    const { contenders, ratios } = summarize(DRAIN, trials);
+    expect(ratios[0]?.spread).toEqual({ median: 3, min: 2, max: 4 });
+    expect(contenders[1]?.readings).toMatchObject({
+      perSecond: { min: 250, max: 500 },
+      storedKb: { min: 2, max: 3 },
+    });
   });
 
   it("computes Sagascope's latency ratio to the competitor with the lowest latency", () => {

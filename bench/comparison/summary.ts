@@ -38,6 +38,14 @@ export interface TaskSummary {
   readonly ratios: readonly Ratio[];
 }
 
+/** The fastest of these trials' measurements; undefined if all failed. */
+export function fastestOf(trials: readonly Trial[]): Measurement | undefined {
+  return trials
+    .flatMap(({ outcome }) => (outcome.kind === "measured" ? outcome.measurement : []))
+    .sort((a, b) => b.count / b.seconds - a.count / a.seconds)[0];
+}
+
+/** A contender that ran several counts in a round is represented by its fastest. */
 export function summarize(task: Task, trials: readonly Trial[]): TaskSummary {
   const names = [...new Set(trials.map(({ contender }) => contender))];
   const contenders = names.map((name) =>
@@ -54,8 +62,8 @@ export function summarize(task: Task, trials: readonly Trial[]): TaskSummary {
 /** @param trials - at least one, all from the same contender */
 function summarizeContender(trials: readonly Trial[]): ContenderSummary {
   const [first] = trials;
-  const measurements = trials.flatMap(({ outcome }) =>
-    outcome.kind === "measured" ? outcome.measurement : [],
+  const measurements = unique(trials.map(({ round }) => round)).flatMap(
+    (round) => fastestOf(trials.filter((one) => one.round === round)) ?? [],
   );
   const problems = trials.flatMap(({ outcome }) =>
     outcome.kind === "failed" ? outcome.problem : [],
@@ -73,7 +81,7 @@ function spreadsOf(task: Task, measurements: readonly Measurement[]): ContenderS
   const readings = [...COMPARED[task.figure], ...PROCESSOR];
   return Object.fromEntries(
     readings.flatMap((reading) => {
-      const values = measurements.flatMap((one) => read(reading, task, one) ?? []);
+      const values = measurements.flatMap((one) => read(reading, one) ?? []);
       return values.length === 0 ? [] : [[reading, spreadOf(values)]];
     }),
   );
@@ -100,9 +108,10 @@ function ratioOf(
   peer: string,
 ): readonly Ratio[] {
   const readingOf = (name: string, round: number) => {
-    const trial = trials.find((one) => one.contender === name && one.round === round);
-    if (trial?.outcome.kind !== "measured") return undefined;
-    return read(reading, trial.task, trial.outcome.measurement);
+    const fastest = fastestOf(
+      trials.filter((one) => one.contender === name && one.round === round),
+    );
+    return fastest && read(reading, fastest);
   };
   const rounds = unique(trials.map(({ round }) => round));
   const ratios = rounds.flatMap((round) => {

@@ -22,7 +22,7 @@ export type TrialAnswer =
 async function run(order: TrialOrder): Promise<TrialAnswer> {
   try {
     const { openContender } = (await import(order.module)) as { openContender: OpenContender };
-    // Warm up in a throwaway database, to measure a worker that has been running for a while.
+    // This loads the code. A new engine is then optimized again, so only a long task measures a warm worker.
     await measure(openContender, order.warmUp.arena, order.warmUp.task);
     return { kind: "measured", measurement: await measure(openContender, order.arena, order.task) };
   } catch (error) {
