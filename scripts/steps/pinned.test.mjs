@@ -13,7 +13,7 @@ const versionsIn = (manifest, kind) =>
   Object.entries(manifest[kind] ?? {}).map(([name, spec]) => [name, spec.replace(/^npm:.+@/, "")]);
 const root = read(fromRoot("package.json"));
 /** Folders that are installed separately from the workspaces. */
-const standalone = ["bench/peers", "scripts/kafka"];
+const standalone = ["bench/peers", "scripts/kafka", "site"];
 /** Examples that are installed outside the checkout, but type-checked against the versions of the root lock file. */
 const copied = ["examples/billing", "examples/partitioned"];
 const folders = [".", ...root.workspaces, ...standalone, ...copied];
