@@ -52,6 +52,9 @@ const retry = new RetryPolicy({ baseMs: HOUR_MS, jitter: "none", maxElapsedMs: 2
 const payout = sagaBuilder("payout")
   .step("pay", { ...shop.final("pay"), pivot: true, retry })
   .machine();
+const card = sagaBuilder("card")
+  .step("pay", { ...shop.final("pay"), pauseOn: "retryable-error" })
+  .machine();
 const room = sagaBuilder("room").step("hold", shop.undoable("hold")).machine();
 const trip = sagaBuilder("trip")
   .step("stay", { invoke: room, input: () => null })
@@ -67,7 +70,7 @@ beforeAll(async () => {
   sql = fromPgPool(database.pool);
   const project = defineProject({
     name: "shop",
-    machines: [order, shipment, parcel, booking, payout, room, trip],
+    machines: [order, shipment, parcel, booking, payout, card, room, trip],
   });
   engine = await startTestEngine(database, project, {
     leaseMs: 300_000,
@@ -115,6 +118,16 @@ it("a pivot stays in doubt after a later attempt is refused", async () => {
     /declined.*an earlier attempt may have taken effect.*skip the call/,
   );
   expect(await doubtOf("d-1")).toEqual({ kind: "call", key: "parcel/d-1/label/1" });
+});
+
+it("an unmarked refusal names NonRetryableError while it is retried, and once it has paused", async () => {
+  const declined = Object.assign(new Error("declined"), { statusCode: 402 });
+  const remedy = "unless the code throws NonRetryableError";
+  shop.errors.set("pay", declined);
+  await client.start(payout, "u-1");
+  await summaryOf("u-1").toMatch(new RegExp(`is retrying.*${remedy}`));
+  await client.start(card, "u-2");
+  await summaryOf("u-2").toMatch(new RegExp(`paused the saga.*${remedy}`));
 });
 
 it("a parent leads to the unknown outcome of its child", async () => {

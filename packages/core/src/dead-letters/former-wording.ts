@@ -1,3 +1,5 @@
+import { LOOKUP_REMEDY } from "./saga-errors.ts";
+
 /** What the errors about a lost worker have gained since 0.9.0, which named only a crash. */
 const BLOCKED_WORKER: RegExp =
   / or block(?:ed|s) (?:its|their) event loop past the lease|(?<=workers died) or stalled(?= while calling it)/g;
@@ -63,7 +65,7 @@ const GENERATED_NAMES: readonly (readonly [current: RegExp, former: string])[] =
 
 /** Translate an error message to the wording of 0.9.0, which a project's cause rule may expect. */
 export function previousWording(message: string): string {
-  return message.replace(BLOCKED_WORKER, "");
+  return message.replace(BLOCKED_WORKER, "").replace(LOOKUP_REMEDY, "");
 }
 
 /**

@@ -63,6 +63,8 @@ export interface ErrorRecord {
   readonly refused?: true;
   /** Set if the call was rejected. An inconclusive refusal, such as a 429, says nothing about an earlier request. */
   readonly refusal?: "definite" | "inconclusive";
+  /** Set for a definite refusal whose code neither threw `NonRetryableError` nor asked for a retry. */
+  readonly isUnmarkedRefusal?: true;
   /** Set if a lookup found the call's key refused. That also settles every earlier attempt with the key. */
   readonly found?: "refused";
   /** For the last error of a step with `continueOn` or `rounds`: whether its key's history proves a refusal. */

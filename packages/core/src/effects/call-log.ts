@@ -14,6 +14,8 @@ const PENDING_PROBLEMS = {
 export interface CallLog {
   /** @param error - already masked */
   failed(effect: EffectRecord, error: ErrorRecord): void;
+  /** A refusal is retried, or pauses its saga. Logged only once per service. */
+  unmarkedRefusal(effect: EffectRecord): void;
   returnedResponse(effect: EffectRecord): void;
   readonly lostValue: LossLog;
   foundNoResult(effect: EffectRecord): void;
@@ -27,6 +29,7 @@ export interface CallLog {
  */
 export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
   const throttle = createLogThrottle(nowMs);
+  const unmarked = new Set<string>();
   const warn = (effect: EffectRecord, message: string, kind: string, fields?: LogFields): void => {
     const { machineId, subject, src, attempts, call } = effect;
     const suppressed = throttle([machineId, src, kind].join("\0"));
@@ -43,6 +46,14 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
           : "service call failed";
       const kind = [name, code, refusal, stack?.split("\n", 1)[0]].join("\0");
       warn(effect, line, kind, { error: { name, message, code, causes, stack } });
+    },
+    unmarkedRefusal(effect) {
+      const service = `${effect.machineId}\0${effect.src}`;
+      if (unmarked.has(service)) return;
+      unmarked.add(service);
+      const line =
+        "a service refused a call, but its error is treated like an outage; throw NonRetryableError for a refusal";
+      warn(effect, line, "unmarked");
     },
     stillPending: (effect, part, { name, message, code, causes, stack }) =>
       warn(effect, PENDING_PROBLEMS[part], part, { error: { name, message, code, causes, stack } }),

@@ -2,7 +2,10 @@ import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import { type EffectPolicy, effectBackoffMs } from "../ports/effect-policy.ts";
+import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { pausesOnOutage } from "../sagas/error-policies.ts";
+import { maySurviveFailure } from "../sagas/step-facts.ts";
 
 /** The most errors that a call keeps. Each attempt rewrites them all, and attempts may be unlimited. */
 const ERRORS_MAX = 100;
@@ -47,6 +50,21 @@ export function isRetriedByChart(
   if (retry === undefined || saga?.calls.get(effect.ref)?.retryState === undefined) return false;
   const failures = (effect.call.earlierAttempts ?? 0) + 1;
   return failures < retry.maxAttempts && ageMs + retryAfterMs < (retry.maxElapsedMs ?? Infinity);
+}
+
+/** Whether a saga calls a step again, or pauses at it, because its call has ended with a retryable error. */
+export function retriesOrPauses(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+  failure: ErrorRecord,
+): boolean {
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing") return false;
+  const { saga, definition } = lookup.runtime;
+  const step = saga?.calls.get(groupRefOf(effect.ref));
+  if (step === undefined || maySurviveFailure(step)) return false;
+  const pauses = pausesOnOutage(definition.logic.steps?.[step.name]?.pauseOn);
+  return pauses || isRetriedByChart(machines, effect, failure, 0);
 }
 
 /** Add an error to a call's. Beyond the limit, drop the oldest one whose evidence a later error repeats. */

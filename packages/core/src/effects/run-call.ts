@@ -41,7 +41,7 @@ import { startFollowUp } from "./follow-up.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { guardStep, needsStepGuard, repeatsUndo } from "./guard-step.ts";
 import { withStoppedGroup } from "./item-calls.ts";
-import { isRetriedByChart, nextAttemptInMs, withError } from "./next-attempt.ts";
+import { isRetriedByChart, nextAttemptInMs, retriesOrPauses, withError } from "./next-attempt.ts";
 import { parkCall } from "./pending-calls.ts";
 import { noteAfterTimeout, recordLate } from "./record-late.ts";
 import { reportLateSuccess } from "./report-late-success.ts";
@@ -225,6 +225,11 @@ async function settleAttempt(
   const record = effectError(deps.env, effect, outcome.error);
   deps.log.failed(effect, record);
   const delayMs = nextAttemptInMs(policy, effect, record, deps.random);
+  if (
+    record.isUnmarkedRefusal &&
+    (delayMs !== undefined || retriesOrPauses(deps.env.machines, effect, record))
+  )
+    deps.log.unmarkedRefusal(effect);
   if (delayMs === undefined || endsAttempts(outcome.error)) {
     return deps.onResult(effect, outcome);
   }

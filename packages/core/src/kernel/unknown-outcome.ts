@@ -42,6 +42,12 @@ export function isRejection(error: unknown): boolean {
   return outcome === "refused" || outcome === "inconclusive";
 }
 
+/** Whether only an error's status shows a refusal, such as a library's own 402. Retries and pauses do not follow a status. */
+export function isUnmarkedRefusal(error: unknown): boolean {
+  if (outcomeOfError(error) !== "refused") return false;
+  return !isNonRetryable(error) && fieldAt(error, "outcomeUnknown") !== false;
+}
+
 export function isOutcomeUnknown(error: unknown): boolean {
   return outcomeOfError(error) === "unknown";
 }

@@ -3,7 +3,7 @@ import { errorFieldsOf } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
-import { outcomeOfError } from "../kernel/unknown-outcome.ts";
+import { isUnmarkedRefusal, outcomeOfError } from "../kernel/unknown-outcome.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { childReportOf, LookupRefusedError, UnstorableResultError } from "./errors.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
@@ -42,6 +42,7 @@ export function effectError(
     // Without `refused`, a restart by a 0.4 worker keeps the key too.
     ...(outcome === "inconclusive" ? { refusal: "inconclusive" } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
+    ...(retryAfterMs === undefined && isUnmarkedRefusal(error) && { isUnmarkedRefusal: true }),
     ...(error instanceof LookupRefusedError && { found: "refused" }),
     ...(keyPolicyOfCall(env.machines, effect)?.lookup && { hasLookup: true }),
   };

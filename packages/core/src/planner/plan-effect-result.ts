@@ -24,7 +24,11 @@ import { pausesSaga, wasPaused } from "./saga/pause-saga.ts";
 import { compensatedByReplay, withoutCompensated } from "./saga/saga-events.ts";
 import { isSecondFailure } from "./saga/stop-steps.ts";
 import { survivesFailure } from "./saga/survive-failure.ts";
-import { leavesNoDoubt, unconfirmedOf } from "./saga/unknown-outcome-letter.ts";
+import {
+  isRefusedWithoutLookup,
+  leavesNoDoubt,
+  unconfirmedOf,
+} from "./saga/unknown-outcome-letter.ts";
 import { type EffectResultWork, quotableDataOf } from "./work/effect-result-work.ts";
 import { correlationIdOf } from "./work-correlation.ts";
 
@@ -149,6 +153,7 @@ function failedPlan(
         unconfirmed,
         endedGroup: endedGroupOf(work),
         refusedRef: error instanceof LookupRefusedError ? effect.ref : undefined,
+        declinedRef: isRefusedWithoutLookup(errors, error) ? effect.ref : undefined,
       },
     );
     return { outcome: "processed", step, commit, error: { name, message } };

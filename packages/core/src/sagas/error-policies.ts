@@ -39,6 +39,10 @@ export function pausesOnAnyError(pauseOn: MachineLogic["pauseOn"]): boolean {
   return pauseOn === PAUSE_TESTS["any-error"];
 }
 
+export function pausesOnOutage(pauseOn: MachineLogic["pauseOn"]): boolean {
+  return pauseOn === PAUSE_TESTS["retryable-error"];
+}
+
 /** @throws {InvalidSagaError} if the `pauseOn` of a step, or of the defaults, is invalid */
 export function pauseTestOf(option: string, pauseOn: PauseOn | undefined): MachineLogic["pauseOn"] {
   if (pauseOn === undefined || typeof pauseOn === "function") return pauseOn;

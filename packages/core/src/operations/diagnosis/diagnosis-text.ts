@@ -229,6 +229,9 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
   return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at, cause.links[index - 1])];
 }
 
+const UNMARKED_REFUSAL =
+  "The service refused the call, which is treated like an outage unless the code throws NonRetryableError.";
+
 export function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const { links, at, problem, isAside } = cause;
   const { isBrief } = wording;
@@ -280,6 +283,7 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
   return [
     `${lead}: ${items}${clauseOf(problem, wording)}.`,
+    problem.isUnmarkedRefusal ? UNMARKED_REFUSAL : "",
     problem.kind === "dead-letter" && problem.isEarly ? "Its dead letter can be replayed now." : "",
     isBrief ? "" : cancellationNote(at, last),
   ];

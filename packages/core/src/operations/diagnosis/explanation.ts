@@ -92,6 +92,8 @@ interface ProblemBase extends StepPlace {
   readonly letterId?: string | undefined;
   /** Set if an operator has retried the call or replayed its compensation, and the service definitely refused that. */
   readonly isRetryRefused?: boolean | undefined;
+  /** Set if a call is retried or paused on a refusal that its code did not throw as a `NonRetryableError`. */
+  readonly isUnmarkedRefusal?: true | undefined;
   /** The progress of the `forEach` that the problem is in. */
   readonly progress?: GroupProgress | undefined;
 }

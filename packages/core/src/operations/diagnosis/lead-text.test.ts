@@ -36,6 +36,12 @@ it.each([
   else expect(notes).toBe("The step may have taken effect.");
 });
 
+it("names NonRetryableError below the lead of a step that has paused on an unmarked refusal", () => {
+  const cause = paused("card declined");
+  const { notes } = outlineOf({ ...cause, problem: { ...cause.problem, isUnmarkedRefusal: true } });
+  expect(notes).toMatch(/^The step may have taken effect\. .*throws NonRetryableError\.$/);
+});
+
 it("outlines a chain from the order down, and mentions a late event last", () => {
   const { lead, hops, notes } = outlineOf(
     paused("bank answered 503", {

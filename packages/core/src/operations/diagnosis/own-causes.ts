@@ -147,6 +147,7 @@ function withRetries(at: Situation, instance: InstanceFacts, causes: FoundCause[
       kind: "retries",
       ...(at.steps && { step: first.step, isCompensation: first.isCompensation || undefined }),
       error: first.error,
+      isUnmarkedRefusal: retries.some((one) => one.isUnmarkedRefusal) || undefined,
       retries: retries.map((retry) => withDelays(retry, calls)),
     },
     root: `retries ${machineId} ${subject}`,
@@ -256,7 +257,7 @@ export function pivotOf(chart: Chart, name = ""): ProblemOf<"stopped">["pivot"] 
 }
 
 function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: CallFacts): OwnCause {
-  const { id, ref, src, isDead, attempts, error, waiting: limits } = call;
+  const { id, ref, src, isDead, attempts, error, waiting: limits, isUnmarkedRefusal } = call;
   const place = placeOfCall(instance.chart, ref);
   if (call.pending !== undefined) {
     const { lastLookup } = call;
@@ -266,7 +267,15 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
   if (!isDead) {
     const idle = limits === undefined ? "running" : "waiting";
     const unsent = call.isUnsent && limits === undefined && ({ isUnsent: true } as const);
-    const problem = { kind: "call", ...place, src, error, limits, ...unsent } as const;
+    const problem = {
+      kind: "call",
+      ...place,
+      src,
+      error,
+      limits,
+      isUnmarkedRefusal,
+      ...unsent,
+    } as const;
     return { status: error === undefined ? idle : "retrying", problem, root: `call ${id}` };
   }
   const letter = letters.find(({ effectId }) => effectId === id);
@@ -293,6 +302,7 @@ function callCause({ letters }: SubjectFacts, instance: InstanceFacts, call: Cal
       isPaused: letter?.reason === "paused",
       isInDoubt: call.isInDoubt === true && !isRefusedSince && !isReadOnly,
       ...(isReadOnly && { isReadOnly }),
+      ...((letter?.reason === "paused" || attempts > 1) && { isUnmarkedRefusal }),
       ...(isRefusedSince && { isRefusedSince }),
       ...(letter?.afterSuccess && { afterSuccess: letter.afterSuccess }),
       ...(letter?.isRetryRefused && { isRetryRefused: true }),

@@ -143,10 +143,11 @@ interface StoredError {
   readonly message?: unknown;
   readonly code?: unknown;
   readonly refusal?: unknown;
+  readonly isUnmarkedRefusal?: true;
   readonly causes?: readonly StoredError[];
 }
 
-function lastOf(errors: unknown): StoredError | undefined {
+export function lastOf(errors: unknown): StoredError | undefined {
   return (Array.isArray(errors) && errors.at(-1)) || undefined;
 }
 

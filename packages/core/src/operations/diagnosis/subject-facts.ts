@@ -30,7 +30,7 @@ export interface InstanceFacts extends Position {
   /** The instance's pending and dead-lettered service calls. */
   readonly calls: readonly CallFacts[];
   /** The steps and calls that are being retried; absent if there are none. */
-  readonly retries?: readonly Retry[] | undefined;
+  readonly retries?: readonly (Retry & Pick<CallFacts, "isUnmarkedRefusal">)[] | undefined;
   /** The labels of the instance's running timers, such as `after.5000`. */
   readonly timers: readonly string[];
   /** When the earliest timer is due. */
@@ -124,6 +124,8 @@ export interface CallFacts {
   readonly causeId?: string | undefined;
   /** Set if any attempt may have taken effect, whatever the last error says. */
   readonly isInDoubt?: boolean | undefined;
+  /** As on its last stored error. */
+  readonly isUnmarkedRefusal?: true | undefined;
   /** Set until a worker starts its first attempt. */
   readonly isUnsent?: boolean | undefined;
   /** Set while the call is due but blocked by its service's limits. */

@@ -14,7 +14,7 @@ import { revivalsOfItem } from "./end-dead-calls.ts";
 import { itemEnded, stepOfItem } from "./item-groups.ts";
 import { matchesPausePolicy } from "./pause-saga.ts";
 import { reportUnknownOutcome } from "./report-unknown-outcome.ts";
-import { leavesNoDoubt, unconfirmedOf } from "./unknown-outcome-letter.ts";
+import { isRefusedWithoutLookup, leavesNoDoubt, unconfirmedOf } from "./unknown-outcome-letter.ts";
 
 /** Recorded for an item's attempt that was skipped because its group had stopped. */
 export class ItemStoppedError extends SagascopeError {
@@ -59,7 +59,8 @@ export function planItemResult(env: PlanEnvironment, work: EffectResultWork): Pl
   const mayPause = stepOfItem(runtime, effect.ref) !== undefined && !effect.call.forEach?.isStopped;
   if (mayPause && matchesPausePolicy(runtime, effect, error))
     return deadLetterCallPlan(env, work, runtime, undefined, error, "paused");
-  return failedPlan(env, runtime, effect, [...effect.errors, effectError(env, effect, error)]);
+  const errors = [...effect.errors, effectError(env, effect, error)];
+  return failedPlan(env, runtime, effect, errors, isRefusedWithoutLookup(errors, error));
 }
 
 /**
@@ -71,6 +72,7 @@ function failedPlan(
   runtime: MachineRuntime,
   effect: EffectRecord,
   errors: readonly ErrorRecord[],
+  lacksLookup = false,
 ): Plan {
   const { id: effectId, token, machineId, subject, ref } = effect;
   const step = stepOfItem(runtime, ref);
@@ -103,7 +105,7 @@ function failedPlan(
         { subject, revision: effect.revision },
         {
           call: effect,
-          evidence: { kind: doubt.kind ?? "unconfirmed", why: doubt.message },
+          evidence: { kind: doubt.kind ?? "unconfirmed", why: doubt.message, lacksLookup },
         },
       )
     : [];

@@ -1,6 +1,10 @@
 import type { LetterFacts } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import {
+  LATE_COMPENSATION,
+  LATE_SUCCESS_AFTER_UNDO,
+  LOOKUP_REMEDY,
+} from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { Evidence, UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -71,7 +75,7 @@ function errorOf(
     case "unconfirmed":
       return error(
         "UnknownOutcome",
-        `may have taken effect and ${irreversible ?? "was not compensated"}: ${evidence.why}`,
+        `may have taken effect and ${irreversible ?? "was not compensated"}: ${evidence.why}${evidence.lacksLookup ? LOOKUP_REMEDY : ""}`,
       );
     case "result-lost":
       return error(

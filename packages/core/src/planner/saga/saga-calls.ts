@@ -38,6 +38,8 @@ export interface CallFacts {
   };
   /** The failed call that led to the step, if a lookup found its key refused. That clears the doubt of earlier attempts. */
   readonly refusedRef?: string | undefined;
+  /** The failed call that led to the step, if its service refused it and it has no lookup. Any earlier doubt remains. */
+  readonly declinedRef?: string | undefined;
   /** The idempotency keys of the calls that repeat an earlier call, by ref. */
   readonly repeatedKeys?: ReadonlyMap<string, string>;
   /** The `forEach` whose end led to the step. */
@@ -226,7 +228,8 @@ function unknownOutcomeOf(
   const running = failed?.attempts ?? 1;
   const attempts = instance ? attemptsOf(runtime, declared, instance, running) : running;
   const call = { ref: name, src, revision, attempts, causeEventId: facts.causeEventId };
-  return { call, evidence: { kind: failed?.kind ?? "unconfirmed", why } };
+  const lacksLookup = facts.declinedRef === name && sharesKey(runtime, declared);
+  return { call, evidence: { kind: failed?.kind ?? "unconfirmed", why, lacksLookup } };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { provesSuccess } from "../../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { SagascopeError } from "../../kernel/errors.ts";
 import { isEnding } from "../../ports/ending-calls.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { CallFacts } from "./saga-calls.ts";
@@ -34,6 +35,12 @@ export function unconfirmedOf(
   return success
     ? { ref, attempts, message: success.message, kind: "result-lost" }
     : { ref, attempts, message };
+}
+
+/** Whether a service has refused the last attempt of a call without a lookup. The engine's own refusals do not count. */
+export function isRefusedWithoutLookup(errors: readonly ErrorRecord[], thrown: unknown): boolean {
+  const last = errors.at(-1);
+  return last?.refusal === "definite" && !last.hasLookup && !(thrown instanceof SagascopeError);
 }
 
 /** Whether a failed call needs no operator: it had no effect, can have none, or is compensated anyway. */

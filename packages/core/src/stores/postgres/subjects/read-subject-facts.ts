@@ -8,6 +8,7 @@ import {
   currentRoundOf,
   type LetterDetails,
   lastErrorText,
+  lastOf,
   letterDetailsOf,
   thrownText,
 } from "../../../operations/diagnosis/saga-facts.ts";
@@ -268,10 +269,14 @@ function toInstanceFacts(
     endedBy: instance.endedBy ?? undefined,
     heldBecause: instance.heldBecause ?? undefined,
     isCancelling: (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
-    retries: instance.retries?.map((one) => toRetry(one, redactor)),
+    retries: instance.retries?.map((one) => ({
+      ...toRetry(one, redactor),
+      isUnmarkedRefusal: one.error?.isUnmarkedRefusal,
+    })),
     calls: instance.calls.map(({ errors, deaths, call, ...rest }) => ({
       ...rest,
       isInDoubt: isInDoubt(errors, deaths) || undefined,
+      isUnmarkedRefusal: lastOf(errors)?.isUnmarkedRefusal,
       isUnsent: rest.isUnsent || undefined,
       ref: rest.ref ?? undefined,
       causeId: rest.causeId ?? undefined,
