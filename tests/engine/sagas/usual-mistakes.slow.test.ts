@@ -39,9 +39,9 @@ async function place(declare: (invoke: Invoke) => MachineDefinition, ...errors: 
     /** The order's status, and whether its diagnosis names the remedy. */
     async after(ms: number) {
       await bench.advance(ms);
-      const { summary } = diagnoseInMemory(bench.database, "o-1").diagnosis;
+      const { diagnosis } = diagnoseInMemory(bench.database, "o-1");
       const state = await bench.client.get("order", "o-1");
-      return [state?.shownStatus, summary.includes("NonRetryableError")];
+      return [state?.shownStatus, diagnosis?.summary.includes("NonRetryableError")];
     },
   };
 }
