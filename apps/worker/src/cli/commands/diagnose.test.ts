@@ -1,5 +1,6 @@
+import type { Diagnosis } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
-import { diagnosisText } from "./diagnose.ts";
+import { diagnosisText, inEffectText } from "./diagnose.ts";
 
 const lead = "order-7 has been quiet for 3 h, since paid.";
 
@@ -12,4 +13,9 @@ it.each([
 ])("prints the lead once with the summary %j", (summary, printed) => {
   const rest = { isAmbiguous: false, causes: [], inEffect: [], inEffectCount: 0 };
   expect(diagnosisText({ ...rest, status: "unknown", lead, summary })).toBe(printed);
+});
+
+it("calls a step that may be in effect unknown, as the ledger and the console do", () => {
+  const inEffect = [{ path: [{ step: "charge" }], standing: "in-doubt", key: "k-1" }];
+  expect(inEffectText({ inEffect } as unknown as Diagnosis)).toMatch(/^charge +unknown +k-1/m);
 });

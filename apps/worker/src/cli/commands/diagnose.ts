@@ -116,13 +116,13 @@ function answerLines({ lead = "", summary }: Diagnosis): string[] {
   return [lead, summary.replace(`. ${lead}`, ".")];
 }
 
-function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
+export function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): string {
   if (inEffect.length === 0) return "";
   const table = tableText(
     ["STILL IN EFFECT", "STANDING", "KEY", "RESULT"],
     inEffect.map(({ path, standing, isConfirmed, answer, key = "-", result }) => [
       path.map(({ step, item }) => (item === undefined ? step : `${step}[${item}]`)).join(" › "),
-      answer ?? (isConfirmed ? "took effect" : standing),
+      answer ?? (isConfirmed ? "took effect" : standing === "in-doubt" ? "unknown" : standing),
       key,
       result === undefined ? "-" : shortened(stringifyTagged(result)),
     ]),
