@@ -1,5 +1,6 @@
 import { type Broker, defineProject, type Project, type Route, toBroker } from "@sagascope/core";
 import { fulfil } from "./machines/fulfil.ts";
+import { fulfilV1 } from "./machines/fulfil-v1.ts";
 import { order } from "./machines/order.ts";
 import { paperwork } from "./machines/paperwork.ts";
 import { payment } from "./machines/payment.ts";
@@ -89,11 +90,12 @@ export function shopOn(broker: Broker | undefined): Project {
       },
     },
     machines: [
-      fulfil,
+      // Running instances of an earlier version continue on its own code (`previous`) or on today's (`compatibleWith`).
+      { ...fulfil, previous: [fulfilV1] },
       order,
-      paperwork,
+      { ...paperwork, compatibleWith: ["1"] },
       payment,
-      { ...purchase, compatibleWith: ["1", "2"] },
+      { ...purchase, compatibleWith: ["1", "2", "3"] },
       sale,
       settlement,
       shipment,

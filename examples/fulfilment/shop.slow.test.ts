@@ -1,4 +1,7 @@
+import { createMemoryEngine } from "@sagascope/core/memory";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { fulfil } from "./machines/fulfil.ts";
+import project from "./sagascope.config.ts";
 import { seededRandom } from "./seeded-random.ts";
 import { openShop } from "./testing/shop-in-memory.ts";
 import { worldFetch } from "./testing/world-fetch.ts";
@@ -152,11 +155,24 @@ describe("the fulfil saga", () => {
     expect(shop.states("fulfil")).toEqual(["compensationFailed"]);
   });
 
-  it("fails after three failed attempts to reserve stock", async () => {
-    world.change({ warehouse: { down: true } });
-    const shop = openShop("order-43");
-    await shop.send("commands", "xsm.fulfil.START", ORDER);
-    expect(shop.states("fulfil")).toEqual(["failed"]);
-    expect(world.calls()[0]).toMatchObject({ requests: 3, carriedOut: 0 });
+  it("pauses after retrying through ten minutes of an outage, and completes after a replay", async () => {
+    world.change({ carrier: { down: true } });
+    const engine = createMemoryEngine(project);
+    await engine.client.start(fulfil, "order-43", ORDER);
+    await engine.advance(9 * 60_000);
+    expect(await engine.openLetters()).toEqual([]);
+    await engine.advance(2 * 60_000);
+    const letters = await engine.openLetters();
+    expect(letters).toMatchObject([{ reason: "paused" }]);
+
+    world.change({ carrier: { down: false } });
+    for (const { id } of letters)
+      engine.request({ kind: "replay", letterId: id, dryRun: false, reason: "test" });
+    await engine.client.result(fulfil, "order-43");
+    expect(world.calls()).toMatchObject([
+      { operation: "warehouse/reservations", carriedOut: 1 },
+      { operation: "card/captures", carriedOut: 1 },
+      { operation: "carrier/shipments", carriedOut: 1 },
+    ]);
   });
 });

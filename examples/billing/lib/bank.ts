@@ -1,7 +1,3 @@
-import { RetryPolicy } from "sagascope";
-
-export const retry = new RetryPolicy({ maxAttempts: 5 });
-
 /** Call the bank. It applies each idempotency key once, and returns the same response to a repeated request. */
 export async function callBank(path: "charges" | "refunds", body: object, signal: AbortSignal) {
   const response = await fetch(`${process.env.BANK_URL}/${path}`, {

@@ -1,11 +1,9 @@
 import { and, eq, lt } from "drizzle-orm";
-import { sagaBuilder } from "sagascope";
-import { callBank, retry } from "../lib/bank.ts";
+import { defineSaga } from "sagascope";
+import { callBank } from "../lib/bank.ts";
 import { db, subscriptions } from "../lib/db.ts";
 
-export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBilling", {
-  unrecognizedErrors: "unknown",
-})
+export const monthlyBilling = defineSaga<{ scheduledFor: string }>("monthlyBilling")
   .step("load", {
     readOnly: true,
     async invoke({ context }) {
@@ -17,7 +15,6 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
         .where(and(eq(isActive, true), lt(createdAt, new Date(month)))); // skip customers who signed up this month, because they paid at sign-up
       return { month, due };
     },
-    retry,
   })
   .forEach("charge", {
     items: ({ context }) => context.results.load.due,
@@ -26,6 +23,5 @@ export const monthlyBilling = sagaBuilder<{ scheduledFor: string }>("monthlyBill
     // returned as a result, because throwing would fail the saga for all customers.
     invoke: ({ item: { id, email, cents }, context, signal }) =>
       callBank("charges", { email, cents, key: `${id}/${context.results.load.month}` }, signal),
-    retry,
   })
   .machine();

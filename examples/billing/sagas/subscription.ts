@@ -1,6 +1,6 @@
 import { eq } from "drizzle-orm";
-import { NonRetryableError, sagaBuilder } from "sagascope";
-import { callBank, retry } from "../lib/bank.ts";
+import { defineSaga, NonRetryableError } from "sagascope";
+import { callBank } from "../lib/bank.ts";
 import { db, subscriptions } from "../lib/db.ts";
 import { REFUND_PERIOD_MS } from "../lib/plan.ts";
 
@@ -8,7 +8,7 @@ async function setActive(id: string, isActive: boolean) {
   await db.update(subscriptions).set({ isActive }).where(eq(subscriptions.id, id));
 }
 
-export const subscription = sagaBuilder<{ email: string; cents: number }>("subscription")
+export const subscription = defineSaga<{ email: string; cents: number }>("subscription")
   .step("charge", {
     async invoke({ context, idempotencyKey: key, signal }) {
       const { isDeclined } = await callBank("charges", { ...context.input, key }, signal);
@@ -17,8 +17,6 @@ export const subscription = sagaBuilder<{ email: string; cents: number }>("subsc
     // The bank refunds by the charge's idempotency key, so this works even if the charge's response was lost.
     compensate: ({ stepIdempotencyKey: key, signal }) => callBank("refunds", { key }, signal),
     compensateOnFailure: true,
-    retry,
-    compensateRetry: retry,
   })
   .request("openAccount", {
     service: "accounts",
@@ -33,8 +31,6 @@ export const subscription = sagaBuilder<{ email: string; cents: number }>("subsc
     invoke: ({ subject }) => setActive(subject, true),
     compensate: ({ subject }) => setActive(subject, false),
     compensateOnFailure: true,
-    retry,
-    compensateRetry: retry,
   })
   // Keep the saga running for the refund period: until it completes, a cancellation compensates the steps above.
   .sleep("refundPeriod", { durationMs: REFUND_PERIOD_MS })

@@ -1,56 +1,23 @@
-import {
-  type MachineDefinition,
-  RetryPolicy,
-  type ServiceCall,
-  sagaBuilder,
-} from "@sagascope/core";
-import { type OrderDetails, readOrder } from "../order-details.ts";
+import { defineSaga } from "@sagascope/core";
+import type { OrderDetails } from "../order-details.ts";
 import { chargeCard, refundCard } from "../services/card.ts";
 import { bookShipment } from "../services/carrier.ts";
 import { sendMail } from "../services/mail.ts";
 import { releaseStock, reserveStock } from "../services/warehouse.ts";
 
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
-  .step("reserve", {
-    invoke: "reserveStock",
-    compensate: "releaseStock",
-    timeoutMs: 5_000,
-    retry: new RetryPolicy({ maxAttempts: 3 }),
-  })
-  .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
-  .step("ship", { invoke: "bookShipment", timeoutMs: 10_000 })
-  .onFailure("notify");
-
 /**
- * A saga that fulfils an order step by step. If a step fails permanently, the earlier steps are compensated in reverse
- * order.
+ * A saga that fulfils an order step by step. If a service refuses a step, the earlier steps are compensated in reverse
+ * order. If a service is down, the step is retried for ten minutes, and then the saga pauses.
  */
-export const fulfil: MachineDefinition = {
-  chart: { ...saga.build(), version: "1" },
-  logic: {
-    ...saga.logic(),
-    actions: {
-      ...saga.logic().actions,
-      notify: (call: ServiceCall) =>
-        sendMail(call, { to: orderOf(call).email, template: "order-failed" }),
-    },
-    services: {
-      reserveStock: (call) => reserveStock(call, orderOf(call)),
-      releaseStock: (call) => releaseStock(call),
-      chargeCard: (call) => chargeCard(call, orderOf(call)),
-      refundCard: (call) => refundCard(call, orderOf(call)),
-      bookShipment: (call) => bookShipment(call, orderOf(call)),
-    },
-  },
-  services: {
-    // Any failed step makes the saga compensate. These retries keep a brief outage from failing the order.
-    chargeCard: { timeoutMs: 90_000, attemptsMax: 3, backoffMs: 500 },
-    refundCard: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
-    releaseStock: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
-  },
-};
-
-/** A saga stores its start event's data in `context.input`. */
-function orderOf({ context }: ServiceCall): OrderDetails {
-  return readOrder(context.input);
-}
+export const fulfil = defineSaga<OrderDetails>("fulfil", { version: "2", startEvent: "START" })
+  .step("reserve", {
+    invoke: (call) => reserveStock(call, call.context.input),
+    compensate: (call) => releaseStock(call),
+  })
+  .step("charge", {
+    invoke: (call) => chargeCard(call, call.context.input),
+    compensate: (call) => refundCard(call, call.context.input),
+  })
+  .step("ship", { invoke: (call) => bookShipment(call, call.context.input) })
+  .onFailure((call) => sendMail(call, { to: call.context.input.email, template: "order-failed" }))
+  .machine();

@@ -1,4 +1,4 @@
-import { type LookupResult, PendingError } from "@sagascope/core";
+import { type LookupResult, NonRetryableError, PendingError } from "@sagascope/core";
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, reasonOf, textIn } from "./call-world.ts";
 
@@ -9,7 +9,7 @@ export type CaptureAnswer =
   | { readonly approved: true; readonly captureId: string }
   | { readonly approved: false; readonly reason: string };
 
-export class CardDeclinedError extends Error {
+export class CardDeclinedError extends NonRetryableError {
   override readonly name = "CardDeclinedError";
 }
 
@@ -30,7 +30,7 @@ export async function captureCard(call: OutsideCall, payment: Payment): Promise<
 }
 
 /**
- * Capture a payment in a saga. A declined card throws, because that is how a saga step fails.
+ * Capture a payment in a saga. A declined card throws a `NonRetryableError`, which fails the step without a retry.
  *
  * @throws {CardDeclinedError} if the card is declined
  */
