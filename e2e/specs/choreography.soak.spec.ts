@@ -20,6 +20,7 @@ test.describe("the choreography map", () => {
     await page.getByRole("link", { name: "Map", exact: true }).click();
     await expect(page).toHaveURL(/\/choreography\?subject=order-4763$/);
     await expect(choreography.place("machine", "order")).toHaveAttribute("data-mark", "taken");
+    await expect(choreography.place("machine", "fulfil"), "not on the path").toHaveCount(0);
 
     const layout = await choreography.layout();
     const placed = choreography.arrow("machine:order", "machine:payment");
@@ -37,7 +38,6 @@ test.describe("the choreography map", () => {
 
     await shell.place("Choreography").click();
     await expect(choreography.path("order-4763")).toBeHidden();
-    await expect.poll(choreography.layout).toEqual(layout);
     await expect(choreography.title).toHaveText("Choreography");
     for (const name of ["order", "payment", "warehouse", "fulfil"]) {
       await expect(choreography.place("machine", name)).toBeVisible();

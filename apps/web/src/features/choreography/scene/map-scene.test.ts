@@ -33,6 +33,13 @@ describe("the map's scene", () => {
     expect(scene.lines.flatMap(({ label }) => label)).toEqual(labels);
   });
 
+  it("draws only the nodes on a subject's path, and the whole map until it has one", () => {
+    const scene = sceneOf(SHOP, {}, new Set(["machine:order", "machine:shipment"]));
+    expect(namesOf(scene)).toBe("order shipment");
+    expect(scene.lines).toHaveLength(1);
+    expect(sceneOf(SHOP, {}, new Set())).toEqual(sceneOf(SHOP, {}));
+  });
+
   it("opens on projects with 100 machines, or on the machines of a subject's path", () => {
     const fifty = (prefix: string) => Array.from({ length: 50 }, (_, at) => `${prefix}${at}`);
     const large = mapGraph({ a: fifty("a"), b: fifty("b") }, [

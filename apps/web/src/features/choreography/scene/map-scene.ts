@@ -32,7 +32,7 @@ export interface MapScene {
   readonly isLabelled: boolean;
 }
 
-/** @param visited - the nodes on a subject's path; a large map is reduced to them */
+/** @param visited - the nodes on a subject's path; the map is reduced to them */
 export function sceneOf(graph: MapGraph, focus: MapFocus, visited?: ReadonlySet<string>): MapScene {
   if (focus.at !== undefined || focus.type !== undefined) return neighbourScene(graph, focus);
   const links = graph.links.filter(({ isWholeTopic }) => !isWholeTopic);
@@ -44,7 +44,7 @@ export function sceneOf(graph: MapGraph, focus: MapFocus, visited?: ReadonlySet<
   const isLarge = nodes.filter(({ kind }) => kind === "machine").length > MACHINES_DRAWN_MAX;
   const hasProjects = projectsOf(nodes).length > 1;
   if (isLarge && hasProjects && !visited?.size) return projectScene(nodes, links, undefined);
-  const shown = isLarge && visited?.size ? nodes.filter(({ id }) => visited.has(id)) : nodes;
+  const shown = visited?.size ? nodes.filter(({ id }) => visited.has(id)) : nodes;
   return toScene(shown, links, { frames: hasProjects ? projectsOf(shown) : [], isLabelled: false });
 }
 
