@@ -1,23 +1,17 @@
-import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Page } from "@playwright/test";
 import { consoleRoutes, matchesConsoleRoute } from "../fixtures/console-routes.ts";
 import { ADMIN } from "../fixtures/people.ts";
+import { ownStack } from "../fixtures/start-stack.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ROOT } from "../fixtures/test-stack.ts";
 import { orderDetails, type Till, tillEvent } from "../fixtures/till.ts";
 import type { World } from "../fixtures/world.ts";
 import type { OperationsPages } from "../pages/operations-pages.ts";
 
-/**
- * The file for a screenshot. Screenshots that the docs use are updated in place; all others are only for review, and
- * are not committed.
- */
+/** These screenshots are only for review. `readme.spec.ts` takes those of the docs. */
 function fileOf(name: string, theme: string): string {
-  const inDocs = path.join(ROOT, "docs/images", `${name}.${theme}.png`);
-  return existsSync(inDocs)
-    ? inDocs
-    : path.join(ROOT, "e2e/test-results/screenshots", `${name}.${theme}.png`);
+  return path.join(ROOT, "e2e/test-results/screenshots", `${name}.${theme}.png`);
 }
 /** No carrier delivers to this address, so the saga compensates. */
 const UNDELIVERABLE_ADDRESS = {
@@ -78,6 +72,8 @@ channels:
 operations:
   tell: { action: send, channel: { $ref: "#/channels/notes" } }
 `;
+
+test.use(ownStack(["--no-traffic"]));
 
 test("takes a screenshot of every page in the light and dark themes", async ({
   page,

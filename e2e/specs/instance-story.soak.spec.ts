@@ -23,13 +23,19 @@ test.describe("the instance and comparison pages", () => {
     await page.keyboard.press("[");
     await expect(page).toHaveURL(/[?&]rev=\d+/);
     await expect(instance.state("steps.ship")).toHaveAttribute("data-mark", "active");
-    await expect(instance.timers).toContainText("after 10 s");
+
+    // A saga's timeouts are not in its chart, so the timer is that of an order's wait for its payment.
+    await till.placeOrder("order-707");
+    await instance.open("order", "order-707");
+    await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
+    await instance.open("order", "order-707", "?rev=1");
+    await expect(instance.timers).toContainText("after 20 s");
     await expect(instance.timers).toContainText("due");
 
     await instance.open("fulfil", "order-700", "?rev=1&state=steps.charge");
     await expect(instance.state("steps.reserve")).toHaveAttribute("data-mark", "active");
-    await expect(instance.selectedState).toContainText("calls chargeCard");
-    await expect(instance.risks).toContainText("reserveStock now");
+    await expect(instance.selectedState).toContainText("calls charge");
+    await expect(instance.risks).toContainText("reserve now");
     await instance.open("fulfil", "order-700", "?rev=4711");
     await expect(page.getByText("Revision 4711 is not recorded.")).toBeVisible();
   });
@@ -78,7 +84,7 @@ test.describe("the instance and comparison pages", () => {
     const svg = await save("SVG");
     const text = svg.file.toString();
     expect(svg.name).toMatch(/^fulfil-order-702-revision-\d+\.svg$/);
-    expect(text).toContain("reserveStock");
+    expect(text).toContain("reserve");
     expect(text).not.toMatch(/foreignObject|var\(--|class=|https?:\/\/(?!www\.w3\.org)/);
     // The script is a string, because these files are type-checked without DOM types.
     const shapes = await page.evaluate<readonly [number, number]>(`(() => {

@@ -90,7 +90,7 @@ test.describe("keyboard-only use", () => {
     await till.startSaga("order-5810");
     await expect(instance.state("steps.charge")).toHaveAttribute("data-mark", "active");
 
-    // Act on the instance first, because the held call times out and ends the saga after about 46 s.
+    // Act on the instance first, because the held call is answered after a minute, which lets the saga finish.
     await keys.press(instance.act);
     const { dialog, outcome, reason, submit } = instance.actions;
     await expect(dialog).toBeVisible();
@@ -105,7 +105,7 @@ test.describe("keyboard-only use", () => {
 
     await keys.press(instance.state("steps.charge"));
     await expect(page).toHaveURL(/[?&]state=steps\.charge/);
-    await expect(instance.selectedState).toContainText("calls chargeCard");
+    await expect(instance.selectedState).toContainText("calls charge");
     await keys.press(page.getByRole("button", { name: "Zoom in" }));
     await keys.press(page.getByRole("button", { name: "Fit", exact: true }));
 

@@ -1,7 +1,24 @@
 import { seriousViolations } from "../fixtures/axe.ts";
+import { createAdmin, startStack } from "../fixtures/start-stack.ts";
 import { expect, test } from "../fixtures/test.ts";
+import { adminSession } from "../fixtures/test-stack.ts";
 
-/** Enough orders for their failures to show as a spike among the sagas of other specs. */
+test.use({
+  testStack: [
+    async ({ testStack: { worldUrl } }, use) => {
+      const flags = ["--project", "e2e/fixtures/impatient-shop.ts"];
+      const { stack, tearDown } = await startStack(flags, { WORLD_URL: worldUrl });
+      await createAdmin(stack)
+        .then(() => use({ ...stack, worldUrl }))
+        .finally(tearDown);
+    },
+    { scope: "worker" },
+  ],
+  baseURL: ({ testStack }, use) => use(testStack.url),
+  storageState: ({ testStack }, use) => use(adminSession(testStack.dataDir)),
+});
+
+/** Enough orders for their failures to show as a spike. */
 const ORDERS = Array.from({ length: 20 }, (_, n) => `outage-${n + 1}`);
 
 test("an operator sees an outage as one incident, follows it to its sagas, and restarts them from its row", async ({
@@ -23,10 +40,6 @@ test("an operator sees an outage as one incident, follows it to its sagas, and r
 
   await page.goto("/");
   const needs = page.getByRole("region", { name: "Needs a person" });
-  // Other tests' dead letters may fill the list.
-  await page.addLocatorHandler(needs.getByRole("button", { name: /^Show \d+ more$/ }), (more) =>
-    more.click(),
-  );
   const group = needs
     .getByRole("listitem")
     .filter({ hasText: "carrier answered 503 at fulfil › ship" });
