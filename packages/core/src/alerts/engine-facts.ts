@@ -38,13 +38,14 @@ export interface RefusedStep {
   readonly step: string;
   /** The masked error of a recent saga. */
   readonly error: string | undefined;
-  /** What its sagas do: succeed in a further round, continue without it, or wait in `state` for the event that starts a round. */
+  /** What its sagas do: succeed in a further round, continue without it, or wait in `state` for their next round. */
   readonly sequel:
     | { readonly kind: "round" | "continue" }
     | {
         readonly kind: "wait";
         readonly state: string;
-        readonly event: string;
+        /** Undefined if only a pause precedes that round. */
+        readonly event: string | undefined;
         readonly count: number;
       };
 }

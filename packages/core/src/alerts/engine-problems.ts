@@ -266,7 +266,7 @@ const SEQUELS = {
   continue: "fails for nearly every saga, which continues without it",
 };
 
-/** These sagas have not ended, so no group of failures shows the outage. It pages only if they cannot go on by themselves. */
+/** These sagas have not ended, so no group of failures shows the outage. It pages only if they are held up between rounds. */
 function refusedSteps({ refusedSteps }: EngineFacts): EngineProblem[] {
   return refusedSteps.map(({ machineId: machine, step, error, sequel }): EngineProblem => {
     const common = {
@@ -279,7 +279,7 @@ function refusedSteps({ refusedSteps }: EngineFacts): EngineProblem[] {
       const link = listOf({ machine });
       return { ...common, detail: SEQUELS[sequel.kind], count: 1, link, harm: "survived-failures" };
     }
-    const { state, event, count } = sequel;
+    const { state, event = "the next round", count } = sequel;
     return {
       ...{ ...common, count, link: listOf({ machine, state }), harm: "failing-step" },
       detail: `fails for nearly every saga, and ${counted(count, "saga")} ${count === 1 ? "waits" : "wait"} for ${event}`,

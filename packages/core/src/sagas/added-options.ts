@@ -130,7 +130,7 @@ function applyRules<Part>(
 
 function betweenOf(chart: Chart, { name }: ModelStep): string {
   const steps = sagaModelOf(chart)?.steps.filter((one) => one.betweenRoundsOf === name);
-  return `${steps?.map((one) => one.name)}`;
+  return `${steps?.map((one) => (one.kind === "wait" ? [one.events, one.continuesOnTimeout] : one.name))}`;
 }
 
 function isRetried(step: ModelStep): boolean {

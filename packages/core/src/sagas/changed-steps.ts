@@ -1,6 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
+import { stepsBetweenRounds } from "./round-standing.ts";
 import { findStep, type ModelStep, type SagaModel, sagaModelOf } from "./saga-model.ts";
-import { betweenStepsOf } from "./saga-names.ts";
 import type { OptionWith } from "./step-options.ts";
 
 /** The builder method that declares each kind of step. */
@@ -69,7 +69,7 @@ export function findChangedStep(stored: Chart, chart: Chart): string | undefined
 /** The event decides whether the code of a later round gets `received`. */
 function changeOfBetween(stored: SagaModel, model: SagaModel): string | undefined {
   const lacks = (one: SagaModel, { name }: ModelStep): boolean =>
-    findStep(one, betweenStepsOf(name).wait) === undefined;
+    stepsBetweenRounds(one, name).wait?.events[0] === undefined;
   const changed = stored.steps.find(
     (step) =>
       step.rounds && findStep(model, step.name) && lacks(stored, step) !== lacks(model, step),

@@ -4,12 +4,14 @@
 export { groupLabel, workLabel } from "./call-labels.ts";
 export {
   hasUsedRounds,
+  nextRoundText,
   ownerNameOf,
   type RoundStanding,
   roundEndText,
   roundStandingOf,
   roundText,
   stepsBetweenRounds,
+  timerStartsRound,
 } from "./round-standing.ts";
 export {
   bypassOf,

@@ -52,10 +52,10 @@ function problemAfterPivot(stage: SagaStage): string | undefined {
   if (stage.steps.some(({ tolerate }) => tolerate && tolerate.share !== 1))
     return "cannot fail; use tolerate: { share: 1 }, or omit tolerate to pause at each failed item";
   if (stage.kind !== "wait") return undefined;
-  if (stage.betweenRoundsOf !== undefined && stage.timeout !== undefined)
-    return `cannot fail; remove between.timeoutMs from '${stage.betweenRoundsOf}'`;
+  const failsOnTimeout = stage.timeout !== undefined && !stage.continuesOnTimeout;
+  if (stage.betweenRoundsOf !== undefined && failsOnTimeout)
+    return `cannot fail; remove between.timeoutMs from '${stage.betweenRoundsOf}', or add between.onTimeout: "continue"`;
   if (stage.rejectEvent !== undefined)
     return `cannot fail; list '${stage.rejectEvent}' under event instead of rejectEvent`;
-  const failsOnTimeout = stage.timeout !== undefined && !stage.continuesOnTimeout;
   return failsOnTimeout ? 'cannot fail; add onTimeout: "continue"' : undefined;
 }

@@ -16,6 +16,8 @@ export interface RoundStanding {
   readonly isBetween?: true;
   /** With `isBetween`, the error with which the call was refused. */
   readonly refusal?: string;
+  /** With `isBetween`, set if `between.timeoutMs` starts the next round, instead of failing the saga. */
+  readonly continuesOnTimeout?: true;
 }
 
 /** The name that the author gave a step. A step that runs between rounds has the name of the step with the rounds. */
@@ -54,7 +56,9 @@ export function roundStandingOf(
   if (left === undefined) return { number: round, of: step.rounds, endsOn };
   const failure = isJsonObject(context.failures) ? context.failures[step.name] : undefined;
   const refusal = isJsonObject(failure) && { refusal: mask(String(failure.message ?? "")) };
-  return { number: round, of: step.rounds, endsOn, isBetween: true, ...refusal };
+  const { continuesOnTimeout } = stepsBetweenRounds(saga, step.name).wait ?? {};
+  const between = { ...refusal, ...(continuesOnTimeout && { continuesOnTimeout }) };
+  return { number: round, of: step.rounds, endsOn, isBetween: true, ...between };
 }
 
 /** Whether a step has gone beyond its first round. Until then, it is shown like any other step. */
@@ -65,6 +69,17 @@ export function hasUsedRounds(round: RoundStanding | undefined): round is RoundS
 /** `round 2 of 3`. */
 export function roundText({ number, of }: RoundStanding): string {
   return `round ${number} of ${of}`;
+}
+
+/** Whether the timer of a step starts its next round. */
+export function timerStartsRound(round: RoundStanding | undefined): boolean {
+  if (round === undefined || round.number >= round.of) return false;
+  return round.isBetween ? round.continuesOnTimeout === true : round.endsOn === "timeout";
+}
+
+/** `round 3 of 3`, in or after the second. */
+export function nextRoundText(round: RoundStanding): string {
+  return roundText({ ...round, number: round.number + 1 });
 }
 
 /** `round 1 of 3 was refused`, or `round 1 of 3 timed out`. */

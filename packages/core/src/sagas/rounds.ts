@@ -8,8 +8,9 @@ import type { JsonObject } from "../kernel/json.ts";
 import type { FromContext } from "./conditions.ts";
 import { type GivenOptions, isRefused, refuseBeside } from "./continue-on.ts";
 import { InvalidSagaError } from "./errors.ts";
-import { betweenStepsOf, nextRoundState } from "./saga-names.ts";
+import { betweenStepsOf, KEEP_RECEIVED, nextRoundState } from "./saga-names.ts";
 import { roundOf } from "./saga-round.ts";
+import { checkTimeout } from "./saga-step.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
 import { failureOfCall } from "./step-failure.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -21,6 +22,7 @@ export interface Between {
   readonly notify?: (call: never) => unknown;
   readonly event?: string;
   readonly timeoutMs?: number | FromContext;
+  readonly onTimeout?: "fail" | "continue";
 }
 
 /**
@@ -43,16 +45,22 @@ export function betweenOf(step: string, kind: "step" | "waitFor", options: objec
     refuse("has rounds, but no timeoutMs to end a round");
   if (typeof between !== "object" || between === null)
     refuse("needs an object as between, such as { notify }");
-  const known = kind === "step" ? ["notify", "event", "timeoutMs"] : ["notify"];
+  const known = kind === "step" ? ["notify", "event", "timeoutMs", "onTimeout"] : ["notify"];
   refuseUnknownOptions(`between of step '${step}'`, between as object, known);
-  const { notify, event, timeoutMs } = between as Between;
+  const { notify, event, timeoutMs, onTimeout } = between as Between;
   if (notify !== undefined && typeof notify !== "function")
     refuse(`needs a function as between.notify, got ${typeof notify}`);
   if (event !== undefined && typeof event !== "string")
     refuse(`needs the name of one event as between.event, got ${JSON.stringify(event)}`);
-  if (timeoutMs !== undefined && event === undefined)
-    refuse("has between.timeoutMs, but no between.event");
-  return between as Between;
+  if (typeof timeoutMs !== "function")
+    checkTimeout(timeoutMs, `between.timeoutMs of step '${step}'`);
+  if (onTimeout !== undefined && onTimeout !== "fail" && onTimeout !== "continue")
+    refuse(`needs 'fail' or 'continue' as between.onTimeout, got ${JSON.stringify(onTimeout)}`);
+  if (onTimeout !== undefined && timeoutMs === undefined)
+    refuse("has between.onTimeout, but no between.timeoutMs");
+  if (onTimeout === "fail" && event === undefined)
+    refuse('has between.onTimeout: "fail", but no between.event, so no round could follow');
+  return { notify, event, timeoutMs, onTimeout: event === undefined ? "continue" : onTimeout };
 }
 
 /**
@@ -109,6 +117,18 @@ export const ROUND_LOGIC: MachineLogic = {
       isRefused(args) && hasRoundLeft(args, params),
   },
 };
+
+/** The logic of a wait between rounds whose timeout starts the next round. */
+export const TIMED_ROUND_LOGIC: MachineLogic = {
+  actions: { [KEEP_RECEIVED]: assign(markPureLogic(keepReceived)) },
+};
+
+/** Make the last event's data the result of the wait again, from where {@link startRound} takes it. */
+function keepReceived({ context }: LogicArgs, { step }: Pick<RoundParams, "step">) {
+  const { received } = roundOf(context, step);
+  if (received === undefined) return {};
+  return { results: { ...context.results, [betweenStepsOf(step).wait]: received } };
+}
 
 function endRound({ context, event }: LogicArgs, { step, rounds }: RoundParams) {
   const ended = roundOf(context, step);

@@ -215,13 +215,14 @@ function createBuilder(
   };
   /** Add the steps that run between the rounds of a step, which is added next. */
   const addBetween = (step: string, kind: "step" | "waitFor", options: object): void => {
-    const { notify, event, timeoutMs } = betweenOf(step, kind, options);
+    const { notify, event = [], timeoutMs, onTimeout } = betweenOf(step, kind, options);
     const names = betweenStepsOf(step);
     // No step reads its result, which therefore need not be storable.
     const invoke = async (call: unknown): Promise<void> => void (await notify?.(call as never));
     const notifying = { invoke, continueOn: "any-error" } as AnyStepOptions;
     if (notify) add("step", names.notify, { [names.notify]: notifying }, { betweenRoundsOf: step });
-    if (event !== undefined) addWait(names.wait, { event, timeoutMs }, step);
+    if (typeof event === "string" || timeoutMs !== undefined)
+      addWait(names.wait, { event, timeoutMs, onTimeout }, step);
   };
   /** @param given - the options of the stage's steps, by name */
   const push = (

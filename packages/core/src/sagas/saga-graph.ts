@@ -1,7 +1,7 @@
 // What the generated states, transitions and guards of a saga's chart stand for. Browser-safe.
 
 import type { ChartGraph, GraphState, GraphTransition } from "../charts/graph.ts";
-import { NAMES_RESULTS_MARK, nextRoundState } from "./saga-names.ts";
+import { KEEP_RECEIVED, NAMES_RESULTS_MARK, nextRoundState } from "./saga-names.ts";
 import type { StepFacts } from "./step-facts.ts";
 
 type Course =
@@ -94,8 +94,10 @@ export function stepFactsOf({ sagaStep }: GraphState): StepFacts {
 
 /** Whether a transition is the computed timeout of a wait, whose delay has a generated name. */
 export function isWaitTimeout({ kind, event, actions }: GraphTransition): boolean {
-  const endsWait = ["sagaTimeOut", "sagaFail", "sagaEndRound"].some((one) => actions.includes(one));
-  return kind === "after" && event.endsWith("Sleep") && endsWait;
+  const endsWait = ["sagaTimeOut", "sagaFail", "sagaEndRound", KEEP_RECEIVED];
+  return (
+    kind === "after" && event.endsWith("Sleep") && endsWait.some((one) => actions.includes(one))
+  );
 }
 
 const RESEND_GUARD = /^(command|compensation)_.+CanResend$/;

@@ -83,7 +83,7 @@ function stateLabel({ steps, compensations }: SagaModel, path: string): string {
   for (const step of steps) {
     const { name, group, state, retryState, choiceState, rounds, betweenRoundsOf } = step;
     if (betweenRoundsOf && isIn(state))
-      return `${betweenRoundsOf} (${step.kind === "wait" ? `waiting for ${step.events[0]}` : "notifying"})`;
+      return `${betweenRoundsOf} (${step.kind === "wait" ? `waiting for ${step.events[0] ?? "the next round"}` : "notifying"})`;
     if (rounds && path === nextRoundState(state)) return `${name} (next round)`;
     if (path === retryState) return `retry ${name}`;
     if (path === choiceState) return `${name} (if its condition holds)`;

@@ -13,6 +13,7 @@ import { isJsonObject } from "../kernel/json.ts";
 import { type ChartRequest, requestsOf } from "./chart-requests.ts";
 import {
   betweenStepsOf,
+  KEEP_RECEIVED,
   pendingMarkOf,
   SAGA_STATES,
   serviceOfGroup,
@@ -50,7 +51,7 @@ export type CallStep = Extract<ModelStep, { readonly src: string }>;
 
 interface ModelWait {
   readonly kind: "wait";
-  /** The events that complete the step. */
+  /** The events that complete the step. Empty for a pause between rounds. */
   readonly events: readonly string[];
   readonly rejectEvent?: string;
   /** Set if the result is `{ event, data }`, instead of the event's data. */
@@ -290,14 +291,16 @@ function readWait({ state: { on = {}, after = {} } }: IndexedState): ModelWait |
   const eventsThatRun = (action: string): string[] =>
     Object.keys(on).filter((event) => runs(on[event], action));
   const events = eventsThatRun("sagaReceive");
-  if (events[0] === undefined) return undefined;
-  const params = on[events[0]]?.[0]?.actions?.[0]?.params;
+  const [timeout] = Object.values(after);
+  const startsRound = runs(timeout, KEEP_RECEIVED);
+  if (events[0] === undefined && !startsRound) return undefined;
+  const params = on[events[0] ?? ""]?.[0]?.actions?.[0]?.params;
   return {
     kind: "wait",
     events,
     rejectEvent: eventsThatRun("sagaFail")[0],
     ...(isJsonObject(params) && "event" in params && { namesEvent: true }),
-    ...(runs(Object.values(after)[0], "sagaTimeOut") && { continuesOnTimeout: true }),
+    ...((startsRound || runs(timeout, "sagaTimeOut")) && { continuesOnTimeout: true }),
   };
 }
 

@@ -48,6 +48,9 @@ export function betweenStepsOf(step: string): { readonly notify: string; readonl
   return { notify: `${step}_notify`, wait: `${step}_wait` };
 }
 
+/** The action of a timeout that starts the next round. Code without it cannot run the chart. */
+export const KEEP_RECEIVED = "sagaKeepReceived";
+
 /** The name of the transient state that begins a step's next round. */
 export function nextRoundState(step: string): string {
   return `${step}Again`;

@@ -6,7 +6,7 @@ import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 export type SagaRound = {
   /** The round that is running, or that ran last. The first is 1. */
   readonly round: number;
-  /** The data of the `between.event` that began this round. */
+  /** The data of the latest `between.event`. */
   readonly received?: JsonValue;
   /** Set between two rounds: how many are still to come. */
   readonly left?: number;

@@ -269,33 +269,35 @@ export interface Continuing<Given> {
 export interface RoundCall<Received> {
   /** The current round. The first is 1. */
   readonly round: number;
-  /** The data of the `between.event` that began this round. Undefined in the first round. */
+  /** The data of the latest `between.event`, which a timeout keeps. Undefined until one has begun a round. */
   readonly received: Received | undefined;
 }
 
 /** The options that repeat a wait. */
 export interface WaitRounds<Input, Results> {
-  /** How often the step waits for `timeoutMs`, from 2 to 20. Only the last timeout ends the step. */
+  /** How often the step waits for `timeoutMs`, from 2 to 20. Only the last timeout ends the step. Default: once. */
   readonly rounds?: number;
-  /** What happens after each round but the last. */
+  /** What happens after each round but the last. Default: the next round starts at once. */
   readonly between?: Notifying<Input, Results>;
 }
 
 /** The options that repeat a call. `Count` is inferred only if `rounds` is set. */
 export interface CallRounds<Input, Results, Count, Awaited> {
-  /** How often the step may run, from 2 to 20. A refusal ends a round, and the next one has a new idempotency key. */
+  /** How often the step may run, from 2 to 20. A refusal ends a round, and the next one has a new idempotency key. Default: once. */
   readonly rounds?: Count;
-  /** What happens after each refused round but the last: `notify` runs, and then the saga waits for `event`. */
+  /** What happens after each refused round but the last: `notify` runs, and then the saga waits for `event` or `timeoutMs`. Default: the next round starts at once. */
   readonly between?: Notifying<Input, Results> & {
-    /** The event that starts the next round, which gets its data as `received`. The wait is the step `<step>_wait`. */
+    /** The event that starts the next round, which gets its data as `received`. The wait is the step `<step>_wait`. Default: none. */
     readonly event?: Awaited;
-    /** How long to wait for the event before the saga fails, in milliseconds. By default it waits indefinitely. */
+    /** How long to wait for `event`, in milliseconds. Without an event, the pause before the next round. Default: no limit for an event, and no pause. */
     readonly timeoutMs?: number | OfContext<Input, Results, number>;
+    /** Whether `timeoutMs` fails the saga, or starts the next round with the same `received`. Default: `fail` with an `event`, and `continue` without. */
+    readonly onTimeout?: "fail" | "continue";
   };
 }
 
 interface Notifying<Input, Results> {
-  /** Runs as the step `<step>_notify`, whose failure does not stop the saga. `round` is the round that has just ended. */
+  /** Runs as the step `<step>_notify`, whose failure does not stop the saga. `round` is the round that has just ended. Default: none. */
   readonly notify?: (
     call: SagaCall<Input, Results> & SentKey & { readonly round: number },
   ) => unknown;

@@ -6,8 +6,8 @@ import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
-import { roundEnd } from "./rounds.ts";
-import { TIMED_OUT } from "./saga-names.ts";
+import { roundEnd, TIMED_ROUND_LOGIC } from "./rounds.ts";
+import { KEEP_RECEIVED, TIMED_OUT } from "./saga-names.ts";
 import {
   type Compensation,
   type CompensationOptions,
@@ -26,6 +26,7 @@ export interface WaitStage {
   readonly kind: "wait";
   readonly name: string;
   readonly steps: readonly [];
+  /** Empty for a pause between rounds. */
   readonly events: readonly string[];
   readonly rejectEvent: string | undefined;
   readonly timeout: SleepStage["end"] | undefined;
@@ -34,7 +35,7 @@ export interface WaitStage {
   readonly namesEvent: boolean;
   readonly compensation: Compensation;
   readonly rounds?: number | undefined;
-  /** For a `between.event`: the name of the step that has the rounds. */
+  /** For a wait between rounds: the name of the step that has the rounds. */
   readonly betweenRoundsOf?: string | undefined;
 }
 
@@ -57,7 +58,7 @@ export function waitStage(
     throw new InvalidSagaError(`step '${name}' ${problem}`);
   };
   const events = [...new Set([event].flat())];
-  if (events.length === 0) refuse("needs at least one event");
+  if (events.length === 0 && betweenRoundsOf === undefined) refuse("needs at least one event");
   for (const one of events) checkEventName("event", one);
   if (rejectEvent !== undefined) checkEventName("rejectEvent", rejectEvent);
   if (events.some((one) => one === rejectEvent))
@@ -66,7 +67,9 @@ export function waitStage(
   if (!continuesOnTimeout && onTimeout !== "fail")
     refuse(`needs 'fail' or 'continue' as onTimeout, got ${JSON.stringify(onTimeout)}`);
   if (continuesOnTimeout && timeoutMs === undefined) refuse("has an onTimeout, but no timeoutMs");
-  if (continuesOnTimeout && events.includes(TIMED_OUT))
+  // Between rounds, the result is always the event's data, because it becomes `received`.
+  const namesEvent = betweenRoundsOf === undefined && (continuesOnTimeout || Array.isArray(event));
+  if (continuesOnTimeout && namesEvent && events.includes(TIMED_OUT))
     refuse(
       `cannot wait for an event named '${TIMED_OUT}', because its result uses that name for the timeout`,
     );
@@ -78,7 +81,7 @@ export function waitStage(
     rejectEvent,
     timeout: timeoutOf(name, timeoutMs),
     continuesOnTimeout,
-    namesEvent: continuesOnTimeout || Array.isArray(event),
+    namesEvent,
     compensation: declareCompensation(name, { ...options, compensateOnFailure: false }),
     rounds,
     betweenRoundsOf,
@@ -115,8 +118,11 @@ export function waitState(
     event,
     complete("sagaReceive", namesEvent ? { event } : {}),
   ]);
-  const last = continuesOnTimeout ? complete("sagaTimeOut") : fail("timeout");
   const { rounds, betweenRoundsOf } = stage;
+  const continued = betweenRoundsOf
+    ? complete(KEEP_RECEIVED, { step: betweenRoundsOf })
+    : complete("sagaTimeOut");
+  const last = continuesOnTimeout ? continued : fail("timeout");
   const timedOut =
     rounds && again ? [roundEnd(saga, { name: step, rounds }, "timeout", again), last] : last;
   return {
@@ -135,6 +141,7 @@ export function waitState(
 export function waitLogic(stage: WaitStage, canFail: boolean): readonly MachineLogic[] {
   const timer = timerLogic({ ...stage, end: stage.timeout ?? 0 }, canFail);
   if (!stage.continuesOnTimeout) return [timer];
+  if (stage.betweenRoundsOf !== undefined) return [timer, TIMED_ROUND_LOGIC];
   const timeOut = ({ context }: LogicArgs, { step }: { readonly step: string }) => ({
     results: { ...context.results, [step]: { event: TIMED_OUT } },
   });

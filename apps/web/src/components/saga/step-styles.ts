@@ -172,15 +172,17 @@ export function declarationText(step: ModelStep, steps: readonly ModelStep[] = [
 function betweenText({ name, kind, rounds }: ModelStep, steps: readonly ModelStep[]): string {
   if (rounds === undefined) return "";
   const { notify, wait } = stepsBetweenRounds({ steps }, name);
-  const limit = wait?.timer?.delayMs ? `up to ${formatDuration(wait.timer.delayMs)} ` : "";
-  const parts = [
-    notify && "sends a notification",
-    wait && `waits ${limit}for ${joinOr(wait.events)}`,
-  ].filter(Boolean);
+  const delay = wait?.timer?.delayMs && formatDuration(wait.timer.delayMs);
+  const [event] = wait?.events ?? [];
+  const waits = event
+    ? `waits ${delay ? `up to ${delay} ` : ""}for ${event}`
+    : `waits ${delay ?? "for a computed time"}`;
+  const parts = [notify && "sends a notification", wait && waits].filter(Boolean);
+  const anyway = event && wait?.continuesOnTimeout ? ", which also starts without the event" : "";
   const end = kind === "wait" ? "a timeout" : "a refusal";
   return parts.length === 0
     ? ` The next round follows ${end}.`
-    : ` After ${end}, it ${parts.join(" and ")} before the next round.`;
+    : ` After ${end}, it ${parts.join(" and ")} before the next round${anyway}.`;
 }
 
 function pauseText({ isPivot, isAfterPivot, canPause }: ModelStep): string {

@@ -4,7 +4,7 @@ import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
-import { hasUsedRounds, type RoundStanding, roundText } from "../../sagas/round-standing.ts";
+import { hasUsedRounds, nextRoundText, timerStartsRound } from "../../sagas/round-standing.ts";
 import type { Exits, Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
 import {
   briefEndedSentences,
@@ -268,7 +268,7 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
     case "awaits-timer":
       return [
         `${name} ${waitText(at, wording.now)} ${timerText(at, problem, wording)}${roundNote(at.round)}.`,
-        wording.isBrief ? "" : roundDeadline(at.round, problem.deadline, wording),
+        wording.isBrief ? "" : roundDeadline(at, problem.deadline, wording),
       ];
   }
   if (at.ending !== undefined && problem.kind !== "dead-letter")
@@ -327,20 +327,18 @@ function timerText(
   return `${whereText(at)}${events.length > 0 ? ` for ${events.join(" or ")}` : ""}${at.round ? "" : until(deadline, wording)}`;
 }
 
-/** What the timer of a step with `rounds` does: it ends a round, or the step. */
+/** What the timer of a step with `rounds` does: it starts the next round, or ends the step. */
 function roundDeadline(
-  round: RoundStanding | undefined,
+  { round, awaitedEvents }: Situation,
   deadline: string | undefined,
   wording: Wording,
 ): string {
   if (round === undefined || deadline === undefined) return "";
   const time = timeText(deadline, wording);
-  if (!hasRoundLeft(round)) return `The step times out ${time}.`;
-  return `Its ${roundText({ ...round, number: round.number + 1 })} is due ${time}, and the step times out only after the last.`;
-}
-
-function hasRoundLeft(round: RoundStanding | undefined): boolean {
-  return round !== undefined && !round.isBetween && round.number < round.of;
+  if (!timerStartsRound(round)) return `The step times out ${time}.`;
+  const due = `Its ${nextRoundText(round)} is due ${time}`;
+  if (!round.isBetween) return `${due}, and the step times out only after the last.`;
+  return awaitedEvents?.[0] ? `${due}, or as soon as ${awaitedEvents[0]} arrives.` : `${due}.`;
 }
 
 function timeText(time: string, { when }: Wording): string {
@@ -377,14 +375,14 @@ function exitsSentence(cause: Explanation, wording: Wording): string {
 /** What a rejection and the timer would do to the instance that is waiting. */
 function outcomeSentences(
   name: string,
-  { round }: Situation,
+  at: Situation,
   { rejection, deadline, onTimeout, timerTarget }: Exits,
   wording: Wording,
 ): readonly string[] {
   const fails = `${name === "it" ? "the saga" : name} fails and compensates`;
   const rejected = rejection === undefined ? [] : [`On ${rejection}, ${fails}.`];
   if (deadline === undefined) return rejected;
-  if (hasRoundLeft(round)) return [...rejected, roundDeadline(round, deadline, wording)];
+  if (timerStartsRound(at.round)) return [...rejected, roundDeadline(at, deadline, wording)];
   const time = timeText(deadline, wording);
   if (onTimeout === "fail")
     return [`${rejection ? `On ${rejection}, or if` : "If"} the step times out ${time}, ${fails}.`];

@@ -1,8 +1,10 @@
 import {
   hasUsedRounds,
   type ModelStep,
+  nextRoundText,
   roundEndText,
   roundText,
+  timerStartsRound,
 } from "@sagascope/core/internal/sagas";
 import { useState } from "react";
 import { PendingTimes } from "@/components/saga/pending-times.tsx";
@@ -315,8 +317,7 @@ function hintOf(declared: ModelStep | undefined, { items }: StepRun): string {
 
 /** What happens when a step's timer fires, unless the step simply times out. */
 function timerTextOf(step: ModelStep | undefined, { round }: StepRun): string | undefined {
-  if (round?.endsOn === "timeout" && round.number < round.of)
-    return `${sentence(roundText({ ...round, number: round.number + 1 }))} is due`;
+  if (round && timerStartsRound(round)) return `${sentence(nextRoundText(round))} is due`;
   if (step?.kind === "sleep") return "Wakes";
   if (step?.kind === "wait" && step.continuesOnTimeout) return "Continues without an event";
   return step?.kind === "request" && step.isRetried ? "This attempt ends" : undefined;
@@ -324,12 +325,13 @@ function timerTextOf(step: ModelStep | undefined, { round }: StepRun): string | 
 
 /** A step's round and why the one before it ended or, between two rounds, what the step is waiting for. */
 function RoundNote({ step }: { readonly step: StepRun }) {
-  const { round, status, awaitedEvent } = step;
+  const { round, status, awaitedEvent, dueAt } = step;
   if (!hasUsedRounds(round)) return null;
   const { number, endsOn, isBetween, refusal } = round;
   const earlier = number > 2 ? "The earlier rounds" : "The first round";
   const ending = endsOn === "timeout" ? "timed out" : `${number > 2 ? "were" : "was"} refused`;
-  const next = awaitedEvent ? `Waiting for ${awaitedEvent}` : "Sending its notification";
+  const awaited = awaitedEvent ?? (dueAt && "the next round");
+  const next = awaited ? `Waiting for ${awaited}` : "Sending its notification";
   return (
     <p className={cx(NOTE, "text-ink-2")}>
       <span className="line-clamp-2 wrap-anywhere">

@@ -63,7 +63,8 @@ export async function findFailureGroups(
   const findWait = await readWaits(sql);
   const timeoutText = ({ machineId, step }: FailureGroup): string => {
     const wait = findWait(machineId, step);
-    return wait?.betweenRoundsOf ? `timed out waiting for ${wait.events[0]}` : "timed out";
+    const event = wait?.betweenRoundsOf && wait.events[0];
+    return event ? `timed out waiting for ${event}` : "timed out";
   };
   const parts = (["failed", "compensated"] as const).flatMap((kind) => {
     const counted = groups.map((group) => {

@@ -42,7 +42,7 @@ async function findWaiting(
   if (wait === undefined) return undefined;
   const {
     state,
-    events: [event = ""],
+    events: [event],
   } = wait;
   type Row = { count: number; lastAt: Date; subject: string };
   const [row] = await sql.query<Row>("count sagas between rounds", COUNT_WAITING, [
