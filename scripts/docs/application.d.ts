@@ -78,6 +78,7 @@ declare module "*/services.js" {
   };
   export const bank: {
     charge(card: string, cents: number, key: string): Promise<{ approved: boolean }>;
+    lookup(key: string, since: Date): Promise<{ found: "applied" | "refused" | "nothing" }>;
     refund(chargeKey: string): Promise<void>;
   };
   export const carrier: { ship(address: string, key: string): Promise<void> };

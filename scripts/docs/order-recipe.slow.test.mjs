@@ -1,4 +1,4 @@
-// The order of docs/how-to/saga-recipes.md, as printed, against providers that keep their own books.
+// The order and the invoice of docs/how-to/saga-recipes.md, as printed, against providers that keep their own books.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
@@ -11,11 +11,12 @@ import { fromRoot } from "../steps/paths.mjs";
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 const page = readFileSync(fromRoot("docs/how-to/saga-recipes.md"), "utf8");
-const [source] = page.split('title="order.ts"\n')[1].split("```");
-const { code } = transformSync(source, { loader: "ts", format: "cjs" });
+const sourceOf = (name) => page.split(`title="${name}.ts"\n`)[1].split("```")[0];
+const source = sourceOf("order");
 
 const refusal = new sagascope.NonRetryableError("refused");
 const outage = Object.assign(new Error("bad gateway"), { status: 502 });
+const unavailable = Object.assign(new Error("service unavailable"), { status: 503 });
 const lost = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
 
 /**
@@ -40,9 +41,13 @@ function createServices(faults) {
     record(key, card.startsWith("bad") ? `decline ${card}` : `charge ${card} ${cents}`);
     return { approved: effects.get(key).startsWith("charge") };
   });
+  const lookup = method("lookup", (key) => {
+    if (!effects.has(key)) return { found: "nothing" };
+    return { found: effects.get(key).startsWith("charge") ? "applied" : "refused", result: null };
+  });
   const services = {
     stock: { reserve: doing("reserve"), release: undoing("release") },
-    bank: { charge, refund: undoing("refund") },
+    bank: { charge, lookup, refund: undoing("refund") },
     carrier: { ship: doing("ship") },
     licences: { grant: doing("grant") },
     mail: { send: method("mail", (to, text) => void mails.push(`${to}: ${text}`)) },
@@ -50,18 +55,19 @@ function createServices(faults) {
   return { services, effects, mails };
 }
 
-async function place(input = {}, faults = {}) {
+async function place(input = {}, faults = {}, name = "order", edit = (text) => text) {
+  const { code } = transformSync(edit(sourceOf(name)), { loader: "ts", format: "cjs" });
   const { services, effects, mails } = createServices(faults);
   const module = {};
   const require = (id) => ({ sagascope, "./services.js": services })[id];
   new Function("module", "require", "console", code)(module, require, { warn() {} });
-  const project = sagascope.defineProject({ name: "shop", machines: [module.exports.order] });
+  const project = sagascope.defineProject({ name: "shop", machines: [module.exports[name]] });
   const engine = createMemoryEngine(project);
   const usual = { sku: "lamp", cents: 900, card: "visa", email: "ada", address: "home" };
-  await engine.client.start("order", "o-1", { ...usual, ...input });
+  await engine.client.start(name, "o-1", { ...usual, ...input });
   await engine.advance(0);
   async function send(event, id) {
-    await engine.client.send("order", "o-1", event, { id });
+    await engine.client.send(name, "o-1", event, { id });
     await engine.advance(0);
   }
   return {
@@ -72,7 +78,7 @@ async function place(input = {}, faults = {}) {
     async booksAfter(ms = 0) {
       await engine.advance(ms);
       return {
-        state: (await engine.findInstance("order", "o-1")).states.join(),
+        state: (await engine.findInstance(name, "o-1")).states.join(),
         effects: [...effects.values()],
         mails: [...mails],
         letters: (await engine.openLetters()).map(({ reason }) => reason),
@@ -162,7 +168,7 @@ describe("the order recipe", () => {
   });
 
   it("pauses while the bank's responses are lost, asks for no card, and charges once", async () => {
-    const faults = { charge: lost };
+    const faults = { charge: lost, lookup: lost };
     const { booksAfter, engine } = await place({}, faults);
     expect(await booksAfter(11 * MINUTE_MS)).toEqual({
       state: "steps.charge",
@@ -171,14 +177,27 @@ describe("the order recipe", () => {
       letters: ["paused"],
     });
     delete faults.charge;
+    delete faults.lookup;
     const resume = { machineId: "order", subject: "o-1", action: { kind: "resume" } };
     engine.request({ ...resume, dryRun: false, reason: "the bank is back" });
     expect(await booksAfter()).toEqual(SHIPPED);
   });
 
-  it("starts no round if a decline follows a lost response", async () => {
-    const faults = { charge: lost };
-    const { booksAfter } = await place({ card: "bad1" }, faults);
+  it.each([unavailable, lost])("asks for another card if a decline follows %s", async (charge) => {
+    const faults = { charge };
+    const { booksAfter, offer } = await place({ card: "bad1" }, faults);
+    delete faults.charge;
+    expect(await booksAfter(MINUTE_MS)).toMatchObject({ mails: [ASKED], letters: [] });
+    await offer("amex");
+    expect(await booksAfter()).toEqual(
+      completed(["decline bad1", "charge amex 900", "ship home"], [ASKED]),
+    );
+  });
+
+  it.each([unavailable, lost])("starts no round after %s without its lookup", async (charge) => {
+    const faults = { charge };
+    const withoutLookup = (text) => text.replace(/ +lookup: .*\n/, "");
+    const { booksAfter } = await place({ card: "bad1" }, faults, "order", withoutLookup);
     delete faults.charge;
     expect(await booksAfter(MINUTE_MS)).toEqual({
       ...failed(["decline bad1"]),
@@ -217,5 +236,51 @@ describe("the order recipe", () => {
     expect(await booksAfter(DAY_MS)).toEqual(
       failed(["decline bad1", "charge amex 900", "undo charge amex 900"], [ASKED]),
     );
+  });
+});
+
+describe("the invoice recipe", () => {
+  const DECLINED = "ada: Payment declined";
+  const bill = (faults, edit) => place({ card: "bad1" }, faults, "invoice", edit);
+  const asPause = (text) => text.replaceAll(/ +(event|onTimeout): .*\n/g, "");
+
+  it.each([
+    ["as printed", undefined],
+    ["as a plain pause", asPause],
+  ])("passes verification, charges once per day and fails on the third, %s", async (_, edit) => {
+    const { booksAfter, project } = await bill({}, edit);
+    expect(() => assertVerified(project)).not.toThrow();
+    const counts = [];
+    for (const ms of [DAY_MS - 1, 1, DAY_MS - 1, 1])
+      counts.push((await booksAfter(ms)).effects.length);
+    expect(counts).toEqual([1, 2, 2, 3]);
+    expect(await booksAfter(DAY_MS)).toEqual({
+      state: "failed",
+      effects: ["decline bad1", "decline bad1", "decline bad1"],
+      mails: [DECLINED, DECLINED],
+      letters: [],
+    });
+  });
+
+  it("charges a new card at once, and again on the next day", async () => {
+    const { booksAfter, offer } = await bill();
+    await offer("bad2");
+    expect((await booksAfter(DAY_MS - 1)).effects).toEqual(["decline bad1", "decline bad2"]);
+    expect((await booksAfter(1)).effects).toEqual(["decline bad1", "decline bad2", "decline bad2"]);
+  });
+
+  it("is paid once, although the bank is down when each round begins", async () => {
+    const faults = { charge: unavailable };
+    const { booksAfter, offer } = await bill(faults);
+    delete faults.charge;
+    await booksAfter(MINUTE_MS);
+    faults.charge = lost;
+    await offer("amex");
+    expect(await booksAfter(3 * DAY_MS)).toEqual({
+      state: "completed",
+      effects: ["decline bad1", "charge amex 900"],
+      mails: [DECLINED],
+      letters: [],
+    });
   });
 });

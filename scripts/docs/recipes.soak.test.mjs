@@ -158,9 +158,11 @@ const STORIES = {
   subscription: { undoneBy: EXTENSIONS[0] },
 };
 
-it("has a story for every recipe but the order, which order-recipe.slow.test.mjs runs", () => {
+it("has a story for every recipe but the order and the invoice, which order-recipe.slow.test.mjs runs", () => {
   const titles = [...page.matchAll(/title="(\w+)\.ts"/g)].map(([, name]) => name);
-  expect(Object.keys(STORIES)).toEqual(titles.filter((name) => name !== "order"));
+  expect(Object.keys(STORIES)).toEqual(
+    titles.filter((name) => !["order", "invoice"].includes(name)),
+  );
 });
 
 describe.each(Object.entries(STORIES))("the recipe %s", (name, story) => {
