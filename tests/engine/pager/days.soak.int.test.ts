@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { openShop, type Shop } from "./shop.ts";
-import { BANK_USERS } from "./shop-project.ts";
+import { BANK_USERS, DUNNING } from "./shop-project.ts";
 
 const status = (code: number) =>
   Object.assign(new Error(`bank answered ${code}`), { status: code });
@@ -234,6 +234,49 @@ const DAYS: readonly (readonly [string, number, number, (day: Day) => Promise<vo
       }
       expect(await shop.warnings()).toEqual([]);
       await shop.pass(3 * 1_440);
+    },
+  ],
+  ...(
+    [
+      [
+        "a third of the invoices is declined for a day or for good",
+        (n) => [1, 1, 2, 1, 1, 4][n % 6],
+      ],
+      ["every invoice is declined at first, as always", (n) => [2, 2, 3, 2, 4][n % 5]],
+    ] satisfies [string, (n: number) => number | undefined][]
+  ).flatMap(([name, payingRoundOf]) =>
+    Object.keys(DUNNING).map(
+      (machine) =>
+        [
+          `${name}, in the dunning of ${machine}`,
+          0,
+          0,
+          async (day: Day) => {
+            day.shop.bank.answer = (n, _attempt, round) =>
+              round === payingRoundOf(n) ? undefined : declined();
+            for (const count of [20, 0, 50, 0, 0]) {
+              await wave(day, machine, count);
+              await day.shop.pass(1_440);
+            }
+          },
+        ] as const,
+    ),
+  ),
+  [
+    "every charge is refused, in a dunning that used to succeed at once",
+    1,
+    1,
+    async (day) => {
+      const { shop } = day;
+      await wave(day, "invoice", 20);
+      shop.bank.answer = () => new NonRetryableError("unknown parameter: amount_cents");
+      await wave(day, "invoice", 50);
+      expect(shop.pages).toEqual([
+        expect.stringMatching(/charge.* nearly every saga.* wait for the next round.*amount_cents/),
+      ]);
+      shop.bank.answer = () => undefined;
+      await shop.pass(1_440);
+      await shop.pass(16);
     },
   ],
   ...(

@@ -18,6 +18,12 @@ interface Call {
 
 export const BANK_USERS = ["order", "rental", "ticket", "gift"] as const;
 
+/** By saga: what happens between the daily attempts of its charge. */
+export const DUNNING = {
+  invoice: { timeoutMs: 86_400_000 },
+  reminder: { event: "NEW_CARD", timeoutMs: 86_400_000, onTimeout: "continue" },
+} as const;
+
 const BRIEF = new RetryPolicy({ maxAttempts: 4, baseMs: 1 });
 const PATIENT = new RetryPolicy({
   maxAttempts: 100,
@@ -62,6 +68,11 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
           between: { notify: nothing, event: "NEW_CARD", timeoutMs: 3 * 86_400_000 },
         })
         .machine(),
+      ...Object.entries(DUNNING).map(([id, between]) =>
+        defineSaga(id)
+          .step("charge", { invoke: charge, compensate: nothing, rounds: 3, between })
+          .machine(),
+      ),
       defineSaga("fallback")
         .step("charge", { invoke: charge, compensate: nothing, rounds: 2 })
         .machine(),

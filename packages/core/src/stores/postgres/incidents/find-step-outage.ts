@@ -69,6 +69,12 @@ const OUTCOME_OF_SURVIVOR = `
               WHEN count(*) > 0 AND i.phase IN ('running', 'completed') AND NOT starts_with(i.states[1], ${stateOf("$4")}) THEN 'refused' END AS outcome
   FROM sagascope.effect WHERE machine_id = i.machine_id AND subject = i.subject AND ref = $4 AND i.resumed_at IS NULL`;
 
+/** Later rounds rescue many sagas, so only the first shows whether it is unusual that new sagas wait for another. */
+const OUTCOME_OF_FIRST_ROUND = `
+  SELECT CASE WHEN i.resumed_at IS NULL AND (
+    SELECT count(DISTINCT idempotency_key) FROM sagascope.effect WHERE machine_id = i.machine_id AND subject = i.subject AND ref = $4) > 1
+    THEN 'refused' ELSE (${outcomeOfCall(AWAITS_ROUND)}) END AS outcome`;
+
 /** A saga that is still running has passed the step if it is older than one that has failed there. */
 const outcomeWithoutCall = (timeout: StepOutcome["outcome"]): string => `
   SELECT CASE WHEN f.step = $4 THEN CASE f.reason WHEN 'timeout' THEN '${timeout}' ELSE 'refused' END
@@ -79,6 +85,7 @@ const outcomeWithoutCall = (timeout: StepOutcome["outcome"]): string => `
 const OUTCOMES = {
   call: outcomeOfCall("false"),
   rounds: outcomeOfCall(AWAITS_ROUND),
+  firstRound: OUTCOME_OF_FIRST_ROUND,
   survived: OUTCOME_OF_SURVIVOR,
   request: outcomeWithoutCall("error"),
   wait: outcomeWithoutCall("refused"),
@@ -88,7 +95,7 @@ const OUTCOMES = {
  * The sagas of the anchor's version and of the current one, by their start. Each branch reads `instance_list_idx` in order,
  * so the merge stops as soon as the sample is full. $1 the machine, $2 and $3 the anchor, $4 the step.
  */
-function sampleSql(kind: FailedStep["kind"], side: "before" | "after"): string {
+function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): string {
   const [isOnSide, order, size] =
     side === "before" ? ["<=", "DESC", SAMPLE_SIZE] : [">", "ASC", LATER_MAX];
   const current =
@@ -160,8 +167,12 @@ export async function findStepOutage(
   sql: Sql,
   { machineId, subject, step, kind }: FailedStep,
 ): Promise<StepOutage | undefined> {
-  const sample = ({ chartId, at }: Anchor, side: "before" | "after"): Promise<SampledSaga[]> =>
-    sql.query("sample a step", sampleSql(kind, side), [machineId, chartId, at, step]);
+  const sample = (
+    { chartId, at }: Anchor,
+    side: "before" | "after",
+    of: keyof typeof OUTCOMES = kind,
+  ): Promise<SampledSaga[]> =>
+    sql.query("sample a step", sampleSql(of, side), [machineId, chartId, at, step]);
   const findAnchor = kind === "rounds" ? FIND_ANCHOR_OF_ROUNDS : FIND_ANCHOR;
   const listEarlier = kind === "survived" ? LIST_EARLIER_OR_FIRST : LIST_EARLIER;
   const [anchor] = await sql.query<Anchor>("find failed saga", findAnchor, [
@@ -183,6 +194,7 @@ export async function findStepOutage(
     machineId,
     since,
   ]))
-    if (passesMost(await sample(earlier, "before"))) return { of: "all", ...found };
+    if (passesMost(await sample(earlier, "before", kind === "rounds" ? "firstRound" : kind)))
+      return { of: "all", ...found };
   return undefined;
 }
