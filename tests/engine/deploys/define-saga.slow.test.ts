@@ -150,15 +150,17 @@ describe("editing a deployed defineSaga", () => {
     waitsBriefly: { rounds: 2, between: { ...event, timeoutMs: 60 * MINUTE_MS } },
     waitsForOther: { rounds: 2, between: { event: "OTHER" } },
     both: { rounds: 2, between: { ...event, notify: nothing } },
+    pauses: { rounds: 2, between: { timeoutMs: 1_000 } },
+    goesOn: { rounds: 2, between: { ...event, timeoutMs: 60 * MINUTE_MS, onTimeout: "continue" } },
   };
 
   /** The edits after which the code still fits the running instances. */
   const HARMLESS: Readonly<Record<string, readonly string[]>> = {
     plain: Object.keys(OPTIONS),
-    two: ["three", "notifies"],
-    three: ["two", "notifies"],
-    waits: ["waitsBriefly", "both"],
-    waitsBriefly: ["waits", "both"],
+    two: ["three", "notifies", "pauses"],
+    three: ["two", "notifies", "pauses"],
+    waits: ["waitsBriefly", "both", "goesOn"],
+    waitsBriefly: ["waits", "both", "goesOn"],
   };
 
   /** The first card is declined. Its code reports what its own options rule out. */
@@ -211,6 +213,15 @@ describe("editing a deployed defineSaga", () => {
     },
     120_000,
   );
+
+  it.each([
+    ["pauses", "two", "sagaKeepReceived"],
+    ["pauses", "goesOn", "has gained or lost 'between.event'"],
+    ["goesOn", "waitsBriefly", "sagaKeepReceived"],
+    ["waitsBriefly", "goesOn", "without the change to 'between' of step 'charge'"],
+  ])("project check explains the change from '%s' to '%s'", (was, now, text) => {
+    expect(Object.values(verdictOf(orderOf(was), orderOf(now))).join()).toContain(text);
+  });
 
   it("project check warns of a change to publishResults, but not of its order", () => {
     const publishing = (...names: string[]) => orderOf("plain", [], names);

@@ -244,6 +244,8 @@ describe("the types of a saga", () => {
         between: {
           notify: ({ context, round }) => `${context.input.card} ${round}`,
           event: "NEW_CARD",
+          timeoutMs: 5,
+          onTimeout: "continue",
         },
       })
       .step("mail", { invoke: async () => "sent", continueOn: "any-error" })
@@ -253,6 +255,11 @@ describe("the types of a saga", () => {
           expectTypeOf(results.mail).toEqualTypeOf<string | undefined>();
         },
       });
+    saga.branch().step("again", {
+      invoke: async ({ received }) => expectTypeOf(received).toEqualTypeOf<undefined>(),
+      rounds: 2,
+      between: { timeoutMs: ({ context }) => context.results.charge },
+    });
     // @ts-expect-error the saga has no such event
     saga.step("other", { invoke: nothing, rounds: 2, between: { event: "NEW_CRAD" } });
     expect(saga.steps.map(({ name }) => name)).toEqual([

@@ -8,6 +8,7 @@ import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaModelOf } from "../../../packages/core/src/sagas/saga-model.ts";
 import { createMemoryDatabase } from "../../../packages/core/src/stores/memory/memory-database.ts";
+import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import {
   publishedBy,
   sagaBench,
@@ -282,6 +283,47 @@ describe("an order between two rounds", () => {
   });
 });
 
+describe.each([
+  ["a pause", {}, "", "Its round 2 of 3 is due at DUE."],
+  [
+    "a wait that continues",
+    { event: "NEW_CARD", onTimeout: "continue" },
+    " for NEW_CARD",
+    "A client or an operator must send it. Its round 2 of 3 is due at DUE, or as soon as NEW_CARD arrives.",
+  ],
+] as const)("%s between rounds", (_, form, awaited, timer) => {
+  it.each([
+    ["fixed", DAY_MS, false],
+    ["computed", () => DAY_MS, false],
+    ["fixed, after the pivot", DAY_MS, true],
+  ])("starts each round when the diagnosis says: %s", async (_, timeoutMs, pivot) => {
+    const sentAt: Date[] = [];
+    const { client, advance, database } = sagaBench((clock) =>
+      defineSaga("order")
+        .step("deliver", { invoke: nothing, pivot, readOnly: !pivot })
+        .step("charge", {
+          async invoke({ round }) {
+            sentAt.push(clock.now());
+            if (round < 3) throw new NonRetryableError("declined");
+          },
+          rounds: 3,
+          between: { ...form, timeoutMs },
+        })
+        .machine(),
+    );
+    await client.start("order", "o-1");
+    await advance(0);
+    const { diagnosis } = diagnoseInMemory(database, "o-1");
+    expect(await client.step("order", "o-1", "charge")).toMatchObject({ roundsLeft: 2 });
+    for (const ms of [DAY_MS - 1, 1, DAY_MS]) await advance(ms);
+    expect(sentAt.map((at) => Number(at) - Number(sentAt[0]))).toEqual([0, DAY_MS, 2 * DAY_MS]);
+    expect(diagnosis?.summary).toBe(
+      `order is waiting at step charge${awaited}, after round 1 of 3 was refused (declined). ${timer.replace("DUE", `${sentAt[1]?.toISOString()}`)}`,
+    );
+    expect(await client.result("order", "o-1")).toEqual({ deliver: null, charge: null });
+  });
+});
+
 describe("a restarted order", () => {
   it("repeats a kept charge with the key and the card of its round", async () => {
     const modes: Parameters<typeof startCards>[0] = {
@@ -379,7 +421,10 @@ describe("the declaration of rounds and continueOn", () => {
     [{ rounds: 1 }, "an integer from 2 to 20"],
     [{ rounds: 21 }, "an integer from 2 to 20"],
     [{ between: { event: "A" } }, "has between, but no rounds"],
-    [{ rounds: 2, between: { timeoutMs: 5 } }, "but no between.event"],
+    [{ rounds: 2, between: { timeoutMs: 5, onTimeout: "fail" } }, "but no between.event"],
+    [{ rounds: 2, between: { event: "A", onTimeout: "continue" } }, "but no between.timeoutMs"],
+    [{ rounds: 2, between: { timeoutMs: 5, onTimeout: "retry" } }, "'fail' or 'continue' as"],
+    [{ rounds: 2, between: { timeoutMs: "1d" } }, "between.timeoutMs of step 'charge' must be"],
     [{ rounds: 2, between: { notfy: nothing } }, "'notify'"],
     [{ rounds: 2, keyPerAttempt: true }, "both rounds and keyPerAttempt"],
     [{ rounds: 2, ...undo, compensateOnFailure: true }, "both rounds and compensateOnFailure"],

@@ -10,6 +10,7 @@ const CHILD_CALLS: readonly Shape[] = [
   "item call",
   "child child call",
   "child round",
+  "child pause",
   "child fallback",
 ];
 const CHILDREN: readonly Shape[] = [...CHILD_CALLS, "child request"];

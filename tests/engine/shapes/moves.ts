@@ -54,6 +54,8 @@ export const EVENTS = {
   "the customer leaves": set({ isCustomerThere: false }),
   "the customer returns": set({ isCustomerThere: true }),
   "the wait for a card ends": (shop) => shop.engine.advance(CARD_WAIT_MS),
+  "a card arrives unasked": (shop) =>
+    shop.engine.client.send("order", "o-1", { type: "NEW_CARD", card: "late card" }),
 } satisfies Record<string, (shop: Shop) => unknown>;
 
 type Action = (shop: Shop) => Promise<SuggestedRequest | undefined> | SuggestedRequest | undefined;
@@ -109,7 +111,7 @@ const migrate =
 export const CARD_ACTIONS = {
   "skip the wait": (shop) => on(shop.owner(), { kind: "skip", call: "charge_wait", output: {} }),
   "skip the first card": (shop) => {
-    const call = innermostOf(shop.shape) === "round" ? "charge" : "firstCard";
+    const call = innermostOf(shop.shape) === "fallback" ? "firstCard" : "charge";
     return on(shop.owner(), { kind: "skip", call, output: {} });
   },
   "rewind to the wait": rewind(CARD_WAIT),

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Move } from "./moves.ts";
 import { play } from "./play.ts";
-import { SECOND_CARDS, type Shape } from "./shapes.ts";
+import { SECOND_CARDS, type Shape, TIMED_ROUNDS } from "./shapes.ts";
 import { openShop, type Settings, type Shop } from "./shop.ts";
 
 const SLOW = { isSlow: true };
@@ -11,6 +11,8 @@ const PAUSES = { pauses: true };
 const ROUNDS: readonly Shape[] = ["round", "child round"];
 /** Only the order itself is rewound or migrated. */
 const FLAT: readonly Shape[] = ["round", "fallback"];
+
+const FLAT_TIMED: readonly Shape[] = ["pause", "dunning"];
 
 const WAITING: readonly Move[] = ["the customer leaves", "approve"];
 const LOST: readonly Move[] = ["lose charges", "approve", "charges work"];
@@ -265,6 +267,72 @@ const SCRIPTS = {
     { ...SLOW, ...PAUSES, startsOn: "plain" },
     [...LOST, "migrate from the charge to the wait", "resume", "pack"],
     `${PAID_ONCE}; migrate from the charge to the wait refused`,
+  ],
+  "the timer starts the second round": [
+    TIMED_ROUNDS,
+    {},
+    [...WAITING, "the wait for a card ends", "pack"],
+    PAID_ONCE,
+  ],
+  "the timer's round is declined, and the order is restarted": [
+    FLAT_TIMED,
+    {},
+    ["decline charges", ...WAITING, "the wait for a card ends", "the first card works", ...AGAIN],
+    PAID_ONCE,
+  ],
+  "the timer's round responds late, and is undone": [
+    FLAT_TIMED,
+    SLOW,
+    ["hold charges", ...WAITING, "the wait for a card ends", "apply charge", "replay"],
+    "compensated, paid 0, refunded 1, shipped 0",
+  ],
+  "a first card that may still pay starts no pause": [
+    FLAT_TIMED,
+    SLOW,
+    [...FIRST_OVERDUE, "the wait for a card ends", "apply charge"],
+    "compensated, paid 1, refunded 0, shipped 0, unknown_outcome",
+  ],
+  "a card arrives after the timer's round has paid": [
+    ["dunning"],
+    {},
+    [...WAITING, "the wait for a card ends", "a card arrives unasked", "pack", "deliver"],
+    "completed, paid 1, refunded 0, shipped 1, unused_event",
+  ],
+  "the order is cancelled in the pause": [
+    TIMED_ROUNDS,
+    {},
+    [...WAITING, "cancel", "the wait for a card ends"],
+    "cancelled, paid 0, refunded 0, shipped 0",
+  ],
+  "the order is terminated in the pause": [
+    FLAT_TIMED,
+    {},
+    [...WAITING, "terminate", "the wait for a card ends"],
+    "cancelled, paid 0, refunded 0, shipped 0",
+  ],
+  "the pause is skipped, retried, resumed and restarted": [
+    FLAT_TIMED,
+    {},
+    [...WAITING, "skip the wait", "retry", "resume", "restart", "the wait for a card ends", "pack"],
+    `${PAID_ONCE}; skip the wait refused; retry refused; resume refused; restart refused`,
+  ],
+  "a rewind returns to the pause": [
+    FLAT_TIMED,
+    {},
+    ["approve", "the customer leaves", "rewind to the wait", "the wait for a card ends", "pack"],
+    "running, paid 2, refunded 0, shipped 1; rewind to the wait warned",
+  ],
+  "a migration keeps the pause": [
+    FLAT_TIMED,
+    {},
+    [...WAITING, "migrate to moved", "the wait for a card ends", "approve", "pack"],
+    PAID_ONCE,
+  ],
+  "a migration ends the pause early": [
+    FLAT_TIMED,
+    {},
+    [...WAITING, "migrate from the wait to the charge", "pack"],
+    PAID_ONCE,
   ],
   "a migration puts a first card before a kept key": [
     ["fallback"],

@@ -2,9 +2,19 @@
 
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+
+/** The shapes whose timer starts the second round. Only `dunning` also takes a new card meanwhile. */
+export const TIMED_ROUNDS = ["pause", "dunning", "child pause"] as const;
 
 /** The shapes in which the charge is that of a second card, after the bank has declined the first. */
-export const SECOND_CARDS = ["round", "child round", "fallback", "child fallback"] as const;
+export const SECOND_CARDS = [
+  "round",
+  "child round",
+  "fallback",
+  "child fallback",
+  ...sized<readonly (typeof TIMED_ROUNDS)[number][]>([], TIMED_ROUNDS),
+] as const;
 
 /** The shapes of the charge, from the order down. All but the last part run a child saga. */
 export const SHAPES = [
@@ -33,7 +43,8 @@ export interface Steps {
   readonly call: object;
   /** The call that precedes a fallback. */
   readonly firstCard: object;
-  readonly between: object;
+  /** By the innermost part of a shape with rounds. */
+  readonly between: Readonly<Record<string, object>>;
   readonly request: object;
   readonly wallet: object;
   readonly ship: object;
@@ -63,7 +74,7 @@ export function innermostOf(shape: Shape): string {
 }
 
 export function hasSecondCard(shape: Shape): boolean {
-  return SECOND_CARDS.some((one) => one === shape);
+  return [...SECOND_CARDS, ...TIMED_ROUNDS].some((one) => one === shape);
 }
 
 /** The order's versions, and its child sagas from the outermost to the innermost. */
@@ -71,7 +82,7 @@ export function machinesOf(shape: Shape, steps: Steps) {
   const { call, firstCard, between, request, isDue } = steps;
   const children: MachineDefinition[] = [];
 
-  function chargeOf([part, ...inner]: readonly string[]): (saga: Builder) => Builder {
+  function chargeOf([part = "", ...inner]: readonly string[]): (saga: Builder) => Builder {
     // The innermost step decides whether the card is charged.
     const isLast = inner.length === 0;
     const when = isLast && (isDue ?? (part === "conditional" && (() => true)));
@@ -87,8 +98,8 @@ export function machinesOf(shape: Shape, steps: Steps) {
     return (saga) => {
       if (part === "request") return saga.request("charge", { ...request, ...condition });
       if (part === "item") return saga.forEach("charge", { ...options, items });
-      if (part === "round")
-        return saga.step("charge", { ...call, ...condition, rounds: 2, between });
+      if (between[part])
+        return saga.step("charge", { ...call, ...condition, rounds: 2, between: between[part] });
       if (part === "fallback")
         return saga
           .step("firstCard", { ...firstCard, ...condition, continueOn: "refusal" })

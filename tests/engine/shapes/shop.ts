@@ -13,7 +13,14 @@ import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/op
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { type Call, callOf, createBank, FIRST_CARD, type Kind, lookupOf } from "./bank.ts";
-import { hasSecondCard, machinesOf, type Shape, VERSIONS, type Version } from "./shapes.ts";
+import {
+  hasSecondCard,
+  innermostOf,
+  machinesOf,
+  type Shape,
+  VERSIONS,
+  type Version,
+} from "./shapes.ts";
 
 const MINUTE_MS = 60_000;
 const NEVER_MS = 30 * 24 * 60 * MINUTE_MS;
@@ -49,7 +56,7 @@ export async function openShop(shape: Shape, settings: Settings) {
   const world = {
     isCardDue: true,
     canShip: true,
-    /** Whether the customer answers each request for another card. */
+    /** Whether the customer answers each request for another card. A pause then passes at once. */
     isCustomerThere: true,
     cardCount: 1,
     /** By key: how many payments were in effect or undecided when it was sent. */
@@ -81,10 +88,15 @@ export async function openShop(shape: Shape, settings: Settings) {
       ? { timeoutMs: waitMs, compensateTimeoutMs: MINUTE_MS }
       : { lookup, pendingMs: waitMs, compensateLookup: lookup, compensatePendingMs: MINUTE_MS }),
   };
+  const pause = { notify: async () => undefined, timeoutMs: CARD_WAIT_MS };
   const { orderOf, children } = machinesOf(shape, {
     call,
     firstCard: { ...call, invoke: callOf(bank, "charge", wait, () => FIRST_CARD) },
-    between: { notify: async () => undefined, event: "NEW_CARD", timeoutMs: CARD_WAIT_MS },
+    between: {
+      round: { ...pause, event: "NEW_CARD" },
+      pause,
+      dunning: { ...pause, event: "NEW_CARD", onTimeout: "continue" },
+    },
     request: {
       ...policy,
       ...{ service: "bank", timeoutMs: waitMs },
@@ -150,6 +162,7 @@ export async function openShop(shape: Shape, settings: Settings) {
       await sendReplies();
       await engine.advance(MOVE_MS);
       if (!world.isCustomerThere || !(await shop.awaitsCard())) return;
+      if (innermostOf(shape) === "pause") return void (await engine.advance(CARD_WAIT_MS));
       const { machineId, subject } = shop.owner();
       await engine.client.send(machineId, subject, {
         type: "NEW_CARD",

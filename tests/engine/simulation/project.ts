@@ -164,13 +164,23 @@ export function buildMachine(
       ...(step.compensation !== "none" && { compensatePendingMs: PENDING_TICKS * tickMs }),
     }),
   });
-  const sequelsOf = ({ name, continueOn, rounds, notify, cardWaitMs }: Step): object => ({
+  const sequelsOf = ({
+    name,
+    continueOn,
+    rounds,
+    notify,
+    cardWaitMs,
+    goesOnWithoutCard,
+    pauseMs,
+  }: Step): object => ({
     ...(continueOn && { continueOn }),
     ...(rounds && { rounds }),
-    ...((notify ?? cardWaitMs) && {
+    ...((notify ?? cardWaitMs ?? pauseMs) && {
       between: {
         ...(notify && { notify: serviceOf(notify, false) }),
         ...(cardWaitMs && { event: `${name}_card`, timeoutMs: (cardWaitMs / TICK_MS) * tickMs }),
+        ...(goesOnWithoutCard && { onTimeout: "continue" }),
+        ...(pauseMs && { timeoutMs: (pauseMs / TICK_MS) * tickMs }),
       },
     }),
   });

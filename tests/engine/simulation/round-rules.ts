@@ -5,11 +5,12 @@ import { BEHAVIOURS } from "./behaviours.ts";
 import type { Case, Rule } from "./case.ts";
 import { stepOfLetter } from "./project.ts";
 import type { Request } from "./providers.ts";
-import { type Step, stepsOf, stepsUpTo } from "./scenario.ts";
+import { type Step, stepsOf, stepsUpTo, TICK_MS } from "./scenario.ts";
 
 export const ROUND_RULES: readonly Rule[] = [
   onlyRefusalsAreSurvived,
   keysKeepTheirCards,
+  timeoutsKeepTheCard,
   oneCardPays,
   cancellationEndsAPause,
 ];
@@ -48,6 +49,31 @@ function* keysKeepTheirCards({ requests }: Case): Iterable<string> {
   }
 }
 
+/** Each first request of a later round, with the last request of the round before it. */
+function roundChangesOf(one: Case): readonly (readonly [Request, Request])[] {
+  return stepsOf(one.order.saga).flatMap(({ name }) =>
+    callsOf(one, name).flatMap((next, at, calls) => {
+      const last = calls[at - 1];
+      return last && next.round === Number(last.round) + 1 ? [[last, next] as const] : [];
+    }),
+  );
+}
+
+/** Require the next round to have a card once one has come. */
+function* timeoutsKeepTheCard(one: Case): Iterable<string> {
+  for (const [last, next] of roundChangesOf(one))
+    if (last.card && !next.card) yield `${next.key} has lost ${last.card}`;
+}
+
+/** Require a round without a new card to begin only after the whole pause or wait. */
+export function* roundsWaitForTheirTimer(one: Case): Iterable<string> {
+  for (const [last, { step, key, card, tick }] of roundChangesOf(one)) {
+    const waitMs = card === last.card ? (step.pauseMs ?? step.cardWaitMs ?? 0) : 0;
+    if (tick - last.tick < Math.floor(waitMs / TICK_MS))
+      yield `${key} began ${tick - last.tick} ticks after ${last.key}`;
+  }
+}
+
 /** Require that no round or fallback takes effect beside another that the saga has kept. */
 function* oneCardPays({ order, entries, letters }: Case): Iterable<string> {
   if (letters.some(({ reason }) => reason === "unknown_outcome")) return;
@@ -66,16 +92,23 @@ export function* cardsAreUsedOrDeadLettered({
   order,
   context,
   letters,
+  requests,
   result,
 }: Case): Iterable<string> {
-  for (const { name } of stepsOf(order.saga).filter(({ cardWaitMs }) => cardWaitMs)) {
+  for (const { name, cardWaitMs, goesOnWithoutCard } of stepsOf(order.saga)) {
+    if (cardWaitMs === undefined) continue;
     const taken = order.messages.filter(
       ({ id, wait }) =>
         wait === name &&
         letters.every(({ source, envelopeId }) => source !== "envelope" || envelopeId !== id),
     );
     const { round } = roundOf(context, name);
-    if (taken.length !== round - 1)
+    // A timer may have begun a round too. A cancellation may precede the request of the last card.
+    const unsent = taken.filter(({ id }) => requests.every(({ card }) => card !== id));
+    const isRight = goesOnWithoutCard
+      ? taken.length < round && unsent.length <= Number(context.cancellation !== undefined)
+      : taken.length === round - 1;
+    if (!isRight)
       yield `${taken.length} cards have no dead letter in round ${round}, and the result is '${result}'`;
   }
 }
@@ -98,6 +131,9 @@ export function* onlyNamedResultsArePublished({ order, events }: Case): Iterable
 export const ROUND_SITUATIONS = [
   "second card",
   "third round",
+  "round after a pause",
+  "card kept by a timeout",
+  "cancelled before a timed round",
   "reminder",
   "refund of a later round",
   "round of a pivot",
@@ -121,6 +157,14 @@ export function roundSituationsOf(one: Case): readonly string[] {
       last.tick < Number(cancel?.tick),
     "second card": later.some(({ request }) => request?.card),
     "third round": requests.some(({ round }) => round === 3),
+    "round after a pause": later.some(({ step }) => step.pauseMs),
+    "card kept by a timeout": roundChangesOf(one).some(
+      ([last, next]) => next.card && next.card === last.card,
+    ),
+    "cancelled before a timed round": stepsOf(order.saga).some(
+      ({ name, pauseMs, goesOnWithoutCard }) =>
+        (pauseMs ?? goesOnWithoutCard) && one.context.cancellation?.step === `${name}_wait`,
+    ),
     reminder: requests.some(({ step }) => step.name === "boss_notify"),
     "refund of a later round": later.some(({ isUndone }) => isUndone),
     "round of a pivot": later.some(({ step }) => step.isPivot),

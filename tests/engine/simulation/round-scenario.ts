@@ -85,6 +85,15 @@ function buildRoundOrder(dice: Dice, saga: Saga, at: number): Order {
     const script = { charge: [fault, fault] };
     return { ...order, faultRate: 0, isSlow: false, isWatched: false, script, messages: [cancel] };
   }
+  // A timer starts the third round of another, after its only card was declined. The next is cancelled while it waits.
+  if ((at === 2 || at === 3) && steps.some(({ goesOnWithoutCard }) => goesOnWithoutCard)) {
+    const tick = order.startTick;
+    const card = { kind: "card", wait: "charge", id: `${order.subject}-card`, tick } as const;
+    const cancel = { kind: "cancel", id: `${order.subject}-cancel`, tick: tick + 3 } as const;
+    const script = { charge: ["declines", "declines"] } as const;
+    const messages = at === 2 ? [card] : [card, cancel];
+    return { ...order, faultRate: 0, isSlow: false, script, messages };
+  }
   return {
     ...order,
     faultRate: order.faultRate / 2,
@@ -127,21 +136,22 @@ function buildSagas(dice: Dice): readonly Saga[] {
   };
   const cards = { rounds: 3, notifies: true, cardWaitMs: 4.5 * TICK_MS } as const;
   const reminders = { ...FINAL, isWait: true, rounds: 3, timeoutMs: 1.5 * TICK_MS } as const;
-  const checkout: readonly Declared[] = [
+  const pauseMs = 2.5 * TICK_MS;
+  const checkout = (goesOnWithoutCard: boolean): readonly Declared[] => [
     ["reserve", { provider: "warehouse" }],
-    ["charge", cards],
+    ["charge", { ...cards, goesOnWithoutCard }],
     ["ship", { provider: "courier" }],
     ["confirm", MAIL],
   ];
   return [
-    saga("checkout", true, ...checkout),
-    saga("checkoutByBuilder", false, ...checkout),
+    saga("checkout", true, ...checkout(false)),
+    saga("checkoutByBuilder", false, ...checkout(true)),
     saga(
       "approval",
       dice.chance(0.5),
       ["hold"],
       ["boss", { ...reminders, notifies: true }],
-      ["charge", { rounds: 2 }],
+      ["charge", { rounds: 2, pauseMs }],
     ),
     saga(
       "fallback",
@@ -156,7 +166,7 @@ function buildSagas(dice: Dice): readonly Saga[] {
       dice.chance(0.5),
       ["coupon", { rounds: 2, continueOn: "refusal" }],
       ["charge", { ...FINAL, ...cards, isPivot: true }],
-      ["seat", { ...FINAL, rounds: 2, notifies: true }],
+      ["seat", { ...FINAL, rounds: 2, notifies: true, pauseMs }],
       ["upgrade", { ...FINAL, continueOn: "refusal" }],
       ["confirm", MAIL],
     ),

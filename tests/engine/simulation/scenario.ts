@@ -73,6 +73,10 @@ export interface Step {
   readonly notify?: Step;
   /** For a call with rounds: how long it waits for another card after a refusal. */
   readonly cardWaitMs?: number;
+  /** Whether the end of `cardWaitMs` starts the next round, instead of failing the saga. */
+  readonly goesOnWithoutCard?: boolean;
+  /** For a call with rounds that takes no card: how long it waits after a refusal. */
+  readonly pauseMs?: number;
   /** The `continueOn` step that must have been refused for this one to run. */
   readonly fallbackOf?: string;
   /** For a sleep: replaces the function that computes its end. */

@@ -2,6 +2,7 @@ import { applyRules, type Case, caseOf, isReceived, isSaga, itemsOf, type Rule }
 import { hasPassedPivot } from "./forward-rules.ts";
 import { stepNameOf } from "./project.ts";
 import type { Request } from "./providers.ts";
+import { roundsWaitForTheirTimer } from "./round-rules.ts";
 import {
   isIrreversible,
   LIMITED_CALLS_PER_TICK,
@@ -24,6 +25,7 @@ const AFTER_OPERATOR: readonly Rule<TimedCase>[] = [
   onlyCalledItemsAreCompensated,
   deadlinesDecideWaits,
   sleepsLastTheirDuration,
+  roundsWaitForTheirTimer,
   cancelStopsTheSaga,
   failuresAreVisible,
   retriesEndInTime,

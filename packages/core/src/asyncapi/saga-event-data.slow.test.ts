@@ -19,6 +19,18 @@ import { validateAsyncapi } from "./validate-asyncapi.ts";
 const documentOf = (machine: MachineDefinition) =>
   systemDocumentOf(defineProject({ name: "shop", machines: [machine] }));
 
+it("a pause between rounds receives no event, and a wait that continues only its own", () => {
+  const receivedWith = (between: object) => {
+    const charge = { invoke: async () => null, rounds: 2, between };
+    const document = documentOf(defineSaga("order").step("charge", charge).machine());
+    return [...messageKeysOf(document, "receive")];
+  };
+  expect(receivedWith({ timeoutMs: 5 })).toEqual(receivedWith({}));
+  expect(receivedWith({ event: "NEW_CARD", timeoutMs: 5, onTimeout: "continue" })).toEqual(
+    receivedWith({ event: "NEW_CARD" }),
+  );
+});
+
 describe.each([[[]], [["charge", "confirm"]]])("a saga that publishes %j", (publishResults) => {
   const document = documentOf(cardOrder({ publishResults }));
   const { messages } = outlineOf(document);

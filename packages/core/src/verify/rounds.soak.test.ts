@@ -61,6 +61,19 @@ describe("verify", () => {
     expect(alarmsOf(undone)).toEqual([]);
   });
 
+  it.each([{}, { event: "NEW_CARD", onTimeout: "continue" } as const])(
+    "follows the timer into each round, and finds only what the last refusal leaves: %o",
+    (form) => {
+      const charge = { ...undone, rounds: 3, between: { ...form, timeoutMs: 86_400_000 } };
+      const alarmsAfter = (first: { readonly invoke: typeof invoke }) =>
+        verify(defineSaga("o").step("first", first).step("charge", charge).machine()).alarms;
+      expect(alarmsAfter(undone)).toEqual([]);
+      const alarms = alarmsAfter({ invoke });
+      expect(alarms).toMatchObject([{ severity: "silent", id: "effect_left:first" }]);
+      expect(alarms[0]?.path.filter(({ name }) => name === "charge")).toHaveLength(3);
+    },
+  );
+
   it("warns of a wait between rounds without a timeout, and advises only options that fit", () => {
     const saga = defineSaga("o")
       .step("reserve", undone)
