@@ -1,4 +1,5 @@
 import type { ChartGraph } from "./graph.ts";
+import { isWithin } from "./is-within.ts";
 
 /** The paths of the states that are active in `from`, or may become active later. Every guard is assumed to pass. */
 export function reachableStatesOf(
@@ -40,8 +41,4 @@ export function reachableStatesOf(
     }
   }
   return reached;
-}
-
-function isWithin(path: string, outer: string): boolean {
-  return outer === "" || path === outer || path.startsWith(`${outer}.`);
 }

@@ -1,5 +1,6 @@
 import { isCompensating } from "./compensating.ts";
 import type { ChartGraph, GraphInvoke, GraphState } from "./graph.ts";
+import { isWithin } from "./is-within.ts";
 import type { RepeatedWait } from "./logic.ts";
 import { OVERDUE_TAG } from "./overdue-tag.ts";
 
@@ -70,12 +71,8 @@ function nextPaths(
   const children = states.filter((each) => each.parent === path).map((each) => each.path);
   const entered =
     state?.initial === undefined ? (state?.kind === "parallel" ? children : []) : [state.initial];
-  const taken = transitions.filter(({ from }) => isSelfOrInside(path, from));
+  const taken = transitions.filter(({ from }) => isWithin(path, from));
   return [...entered, ...taken.flatMap(({ to }) => to)];
-}
-
-function isSelfOrInside(path: string, around: string): boolean {
-  return around === "" || path === around || path.startsWith(`${around}.`);
 }
 
 /** The backoff states between attempts, each with its maximum number of visits. */

@@ -1,4 +1,5 @@
 import type { ChartGraph, GraphState, GraphTransition } from "../charts/graph.ts";
+import { isWithin } from "../charts/is-within.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
 import { mayPublish, type PublicationSpec } from "../charts/publications.ts";
 
@@ -68,10 +69,6 @@ function endsInstance(graph: ChartGraph, path: string): boolean {
   return graph.states.some(
     (state) => state.path === path && state.kind === "final" && state.parent === "",
   );
-}
-
-function isWithin(path: string, ancestor: string): boolean {
-  return ancestor === "" || path === ancestor || path.startsWith(`${ancestor}.`);
 }
 
 function isDefaultWithin(graph: ChartGraph, path: string, ancestor: string): boolean {

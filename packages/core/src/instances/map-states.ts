@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
+import { isWithin } from "../charts/is-within.ts";
 import {
   ancestorsOf,
   type IndexedState,
@@ -83,13 +84,14 @@ export function declaredIn(
 /** Apply the longest mapping key that matches the state or one of its ancestors. */
 function mappedPath(path: string, mapping: Readonly<Record<string, string>>): string {
   const [key] = Object.keys(mapping)
-    .filter((from) => isWithin(path, from))
+    .filter((from) => matchesKey(path, from))
     .sort((first, second) => second.length - first.length);
   return key === undefined ? path : `${mapping[key]}${path.slice(key.length)}`;
 }
 
-function isWithin(path: string, ancestor: string): boolean {
-  return path === ancestor || path.startsWith(`${ancestor}.`);
+/** The empty key does not stand for all states. */
+function matchesKey(path: string, key: string): boolean {
+  return key === "" ? path === "" : isWithin(path, key);
 }
 
 function unusedKeys(
@@ -97,7 +99,7 @@ function unusedKeys(
   mapping: Readonly<Record<string, string>>,
 ): readonly string[] {
   return Object.keys(mapping)
-    .filter((from) => !states.some((path) => isWithin(path, from)))
+    .filter((from) => !states.some((path) => matchesKey(path, from)))
     .map((from) => `the instance is not in state '${from}', which the mapping names`);
 }
 

@@ -1,3 +1,4 @@
+import { isWithin } from "../charts/is-within.ts";
 import type { LetterFacts } from "../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../dead-letters/letter.ts";
 import { CANCEL_EVENT } from "../envelope/event-names.ts";
@@ -68,8 +69,4 @@ function deadStatesAmong(runtime: MachineRuntime, states: readonly string[]): re
   return [...runtime.deadLetterStates].filter((tagged) =>
     states.some((path) => isWithin(path, tagged)),
   );
-}
-
-function isWithin(path: string, around: string): boolean {
-  return around === "" || `${path}.`.startsWith(`${around}.`);
 }

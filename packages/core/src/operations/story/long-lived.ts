@@ -1,5 +1,6 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { GraphState } from "../../charts/graph.ts";
+import { isWithin } from "../../charts/is-within.ts";
 import { reachabilityOf } from "../../charts/reachability.ts";
 import { awaitedEvents, graphOf, initialStatesOf } from "../diagnosis/awaited-events.ts";
 
@@ -37,7 +38,6 @@ function judgeStartEvents(chart: Chart): ReadonlyMap<string, boolean> {
   const isParallel = (path: string | undefined): boolean =>
     states.some((one) => one.path === path && one.kind === "parallel");
   const regions = states.filter(({ parent }) => isParallel(parent));
-  const isWithin = (path: string, outer: string): boolean => `${path}.`.startsWith(`${outer}.`);
   const leaves = states
     .filter((state) => (state.kind === "atomic" || state.kind === "final") && !isEnd(state))
     .map(({ path }) => ({ path, left: reachabilityOf(chart, [path]).unreachable }));
