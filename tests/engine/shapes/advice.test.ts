@@ -36,6 +36,7 @@ it("a paused call shows that its provider has finished it", async () => {
 
 it("a dead letter whose retry is running offers nothing", async () => {
   const shop = await shopAfter("call", { pauses: true, isSlow: true }, OVERDUE);
+  expect(actionsOf(shop).map(({ kind }) => kind)).toContain("resume");
   shop.engine.request({
     ...shop.owner(),
     action: { kind: "resume" },
@@ -46,6 +47,7 @@ it("a dead letter whose retry is running offers nothing", async () => {
 
   expect(await shop.engine.openLetters()).toHaveLength(1);
   expect(shop.diagnose()?.causes.map(({ problem }) => problem.kind)).toEqual(["call"]);
+  expect(actionsOf(shop)).toEqual([]);
 });
 
 it.each(["call", "request"] as const)(
