@@ -7,7 +7,16 @@ import { ReflectionKind } from "typedoc";
 const WITH_ARGUMENTS =
   /^(Promise\w*|Readonly\w*|Record|Partial|Required|Pick|Omit|Exclude|Extract|NonNullable|\w*Iterable|Map|Set|Stored|Parameters|ReturnType)$/;
 /** The parts of a step's options that `types.ts` merges into one table. */
-const MERGED = ["Conditional", "Tolerant", "Continuing", "CallRounds", "WaitRounds"];
+const MERGED = [
+  "Conditional",
+  "Tolerant",
+  "ToleranceFields",
+  "Continuing",
+  "CallRounds",
+  "WaitRounds",
+  "CompensateIf",
+  "IfEither",
+];
 /** A clause of a comment that only states a default. */
 const DEFAULT = /(?:^|[.;] )[Dd]efault(?::|s to)? ((?:`[^`]*`|\.\d|[^.`])+)\.(?= |$)/;
 
@@ -26,8 +35,11 @@ export function entryOf(declaration) {
 /** @param {DeclarationReflection} declaration @param {Show} show */
 function blocksOf(declaration, show) {
   const { name, comment, signatures, type } = declaration;
+  // Overloads repeat their text for the editor. It is shown once, after the last that has it.
   if (declaration.kindOf(ReflectionKind.Function))
-    return signatures.flatMap((one) => signatureBlocks(`function ${name}`, one, show));
+    return signatures
+      .flatMap((one) => signatureBlocks(`function ${name}`, one, show))
+      .filter((block, at, all) => all.lastIndexOf(block) === at);
   if (declaration.kindOf(ReflectionKind.Variable))
     return [codeBlock(`const ${name}: ${show(type)}`), summaryOf(comment)];
   if (type) return [codeBlock(`type ${name} = ${show(type)}`), summaryOf(comment)];
@@ -106,7 +118,7 @@ function propertyTable(properties, areOptions, show) {
     .map((property) => {
       const { name, type, flags, comment } = property;
       // Only the property's own comment: that of its type may be a dependency's.
-      const summary = summaryOf(comment);
+      const summary = summaryOf(comment).replace(/ Required\.$/, "");
       if (!areOptions)
         return [`\`${name}${optionalMark(property)}\``, `\`${show(type)}\``, summary];
       const fallback = flags.isOptional ? (DEFAULT.exec(summary)?.[1] ?? "") : "required";
@@ -142,6 +154,12 @@ function typeText(type, mentions) {
       if (name === "NoInfer") return show(typeArguments[0]);
       if (name === "OfContext") return `(({ context }) => ${show(typeArguments[2])})`;
       if (name === "OptionsWithSchema") return "SagaOptions & { input: Schema }";
+      if (name === "TypedStepOptions" || name === "ItemOptions")
+        return show({
+          type: "reference",
+          name: name === "ItemOptions" ? "ForEachOptions" : "StepOptions",
+        });
+      if (name === "Failed") return "{ context: { error: SagaFailure } }";
       if (name === "BuilderOfSchema") return "SagaBuilder";
       if (name === "Loaded" || name === "ResultToUndo") return `Stored<${show(typeArguments[0])}>`;
       if (name === "Notifying")

@@ -59,30 +59,40 @@ type When<Input, Results> = Saga.Conditional<Input, Results, boolean>;
 type Flat<Options> = Pick<Options, keyof Options>;
 
 /**
- * The options of `step`. A step of `parallel` has them too, except `continueOn`, `rounds` and `between`. With `defineSaga`,
- * a call or compensation gets attempts of 30 seconds for ten minutes.
+ * The options of `step`. A step of `parallel` has them too, except `continueOn`, `rounds` and `between`.
  * @interface
  */
-export type StepOptions<Input, Results, Name extends string, Result, ChildInput, Received> = Omit<
-  Saga.TypedStepOptions<Input, Results, Name, Result, ChildInput, Saga.RoundCall<Received>>,
-  "compensateOnFailure"
+export type StepOptions<
+  Input,
+  Results,
+  Name extends string,
+  Result,
+  ChildInput,
+  Received,
+> = Saga.TypedStepOptions<
+  Input,
+  Results,
+  Name,
+  Result,
+  ChildInput,
+  Saga.RoundCall<Received>,
+  boolean
 > &
-  CompensateOnFailure &
   When<Input, Results> &
   Saga.Continuing<"any-error" | "refusal"> &
   Saga.CallRounds<Input, Results, number, string>;
-
-type CompensateOnFailure = Pick<
-  Request.RequestOptions<never, never, never, never, never>,
-  "compensateOnFailure"
->;
 
 /**
  * The options of `forEach`. Timeouts and retry policies apply to each item.
  * @interface
  */
-export type ForEachOptions<Input, Results, Item, Result, ChildInput> = Flat<
-  ForEach.ForEachOptions<Input, Results, Item, Result, ChildInput>
+export type ForEachOptions<Input, Results, Item, Result, ChildInput> = ForEach.ItemOptions<
+  Input,
+  Results,
+  Item,
+  Result,
+  ChildInput,
+  boolean
 > &
   ForEach.Tolerant<Tolerance> &
   When<Input, Results>;

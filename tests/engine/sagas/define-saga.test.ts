@@ -187,11 +187,45 @@ describe("the types of a saga", () => {
       })
       .onFailure(({ context }) => {
         expectTypeOf(context.input.email).toEqualTypeOf<string>();
+        expectTypeOf(context.error.step).toEqualTypeOf<string>();
         expectTypeOf(context.results.reserve?.at).toEqualTypeOf<string | undefined>();
       });
     // @ts-expect-error the compensation expects another result
     saga.step("wrong", { invoke: ({ attempt }) => pack([`${attempt}`]), compensate: release });
     expect(Object.keys(saga.logic().actions ?? {})).toContain("onFailure");
+  });
+
+  it("let the compensation of a failed step lack its result", () => {
+    const invoke = async () => ({ id: "a" });
+    const undo = async (_call: { result: { id: string } }) => {};
+    const items = () => [1];
+    const saga = () => defineSaga("order");
+    const compensateOnFailure = true;
+    saga()
+      .step("a", { invoke, compensate: async ({ context }) => context.results.a.id })
+      .step("b", {
+        invoke,
+        compensateOnFailure,
+        // @ts-expect-error the step may have failed
+        compensate: async ({ context }) => context.results.b.id,
+      })
+      .parallel("all", {
+        c: { invoke, compensate: async ({ context }) => context.results.c.id },
+        d: {
+          invoke,
+          compensateOnFailure,
+          // @ts-expect-error the step may have failed
+          compensate: async ({ context }) => context.results.d.id,
+        },
+      })
+      .forEach("e", { items, invoke, compensate: undo });
+    // @ts-expect-error an item may have failed
+    saga().forEach("f", { items, invoke, compensateOnFailure, compensate: undo });
+    const either = { items, invoke, compensateOnFailure: Boolean(1), compensate: undo };
+    // @ts-expect-error the flag may be true
+    saga().forEach("g", either);
+    // @ts-expect-error there is no compensation
+    expect(() => saga().step("h", { invoke, compensateOnFailure })).toThrow("no compensate");
   });
 
   it("take a parallel group in which every step has a compensation", () => {

@@ -1,8 +1,8 @@
 /** At most `limit` attempts in any `perMs` milliseconds. */
 export interface CallRate {
-  /** The maximum number of attempts that start in one window. */
+  /** The maximum number of attempts that start in one window. Required. */
   readonly limit: number;
-  /** The window's length in milliseconds. */
+  /** The window's length in milliseconds. Required. */
   readonly perMs: number;
 }
 
@@ -12,16 +12,19 @@ export interface CallRate {
  * @typeParam Call - what the key function receives
  */
 export interface CallLimit<Call = { readonly subject: string }> {
-  /** Steps, compensations and machines of a project that use the same name share one limit. */
+  /** Steps, compensations and machines of a project that use the same name share one limit. Default: not shared. */
   readonly name?: string;
-  /** Maximum concurrent calls; further calls wait, oldest first. */
+  /** Maximum concurrent calls; further calls wait, oldest first. Default: no limit. */
   readonly concurrency?: number;
-  /** Maximum attempts started per time window. */
+  /** Maximum attempts started per time window. Default: no limit. */
   readonly rate?: CallRate;
-  /** Limits for each key, such as a tenant. `key` must be synchronous and pure. */
+  /** Limits for each key, such as a tenant. `key` must be synchronous and pure. Default: none. */
   readonly perKey?: {
+    /** Computes a call's key. Must be synchronous and pure. Required. */
     readonly key: (call: Call) => string | number;
+    /** Maximum concurrent calls per key. Default: no limit. */
     readonly concurrency?: number;
+    /** Maximum attempts started per key and time window. Default: no limit. */
     readonly rate?: CallRate;
   };
 }

@@ -3,13 +3,15 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { StandardSchema } from "../schemas/standard-schema.ts";
 import type { Saga } from "./child-saga.ts";
 import type { ContinueOn } from "./continue-on.ts";
-import type { ForEachOptions, Tolerant } from "./for-each.ts";
+import type { ForEachOptions, ItemOptions, ToleranceFields, Tolerant } from "./for-each.ts";
 import type { RequestOptions } from "./request-types.ts";
 import type { SagaStep } from "./saga-step.ts";
 import type {
   CallRounds,
+  CompensateIf,
   Conditional,
   Continuing,
+  Failed,
   Loaded,
   RoundCall,
   SagaCall,
@@ -17,8 +19,8 @@ import type {
   SagaEvent,
   SentKey,
   SleepOptions,
-  StepOptions,
   Stored,
+  TypedStepOptions,
   WaitOptions,
   WaitRounds,
 } from "./saga-types.ts";
@@ -32,7 +34,7 @@ import type { ItemOutcome, Tolerance } from "./tolerance.ts";
  */
 export interface SagaOptions<Input = never> {
   /**
-   * The event that starts the saga; its payload becomes `context.input`. Without one, the first step starts
+   * The event that starts the saga; its payload becomes `context.input`. Default: none, so the first step starts
    * immediately.
    */
   readonly startEvent?: string;
@@ -67,6 +69,7 @@ export interface SagaOptions<Input = never> {
   /**
    * The retries, timeouts, key lifetimes and `pauseOn` of every service call and compensation that sets none of its own. They do not apply to a
    * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. `defineSaga` merges them with its own.
+   * Default: ten minutes of retries and then a pause with `defineSaga`, and none with `sagaBuilder`.
    */
   readonly defaults?: StepDefaults;
   /**
@@ -78,6 +81,10 @@ export interface SagaOptions<Input = never> {
 
 /** The options of a saga whose input has a schema. */
 export type OptionsWithSchema<Schema> = Omit<SagaOptions, "input"> & {
+  /**
+   * The schema of the input, such as one of zod, Valibot or ArkType. It must be synchronous. It runs before the first step,
+   * and its output becomes `context.input`. Default: none.
+   */
   readonly input: Schema extends StandardSchema ? Schema : never;
 };
 
@@ -140,16 +147,19 @@ export interface SagaBuilder<
     GoesOn extends ContinueOn = never,
     Count extends number = never,
     Next extends Event["type"] = never,
+    OnFailure extends boolean | undefined = boolean | undefined,
   >(
     name: Name,
-    options: StepOptions<
+    options: TypedStepOptions<
       Input,
       Results,
       Name,
       Result,
       ChildInput,
-      NoInfer<RoundOf<Event, Count, Next>>
+      NoInfer<RoundOf<Event, Count, Next>>,
+      OnFailure
     > &
+      CompensateIf<OnFailure> &
       Conditional<Input, Results, Holds> &
       Continuing<GoesOn> &
       CallRounds<Input, Results, Count, Next>,
@@ -167,15 +177,26 @@ export interface SagaBuilder<
    *
    * @throws {InvalidSagaError} as `step` does, or if there is no step
    */
-  parallel<Branches extends Record<string, unknown>, Holds = unknown, Invoked = unknown>(
+  parallel<
+    Branches extends Record<string, unknown>,
+    Holds = unknown,
+    Invoked = unknown,
+    OnFailure = unknown,
+  >(
     name: string,
     steps: {
-      readonly [Name in keyof Branches]: StepOptions<
+      readonly [Name in keyof Branches]: TypedStepOptions<
         Input,
         ResultsFor<Name, Results>,
         Name & string,
-        Branches[Name]
-      >;
+        Branches[Name],
+        unknown,
+        unknown,
+        FlagOf<OnFailure, Name>
+      > &
+        CompensateIf<FlagOf<OnFailure, Name>>;
+    } & {
+      readonly [Name in keyof OnFailure]: { readonly compensateOnFailure?: OnFailure[Name] };
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> } & {
       readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] } & AnyOptions;
     },
@@ -201,10 +222,17 @@ export interface SagaBuilder<
     Holds extends boolean = never,
     Tolerated extends Tolerance = never,
     ChildInput = unknown,
+    OnFailure extends boolean | undefined = boolean | undefined,
   >(
     name: Name,
-    options: ForEachOptions<Input, Results, Item, Result, ChildInput> &
+    options: ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure> &
+      CompensateIf<OnFailure> &
+      IfEither<
+        OnFailure,
+        ForEachOptions<Input, Results, NoInfer<Item>, NoInfer<Result>, NoInfer<ChildInput>>
+      > &
       Tolerant<Tolerated> &
+      ToleranceFields &
       Conditional<Input, Results, Holds>,
   ): SagaBuilder<
     Input,
@@ -280,13 +308,14 @@ export interface SagaBuilder<
   ): SagaBuilder<Input, Event, Results, Given, Sleeps & { readonly [Key in Name]?: true }, Lists>;
   /**
    * Functions, or the names of actions, to run once the saga has failed or was cancelled, and compensation is complete.
+   * `context.error` says why.
    *
    * @throws {InvalidSagaError} if a name is blank
    */
   onFailure(
     ...actions: readonly (
       | string
-      | ((call: SagaCall<Input, Partial<Results>> & SentKey) => unknown)
+      | ((call: SagaCall<Input, Partial<Results>> & SentKey & Failed) => unknown)
     )[]
   ): SagaBuilder<Input, Event, Results, Given, Sleeps, Lists>;
   /**
@@ -335,7 +364,17 @@ type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
  */
 // biome-ignore lint/suspicious/noExplicitAny: only `any` has the result of each step, whatever its name
 type ResultsFor<Name, Results> = string extends Name ? any : Results;
-type AnyOptions = { readonly [Option in keyof StepOptions<never, never, never, never>]?: unknown };
+type AnyOptions = {
+  readonly [Option in keyof TypedStepOptions<never, never, never, never>]?: unknown;
+};
+
+/** The `compensateOnFailure` of a parallel step. */
+type FlagOf<Flags, Name extends PropertyKey> = [Flags] extends [Record<Name, true>]
+  ? true
+  : boolean | undefined;
+
+/** Options whose flag is known only at run time must fit both of its values. */
+type IfEither<Flag, Options> = [Flag, boolean] extends [boolean, Flag] ? Options : unknown;
 
 type NoSleeps = Record<never, never>;
 

@@ -24,7 +24,7 @@ export interface Saga<Input, Results> {
 
 /** The option that goes with a saga as a step's `invoke`. */
 export interface ChildOptions<Call, ChildInput> {
-  /** Required if `invoke` is a saga: computes that child's input. Must be synchronous and pure. */
+  /** Computes the input of a child saga. Must be synchronous and pure. Required if `invoke` is a saga. */
   readonly input?: (call: Call) => NoInfer<ChildInput>;
 }
 

@@ -27,9 +27,16 @@ const DEFAULTS: StepDefaults = {
 type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
 
 /**
- * Start declaring a saga whose input has a schema, from which its type is inferred.
+ * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
- * @typeParam Schema - `typeof schema`; needed only to declare `Event`
+ * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
+ * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
+ * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
+ * results that `publishResults` names.
+ *
+ * @typeParam Schema - the type of the `input` schema, which gives the input its type; needed only to declare `Event`
+ * @param name - the machine id, which also prefixes the event types that the saga publishes
+ * @throws {InvalidSagaError} if the name is not an identifier, or an option is invalid
  */
 export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,
@@ -38,9 +45,10 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
- * Calls and compensations are retried for ten minutes. A call that throws `NonRetryableError` fails the saga, which then
- * compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are merged with these by key.
- * A cancellation ends a paused step without sending it again. The end event carries only the results that `publishResults` names.
+ * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
+ * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
+ * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
+ * results that `publishResults` names.
  *
  * @typeParam Input - the data that starts the saga
  * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`

@@ -8,6 +8,7 @@ import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
 import type {
+  CompensateIf,
   Limits,
   Loaded,
   ResultToUndo,
@@ -40,7 +41,8 @@ type ItemArguments<Input, Results, Item> = Pick<
   "subject" | "context" | "item" | "index"
 >;
 
-interface CommonOptions<Input, Results, Item, Result, ChildInput>
+/** {@link ForEachOptions} without a union, whose options an editor shows no comments for. */
+export interface ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure>
   extends Pick<
       SagaStepOptions,
       "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs" | "readOnly" | "pauseOn"
@@ -54,17 +56,32 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
         UndoKeys & { readonly result: ResultToUndo<NoInfer<Result>> | undefined }
     >,
     ChildOptions<ItemArguments<Input, Results, Item>, ChildInput> {
-  /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. */
+  /** Selects the items when the step begins. Must be synchronous; load the items in an earlier step. Required. */
   readonly items: (args: { readonly context: SagaContext<Input, Results> }) => readonly Item[];
   /**
    * Maximum number of items per instance that are in flight or waiting for a retry, 1 to 1,000; default 1. Also applies
    * to compensation.
    */
   readonly concurrency?: number;
-  /** The function called for each item, which is registered as a service with the step's name; or a saga to run for each. */
+  /** The function called for each item, which is registered as a service with the step's name; or a saga to run for each. Required. */
   readonly invoke:
     | ((call: ItemCallOf<Input, Results, Item> & SentKey) => Promise<Result>)
     | Saga<ChildInput, Result>;
+  /**
+   * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
+   * If an operator replays an unknown outcome, `result` is undefined despite its type. Default: none.
+   */
+  readonly compensate?: ItemCompensation<
+    Input,
+    Results,
+    Item,
+    ResultToUndo<NoInfer<Result>> | ([OnFailure] extends [true] ? undefined : never)
+  >;
+  /**
+   * Also compensate the items that failed. They have no `result`, so use `stepIdempotencyKey` to find what to undo.
+   * Default: `false`.
+   */
+  readonly compensateOnFailure?: OnFailure;
 }
 
 type ItemCompensation<Input, Results, Item, Result> = (
@@ -72,41 +89,20 @@ type ItemCompensation<Input, Results, Item, Result> = (
 ) => Promise<unknown>;
 
 /** The options of `forEach`. Timeouts and retry policies apply to each item. */
-export type ForEachOptions<Input, Results, Item, Result, ChildInput = unknown> = CommonOptions<
-  Input,
-  Results,
-  Item,
-  Result,
-  ChildInput
-> &
-  (
-    | {
-        /**
-         * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
-         * If an operator replays an unknown outcome, `result` is undefined despite its type.
-         */
-        readonly compensate?: ItemCompensation<Input, Results, Item, ResultToUndo<NoInfer<Result>>>;
-        readonly compensateOnFailure?: false;
-      }
-    | {
-        /**
-         * Also compensate the items that failed. They have no `result`, so use `stepIdempotencyKey` to find what to
-         * undo.
-         */
-        readonly compensateOnFailure: true;
-        readonly compensate: ItemCompensation<
-          Input,
-          Results,
-          Item,
-          ResultToUndo<NoInfer<Result>> | undefined
-        >;
-      }
-  );
+export type ForEachOptions<Input, Results, Item, Result, ChildInput = unknown> =
+  | ItemOptions<Input, Results, Item, Result, ChildInput, false>
+  | (ItemOptions<Input, Results, Item, Result, ChildInput, true> &
+      CompensateIf<true> & { readonly compensateOnFailure: true });
 
 /** The option that lets items fail. `Given` is inferred only if it is set. */
 export interface Tolerant<Given> {
-  /** How many items may fail without failing the step. The step's result then lists each item's outcome. */
+  /** How many items may fail without failing the step. The step's result then lists each item's outcome. Default: none. */
   readonly tolerate?: Given;
+}
+
+/** Gives the fields of `tolerate` their comments, which an inferred type lacks. */
+export interface ToleranceFields {
+  readonly tolerate?: Tolerance;
 }
 
 export type AnyForEachOptions = ForEachOptions<unknown, unknown, unknown, unknown> &

@@ -8,7 +8,7 @@ import { COMPENSATION_PREFIX } from "./saga-names.ts";
 export interface KeyLifetimes {
   /**
    * How long the provider keeps an idempotency key, in milliseconds, or `Infinity`. After that time, a key that may have
-   * taken effect is sent again only if `lookup` or an operator finds that it has not. Without this option, keys are
+   * taken effect is sent again only if `lookup` or an operator finds that it has not. Default: none, so keys are
    * always sent again, and a dry run warns after 24 hours.
    */
   readonly keyLifetimeMs?: number;
@@ -20,10 +20,10 @@ export interface KeyLifetimes {
 export interface Lookups<Call, Result, CompensationCall> extends PendingOptions<Call> {
   /**
    * Ask the provider what became of the step's idempotency key. It must change nothing. The engine calls it after an
-   * attempt that may have taken effect, and before it sends such a key again. It has the step's timeout.
+   * attempt that may have taken effect, and before it sends such a key again. It has the step's timeout. Default: none.
    */
   readonly lookup?: (call: Call) => Promise<LookupResult<Result>>;
-  /** Ask the provider what became of the compensation's idempotency key. It receives the arguments of `compensate`. */
+  /** Ask the provider what became of the compensation's idempotency key. It receives the arguments of `compensate`. Default: none. */
   readonly compensateLookup?: (call: CompensationCall) => Promise<LookupResult<unknown>>;
 }
 

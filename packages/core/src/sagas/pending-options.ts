@@ -12,14 +12,14 @@ const PENDING_MAX_MS = 1e12;
 export interface PendingOptions<Call> {
   /**
    * Lets `invoke` throw `PendingError`, and says how many milliseconds the engine then waits for `lookup` to decide. After
-   * that, the step fails with an unknown outcome.
+   * that, the step fails with an unknown outcome. Default: none.
    */
   readonly pendingMs?: number;
-  /** Like `pendingMs`, for `compensate` and `compensateLookup`. */
+  /** Lets `compensate` throw `PendingError`, and says how many milliseconds `compensateLookup` has to decide. Default: none. */
   readonly compensatePendingMs?: number;
   /**
    * Ask the provider to stop a pending call. It runs before each lookup once `abortAfterMs` has passed or the saga must
-   * compensate, so it must be safe to repeat. Only the lookup decides the outcome.
+   * compensate, so it must be safe to repeat. Only the lookup decides the outcome. Default: none.
    */
   readonly abort?: (call: Call) => Promise<unknown>;
   /** How many milliseconds a call may be pending before `abort` runs. Default: only when the saga must compensate. */

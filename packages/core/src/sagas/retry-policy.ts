@@ -20,11 +20,11 @@ export interface RetryPolicyOptions {
   readonly maxAttempts?: number;
   /** Stop retrying this many milliseconds after the first failure. Default: no limit. */
   readonly maxElapsedMs?: number;
-  /** Delay after the first failure. Default 200. */
+  /** Delay after the first failure, in milliseconds. Default 200. */
   readonly baseMs?: number;
   /** Backoff multiplier per failure. Default 2. */
   readonly factor?: number;
-  /** Maximum delay. Default 30,000, or 32 times `baseMs` if `baseMs` is above 30,000. */
+  /** Maximum delay in milliseconds. Default 30,000, or 32 times `baseMs` if `baseMs` is above 30,000. */
   readonly maxMs?: number;
   /** How each delay is randomized, so that calls that failed together do not retry together. Default `full`. */
   readonly jitter?: Jitter;

@@ -97,9 +97,9 @@ type AnyWaitOptions = Omit<WaitDeclaration, "compensate"> &
 type NamedCode = Pick<MachineLogic, "services" | "actions">;
 
 /**
- * Start declaring a saga whose input has a schema, from which its type is inferred.
+ * Start declaring a saga without the defaults of `defineSaga`: a step gets one attempt, and any failure compensates.
  *
- * @typeParam Schema - `typeof schema`; needed only to declare `Event`
+ * @typeParam Schema - the type of the `input` schema, which gives the input its type; needed only to declare `Event`
  */
 export function sagaBuilder<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,

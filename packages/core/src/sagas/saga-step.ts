@@ -9,31 +9,36 @@ import type { Tolerance } from "./tolerance.ts";
 
 /** A step's service and its compensation. */
 export interface SagaStepOptions {
-  /** Name of the service that performs the step. */
+  /** Name of the service that performs the step. Required. */
   readonly invoke: string;
-  /** Name of the service that compensates this step when a later step fails permanently. */
+  /** Name of the service that compensates this step when a later step fails permanently. Default: none. */
   readonly compensate?: string | null;
   /**
    * Declares that the step changes nothing, so that its outcome never needs an operator. A step with neither this nor
-   * `compensate` is irreversible.
+   * `compensate` is irreversible. Default: `false`.
    */
   readonly readOnly?: boolean;
   /**
    * An attempt fails with an unknown outcome after this many milliseconds. The call may run at least this long, unless
-   * the machine's `services` set a shorter timeout.
+   * the machine's `services` set a shorter timeout. Default: 30,000.
    */
   readonly timeoutMs?: number;
   /**
    * Retry policy for the step. When its attempts are exhausted, the saga pauses or compensates, as `pauseOn` says. The
-   * attempts share one idempotency key.
+   * attempts share one idempotency key. Default: ten minutes of exponential backoff with `defineSaga`, and one attempt
+   * (five after the pivot) with `sagaBuilder`.
    */
   readonly retry?: RetryPolicy;
-  /** Give each attempt its own idempotency key, for a service that answers a repeated key with the same failure. */
+  /**
+   * Give each attempt its own idempotency key, for a service that answers a repeated key with the same failure. A step that
+   * can pause cannot have it, which rules out every step of `defineSaga`. Default: `false`.
+   */
   readonly keyPerAttempt?: boolean;
   /**
    * Retry policy for the compensation. When its attempts are exhausted, the saga ends in `compensationFailed`. The
    * engine applies the policy without changing the chart, and resets the attempts whenever the instance is resumed. The
-   * machine's `services` setting takes precedence.
+   * machine's `services` setting takes precedence. Default: ten minutes of exponential backoff with `defineSaga`, and one
+   * attempt with `sagaBuilder`.
    */
   readonly compensateRetry?: RetryPolicy;
   /**
@@ -44,9 +49,13 @@ export interface SagaStepOptions {
   /**
    * Makes the step the point of no return. Once it has succeeded, the saga never compensates: later steps are retried
    * and then pause, and a cancellation is too late. If the pivot's own outcome is unknown, the saga pauses.
+   * Default: `false`.
    */
   readonly pivot?: boolean;
-  /** The errors that pause the saga at this step with a dead letter, instead of compensating. Default: `retryable-error` with `defineSaga`. */
+  /**
+   * The errors that pause the saga at this step with a dead letter, instead of compensating. The saga's own `pauseOn` applies
+   * too. Default: `retryable-error` with `defineSaga`, and none with `sagaBuilder`, `tolerate` or `continueOn: "any-error"`.
+   */
   readonly pauseOn?: PauseOn;
 }
 

@@ -33,6 +33,14 @@ export interface SagaCall<Input, Results> extends Omit<ServiceCall, "context"> {
   readonly context: SagaContext<Input, Results>;
 }
 
+/** What an `onFailure` function also receives. */
+export interface Failed {
+  readonly context: {
+    /** The failure or the cancellation that ended the saga. */
+    readonly error: SagaFailure;
+  };
+}
+
 /** What every call receives. These fields are optional in `SagaCall`, so that tests can build one without them. */
 export interface SentKey {
   /** `idempotencyKey` as a UUID, for providers that accept only that or 36 characters. */
@@ -98,9 +106,9 @@ export type ResultToUndo<Result> = unknown extends Result ? any : Loaded<Result>
 
 /** The limits of a step. `Call` is what their key functions receive. */
 export interface Limits<Call> {
-  /** Limits the step's calls. Time spent waiting for the limit does not count towards the timeout. */
+  /** Limits the step's calls. Time spent waiting for the limit does not count towards the timeout. Default: none. */
   readonly limit?: CallLimit<Call>;
-  /** Limits the calls of the step's compensation. */
+  /** Limits the calls of the step's compensation. Default: none. */
   readonly compensateLimit?: CallLimit<Call>;
 }
 
@@ -112,7 +120,10 @@ export interface CompensationCall<Input, Results, Result> extends SagaCall<Input
   readonly result: Result | undefined;
 }
 
-/** A step whose code is given as functions, or by the names of services. */
+/**
+ * A step whose code is given as functions, or by the names of services. The builder takes this type and infers `OnFailure`,
+ * because an editor shows no comment for an option of a union such as {@link StepOptions}.
+ */
 export interface TypedStepOptions<
   Input,
   Results,
@@ -120,6 +131,7 @@ export interface TypedStepOptions<
   Result,
   ChildInput = unknown,
   Round = unknown,
+  OnFailure = boolean | undefined,
 > extends Omit<SagaStepOptions, "invoke" | "compensate">,
     StepLimits<Input, Results>,
     KeyLifetimes,
@@ -131,7 +143,7 @@ export interface TypedStepOptions<
     ChildOptions<Pick<SagaCall<Input, Results>, "subject" | "context">, ChildInput> {
   /**
    * The name of a service, or a function, which is registered as a service with the step's name. Or a saga, which runs
-   * as its own instance: the step's result is that child's results, and compensating the step undoes the child.
+   * as its own instance: the step's result is that child's results, and compensating the step undoes the child. Required.
    */
   readonly invoke:
     | string
@@ -139,7 +151,7 @@ export interface TypedStepOptions<
     | Saga<ChildInput, Result>;
   /**
    * The name of a service, or a function, which is registered as the service `compensate_<step>`. Read the step's own result
-   * from `result`: if an operator replays an unknown outcome, `context.results` lacks it despite its type.
+   * from `result`: if an operator replays an unknown outcome, `context.results` lacks it despite its type. Default: none.
    */
   readonly compensate?:
     | string
@@ -147,43 +159,28 @@ export interface TypedStepOptions<
     | ((
         call: CompensationCall<
           Input,
-          Results & { readonly [Key in Name]: ResultToUndo<NoInfer<Result>> },
+          Results & OwnResult<Name, ResultToUndo<NoInfer<Result>>, OnFailure>,
           ResultToUndo<NoInfer<Result>>
         > &
           UndoKeys &
           Round,
       ) => Promise<unknown>);
-  readonly compensateOnFailure?: false;
+  /**
+   * Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. `compensate`
+   * then has no `result`, so use `stepIdempotencyKey` to find what to undo. Default: `false`.
+   */
+  readonly compensateOnFailure?: OnFailure;
 }
 
-/** A step that is compensated even when it has failed. */
-export interface AlwaysCompensatedStepOptions<
-  Input,
-  Results,
-  Name extends string,
-  Result,
-  ChildInput = unknown,
-> extends Omit<
-    TypedStepOptions<Input, Results, Name, Result, ChildInput>,
-    "compensate" | "compensateOnFailure"
-  > {
-  /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. */
-  readonly compensateOnFailure: true;
-  /**
-   * The compensation. If the step failed, its result is absent from the context, so use `stepIdempotencyKey` to find
-   * what to undo.
-   */
-  readonly compensate:
-    | string
-    | ((
-        call: CompensationCall<
-          Input,
-          Results & { readonly [Key in Name]?: ResultToUndo<NoInfer<Result>> },
-          ResultToUndo<NoInfer<Result>>
-        > &
-          UndoKeys,
-      ) => Promise<unknown>);
-}
+/** `compensateOnFailure: true` needs a `compensate`. */
+export type CompensateIf<OnFailure> = [OnFailure] extends [true]
+  ? { readonly compensate: NonNullable<unknown> }
+  : unknown;
+
+/** A step's own entry in the results that its compensation reads. A step that has failed has none. */
+type OwnResult<Name extends string, Result, OnFailure> = [OnFailure] extends [true]
+  ? { readonly [Key in Name]?: Result }
+  : { readonly [Key in Name]: Result };
 
 /** The options of a step that calls a service. */
 export type StepOptions<
@@ -194,8 +191,9 @@ export type StepOptions<
   ChildInput = unknown,
   Round = unknown,
 > =
-  | TypedStepOptions<Input, Results, Name, Result, ChildInput, Round>
-  | AlwaysCompensatedStepOptions<Input, Results, Name, Result, ChildInput>;
+  | TypedStepOptions<Input, Results, Name, Result, ChildInput, Round, false>
+  | (TypedStepOptions<Input, Results, Name, Result, ChildInput, unknown, true> &
+      CompensateIf<true> & { readonly compensateOnFailure: true });
 
 /** The options of `waitFor`, including how to compensate what its event represents, such as a payment. */
 export interface WaitOptions<
@@ -216,17 +214,18 @@ export interface WaitOptions<
   /**
    * The event that completes the step; its data becomes the step's result. With a list, the first to arrive completes
    * it, and the result is `{ event, data }`. An event that arrives early is deferred until the saga reaches this step.
+   * Required.
    */
   readonly event: Awaited;
-  /** The event that fails the step, so that the earlier steps are compensated. */
+  /** The event that fails the step, so that the earlier steps are compensated. Default: none. */
   readonly rejectEvent?: Rejection;
-  /** How long to wait, in milliseconds. By default the step waits indefinitely. */
+  /** How long to wait, in milliseconds. The saga's `defaults` do not apply. Default: no limit. */
   readonly timeoutMs?: number | OfContext<Input, Results, number>;
-  /** With `continue`, the result is `{ event, data }` or `{ event: "timeout" }`. Default: `fail`. */
+  /** Whether a timeout fails the step. With `continue`, the result is `{ event, data }` or `{ event: "timeout" }`. Default: `fail`. */
   readonly onTimeout?: OnTimeout;
   /**
    * The compensation, which runs if an event was received and the saga then fails or is cancelled. A function is
-   * registered as the service `compensate_<step>`.
+   * registered as the service `compensate_<step>`. Default: none.
    */
   readonly compensate?:
     | string
@@ -246,21 +245,21 @@ export type OfContext<Input, Results, Value> = (args: {
 
 /**
  * The option that makes a step conditional. `Holds` is the return type of `when`, and is inferred only if `when` is
- * given.
+ * given. As an interface, it would lose its comment in the union {@link SleepOptions}.
  */
-export interface Conditional<Input, Results, Holds> {
+export type Conditional<Input, Results, Holds> = {
   /**
    * The step's condition, evaluated once when the saga reaches the step. If it is false, the step is skipped: it has no
-   * result and is never compensated.
+   * result and is never compensated. Default: the step always runs.
    */
   readonly when?: OfContext<Input, Results, Holds>;
-}
+};
 
 /** The option that lets a saga go on without a step. `Given` is inferred only if it is set. */
 export interface Continuing<Given> {
   /**
    * The failures after which the saga goes on without the step's result, once its attempts are exhausted. `refusal` needs
-   * proof that the call had no effect. `any-error` is for a step with nothing to undo, and implies `readOnly`.
+   * proof that the call had no effect. `any-error` is for a step with nothing to undo, and implies `readOnly`. Default: none.
    */
   readonly continueOn?: Given;
 }
@@ -307,12 +306,15 @@ interface Notifying<Input, Results> {
 export type SleepOptions<Input, Results> = Conditional<Input, Results, boolean> &
   (
     | {
-        /** How long to sleep, in milliseconds. Give either this or `until`. */
+        /** How long to sleep, in milliseconds. Required without `until`. */
         readonly durationMs: number | OfContext<Input, Results, number>;
         readonly until?: never;
       }
     | {
-        /** A `Date`, an ISO 8601 string, or milliseconds since 1970. If it has passed, the saga continues at once. */
+        /**
+         * When to wake: a `Date`, an ISO 8601 string, or milliseconds since 1970. If it has passed, the saga continues at
+         * once. Required without `durationMs`.
+         */
         readonly until: OfContext<Input, Results, Date | string | number>;
         readonly durationMs?: never;
       }

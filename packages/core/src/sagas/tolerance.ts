@@ -2,8 +2,16 @@ import { InvalidSagaError } from "./errors.ts";
 
 /** How many items of a `forEach` may fail without failing the step: a number of items, or a share from 0 to 1. */
 export type Tolerance =
-  | { readonly count: number; readonly share?: never }
-  | { readonly share: number; readonly count?: never };
+  | {
+      /** The number of items that may fail. Required without `share`. */
+      readonly count: number;
+      readonly share?: never;
+    }
+  | {
+      /** The share of the items that may fail, from 0 to 1. Required without `count`. */
+      readonly share: number;
+      readonly count?: never;
+    };
 
 /** What became of one item of a `forEach` with `tolerate`. An `unknown` item may have taken effect. */
 export type ItemOutcome<Result> =
