@@ -31,6 +31,9 @@ export async function play(shop: Shop, script: Script): Promise<Played> {
       const isRefused = dryRun === undefined || dryRun.refusals.length > 0;
       const namesRisk = !isRefused && risksOf(move, dryRun).length > 0;
       isRiskNamed ||= namesRisk;
+      // The operator was warned that the parcel stays shipped if the order is refunded later.
+      if (!isRefused && move.startsWith("rewind") && dryRun.warnings.some(keepsShipment))
+        reported.add("shipped with 0 payments");
       if (isRefused || namesRisk) notes.push(`${move} ${isRefused ? "refused" : "warned"}`);
       log.push(
         `  dry run: ${[...(dryRun?.refusals ?? []), ...(dryRun?.warnings ?? [])].join(" | ")}`,
@@ -59,6 +62,9 @@ async function act(shop: Shop, move: keyof typeof ACTIONS, violations: Set<strin
   if (refusals.length > 0) violations.add(`'${move}' passed its dry run, and was refused`);
   return dryRun;
 }
+
+const keepsShipment = (warning: string): boolean =>
+  warning.startsWith("step 'ship' is in effect, and would never be compensated");
 
 /** The warnings of an override that name a payment as at risk. One that promises a dead letter excuses nothing. */
 function risksOf(move: Move, { checks, warnings }: CommandReport): readonly string[] {

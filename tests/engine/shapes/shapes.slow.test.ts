@@ -68,6 +68,16 @@ describe("the judge", () => {
     expect(await violationsOf(name, withoutWarnings)).toContainEqual(violation);
   });
 
+  it("excuses the refund of a shipped order only after the rewind's warning", async () => {
+    const moves = ["approve", "pack", "deliver", "rewind to packing", "pack", "return"] as const;
+    const judge = async (shop: Shop) => (await play(shop, (_, at) => moves[at])).violations;
+    expect(await judge(await openShop("call", {}))).toEqual([]);
+    const shop = await openShop("call", {});
+    expect(await judge({ ...shop, ...withoutWarnings(shop) })).toEqual([
+      "shipped with 0 payments, with no dead letter",
+    ]);
+  });
+
   it("excuses nothing without the dead letter", async () => {
     const withoutLetters = ({ engine }: Shop) => ({
       engine: { ...engine, openLetters: async () => [] },
