@@ -18,6 +18,7 @@ const PROGRAMS = [
   { release: "0.7.0", loader: "sagascope/register" },
   { release: "0.8.0", loader: "sagascope/register" },
   { release: "0.9.0", loader: "sagascope/register" },
+  { release: "0.10.0", loader: "sagascope/register" },
 ].map((each) => ({
   ...each,
   file: path.join(import.meta.dirname, "programs", `${each.release}.ts`),

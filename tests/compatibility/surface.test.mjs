@@ -33,6 +33,7 @@ const CURRENT = {
     [
       "apps/web/src/server/env.ts",
       "apps/worker/src/env.ts",
+      "apps/worker/src/services/up/broker-password.ts",
       "apps/worker/src/services/up/stack-settings.ts",
       "examples/fulfilment/traffic/main.ts",
     ].flatMap((file) => readFileSync(fromRoot(file), "utf8").match(/SAGASCOPE_[A-Z_]+/g)),
