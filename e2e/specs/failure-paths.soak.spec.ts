@@ -15,14 +15,14 @@ test("the machine page lists the ways in which a saga can fail, and highlights t
     .getByRole("button", { name: /^Show the findings that end in a dead letter/ })
     .click();
   await finding.click();
-  await expect(findings).toContainText("'charge' times out but takes effect");
+  await expect(findings).toContainText("'compensate_charge' fails");
   await page.reload();
   await expect(finding).toBeVisible();
 
   const chart = page.getByRole("region", { name: "Failure path", exact: true });
   const state = (path: string) => chart.locator(`button[data-state="${path}"]`);
-  await expect(state("compensating.reserve")).toHaveAttribute("data-mark", "visited");
-  await expect(state("steps.ship")).toHaveAttribute("data-mark", "rest");
+  await expect(state("compensating.charge")).toHaveAttribute("data-mark", "visited");
+  await expect(state("compensating.reserve")).toHaveAttribute("data-mark", "rest");
 
   await chart.getByRole("button", { name: "Show heat map" }).click();
   await expect(page.getByRole("region", { name: "Heat map" })).toBeVisible();
