@@ -43,12 +43,7 @@ describe("after upgrading a database written by an older Sagascope version (form
     ]);
   });
 
-  it("an address finds only its own instance, by the stored digest", async () => {
-    expect(await cli("erase", "dry-run", "--address", "Ravi@example.org")).toMatchObject({
-      plan: { instances: [{ machineId: "invoice", subject: "43" }] },
-    });
-  });
-
+  // This comes before any new dry run, which would delete the expired one.
   it("a narrowed dry run erases one customer, and keeps the other with that number", async () => {
     const [{ id, hash }] = await rows(`
       UPDATE sagascope.erasure SET expires_at = now() + interval '1 hour'
@@ -58,6 +53,12 @@ describe("after upgrading a database written by an older Sagascope version (form
       "SELECT machine_id || '/' || subject AS key FROM sagascope.instance WHERE subject IN ('42', '43') ORDER BY 1",
     );
     expect(kept).toEqual([{ key: "invoice/42" }, { key: "invoice/43" }]);
+  });
+
+  it("an address finds only its own instance, by the stored digest", async () => {
+    expect(await cli("erase", "dry-run", "--address", "Ravi@example.org")).toMatchObject({
+      plan: { instances: [{ machineId: "invoice", subject: "43" }] },
+    });
   });
 
   it("a worker builds the stored charts, and registers no new version", async () => {
