@@ -12,6 +12,7 @@ import { indentWithTabs } from "./indent-with-tabs.mjs";
 import { readManifest, VENDORED } from "./manifest.mjs";
 
 const OPTIONAL_PEERS = Object.keys(readManifest(".").peerDependencies);
+const TYPE_IMPORT = /^(?:import|export) type (?:\{[^}]*\}|\*(?: as \w+)?|\w+) from "[^"]+";/gm;
 const BUNDLER_HINT = /webpackIgnore|turbopackIgnore|@vite-ignore/;
 
 /**
@@ -39,7 +40,13 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
 
   mkdirSync(dist, { recursive: true });
   writeFileSync(shim, REQUIRE_SHIM);
-  for (const file of collectFiles(programs, library)) {
+  // A file that is imported only for its types needs no code, which would still take a block on disk.
+  const withoutTypes = (text) => text.replace(TYPE_IMPORT, "");
+  for (const file of collectFiles(
+    [...targets.map(sourceOf), ...programs],
+    new Set(),
+    withoutTypes,
+  )) {
     const output = outputOf(file);
     mkdirSync(path.dirname(output), { recursive: true });
     if (!file.endsWith(".ts")) cpSync(file, output);
@@ -78,11 +85,11 @@ export function copyMigrations(dist) {
 }
 
 /** The entry points, the files of this repository that they import, and `known`. */
-function collectFiles(entries, known = new Set()) {
+function collectFiles(entries, known = new Set(), filter = (text) => text) {
   const files = new Set([...known, ...entries.map((entry) => fromRoot(entry))]);
   for (const file of files) {
     if (known.has(file) || !file.endsWith(".ts")) continue;
-    for (const own of listOwnImports(readFileSync(file, "utf8"), file)) files.add(own);
+    for (const own of listOwnImports(filter(readFileSync(file, "utf8")), file)) files.add(own);
   }
   return files;
 }
