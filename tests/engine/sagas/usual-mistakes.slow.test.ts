@@ -165,3 +165,64 @@ describe("the dead letter of an unknown outcome", () => {
     expect([await after(HOUR_MS), await bench.reported()]).toEqual([["compensated", false], []]);
   });
 });
+
+describe("a refusal that a lookup confirms", () => {
+  const FOUND = "the lookup of 'charge' found that its provider refused the call";
+  const REASON = "insufficient funds";
+  const declined = new NonRetryableError(REASON);
+  /** Its lookup finds nothing this many times per order, and then the refusal. */
+  const confirming = (misses: number, options = {}) => {
+    const asked: string[] = [];
+    const lookup = async ({ subject = "" }) => {
+      asked.push(subject);
+      return {
+        found: asked.filter((one) => one === subject).length > misses ? "refused" : "nothing",
+      };
+    };
+    return charge({ lookup, ...options });
+  };
+
+  it.each([
+    ["a decline", 2, [answer(503), declined], REASON],
+    ["a library's 402", 2, [answer(503), answer(402, REASON)], REASON],
+    [
+      "a 402 that is confirmed before the next attempt",
+      3,
+      [answer(503), answer(402, REASON)],
+      REASON,
+    ],
+    ["a 503", 0, [answer(503)], FOUND],
+    ["a 429", 2, [answer(503), answer(429)], FOUND],
+    ["a 503 that follows a 404", 0, [answer(404), answer(503)], FOUND],
+  ])("keeps the reason, if any, of %s", async (_, misses, errors, message) => {
+    const { bench } = await place(confirming(misses), ...errors);
+    await bench.advance(HOUR_MS);
+    expect(await bench.client.get("order", "o-1")).toMatchObject({
+      shownStatus: "compensated",
+      context: { error: { type: "LookupRefusedError", code: "LOOKUP_REFUSED", message } },
+      ledger: [{ state: "refused", source: "lookup" }],
+    });
+  });
+
+  it("masks the reason", async () => {
+    const leak = new NonRetryableError("declined with password=hunter2secret");
+    const { bench } = await place(confirming(2), answer(503), leak);
+    await bench.advance(HOUR_MS);
+    const text = JSON.stringify(await bench.client.get("order", "o-1"));
+    expect(text).toContain("declined with");
+    expect(text).not.toContain("hunter2secret");
+  });
+
+  it("stays in the group of those without a reason", async () => {
+    const letterOf = async (misses: number, ...errors: unknown[]) => {
+      const { bench } = await place(confirming(misses, { pauseOn: "any-error" }), ...errors);
+      await bench.advance(HOUR_MS);
+      return (await bench.openLetters())[0];
+    };
+    const named = await letterOf(2, answer(503), declined);
+    const plain = await letterOf(0, answer(503));
+    expect(named?.errors.at(-1)).toMatchObject({ message: REASON, found: "refused" });
+    expect(plain?.errors.at(-1)?.message).toBe(FOUND);
+    expect(named?.fingerprint).toBe(plain?.fingerprint);
+  });
+});

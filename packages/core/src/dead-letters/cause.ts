@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
 import { shownErrorLine } from "./error-line.ts";
-import { formerWording, previousWording } from "./former-wording.ts";
+import { formerWording, previousWording, withoutRefusalReason } from "./former-wording.ts";
 import { normaliseMessage } from "./normalise-message.ts";
 import { statusCodesOf } from "./status-codes.ts";
 
@@ -35,8 +35,9 @@ export function causeOf(
   letter: CauseFacts & { readonly source?: string; readonly causeStates?: readonly string[] },
   rule?: CauseRule,
 ): Cause {
-  const error = letter.error && reword(letter.error, formerWording);
-  const previous = letter.error && reword(letter.error, previousWording);
+  const plain = letter.error && withoutRefusalReason(letter.error);
+  const error = plain && reword(plain, formerWording);
+  const previous = plain && reword(plain, previousWording);
   const ruled =
     applyRule(rule, { ...letter, error }) ??
     (previous?.message === error?.message

@@ -1,4 +1,5 @@
-import { LOOKUP_REMEDY } from "./saga-errors.ts";
+import type { ErrorRecord } from "./letter.ts";
+import { LOOKUP_REMEDY, lookupRefusedText } from "./saga-errors.ts";
 
 /** What the errors about a lost worker have gained since 0.9.0, which named only a crash. */
 const BLOCKED_WORKER: RegExp =
@@ -62,6 +63,15 @@ const GENERATED_NAMES: readonly (readonly [current: RegExp, former: string])[] =
   [/(failed: |; )undo (?=\S+\[\d+\]: )/g, "$1compensate_"],
   [/(ended in )'compensation failed'/g, "$1'compensationFailed'"],
 ];
+
+/** An error as 0.9.0 recorded it, which dropped the reason of a refusal that a lookup had confirmed. */
+export function withoutRefusalReason<One extends Pick<ErrorRecord, "message" | "found" | "source">>(
+  error: One,
+): One {
+  return error.found && error.source
+    ? { ...error, message: lookupRefusedText(error.source) }
+    : error;
+}
 
 /** Translate an error message to the wording of 0.9.0, which a project's cause rule may expect. */
 export function previousWording(message: string): string {

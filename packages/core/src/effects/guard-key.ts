@@ -2,7 +2,9 @@
 
 import type { KeyPolicy, PendingPolicy } from "../charts/logic.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { SagascopeError } from "../kernel/errors.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
+import { describeThrown } from "../kernel/thrown.ts";
 import { type Asked, decideEnding, decideKey } from "../ledger/key-decision.ts";
 import { type KeyHistory, keyHistoryOf } from "../ledger/key-history.ts";
 import { wasTurnedAway } from "../ledger/key-statements.ts";
@@ -118,6 +120,10 @@ async function sendAndAsk(
   const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length + 1, control);
   // The service's own error tells more than a lookup that settles nothing, unless it denies a doubt.
   if (reply.found === "nothing" || reply.found === "failure") return outcome;
+  const isDeclined = record.refusal === "definite" && !(outcome.error instanceof SagascopeError);
+  // The whole message, because the record's is truncated, and the planner masks more.
+  if (reply.found === "refused" && isDeclined)
+    return refused(effect, describeThrown(outcome.error).message);
   return reply.found === "pending" && record.outcomeUnknown && !pending ? outcome : reply.outcome;
 }
 
@@ -142,12 +148,13 @@ async function settleWithoutSending(
     reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
     const asked: Asked = { found: reply.found, startedMs, endedMs: elapsedMs() };
     decision = decideKey(history, policy, asked);
-    if (decision === "use-reply" && "outcome" in reply) return reply.outcome;
+    if (decision === "use-reply" && "outcome" in reply)
+      return reply.found === "refused" ? refused(effect) : reply.outcome;
   }
   if (decision === "wait") return waitOrExpire(deps, attempt, reply, control);
   if (decision === "send") return undefined;
   if (decision === "use-result") return { kind: "answered", output: history.output ?? null };
-  if (decision === "stop-refused") return { kind: "failed", error: new LookupRefusedError(src) };
+  if (decision === "stop-refused") return refused(effect);
   const isOfRepair = attempts === 1 && (commandId ?? call.repeatsKey) !== undefined;
   return { kind: "failed", error: new KeyExpiredError(src, isOfRepair) };
 }
@@ -163,14 +170,20 @@ async function endByHistory(
   const notMade: EffectOutcome = { kind: "failed", error };
   const decision = decideEnding(history, lookup !== undefined);
   if (decision === "use-result") return { kind: "answered", output: history?.output ?? null };
-  if (decision === "stop-refused")
-    return { kind: "failed", error: new LookupRefusedError(effect.src) };
+  if (decision === "stop-refused") return refused(effect);
   if (decision === "follow" && history)
     return (await settleWithoutSending(deps, attempt, history, control)) ?? notMade;
   if (decision !== "ask" || lookup === undefined) return notMade;
   const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
   if (reply.found === "nothing" || reply.found === "failure") return notMade;
   return reply.found === "pending" && !pending ? notMade : reply.outcome;
+}
+
+/** A lookup has found a call refused. Its error keeps the provider's reason, from this attempt or the one before. */
+function refused({ src, errors }: EffectRecord, reason?: string): EffectOutcome {
+  const last = errors.at(-1);
+  const earlier = last?.isUnmarkedRefusal || last?.found ? last.message : undefined;
+  return { kind: "failed", error: new LookupRefusedError(src, reason ?? earlier) };
 }
 
 /** An accepted call whose lookup has not decided stays pending until its deadline. */

@@ -1,4 +1,5 @@
 import type { ChildReport } from "../dead-letters/letter.ts";
+import { lookupRefusedText } from "../dead-letters/saga-errors.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
@@ -156,8 +157,9 @@ export class LookupRefusedError extends SagascopeError {
   readonly nonRetryable = true;
   readonly outcomeUnknown = false;
 
-  constructor(service: string) {
-    super(`the lookup of '${callLabel(service)}' found that its provider refused the call`);
+  /** @param reason - the message of the refusal that the lookup has confirmed, if one arrived */
+  constructor(service: string, reason?: string) {
+    super(reason || lookupRefusedText(service));
   }
 }
 
