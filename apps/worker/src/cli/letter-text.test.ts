@@ -1,6 +1,6 @@
 import type { LetterSummary } from "@sagascope/core/postgres";
 import { expect, it } from "vitest";
-import { lettersText } from "./letter-text.ts";
+import { lettersText, letterText } from "./letter-text.ts";
 
 const letter = (source: string, consumer: string, machineId: string | null) =>
   ({
@@ -25,3 +25,17 @@ it.each([
 ])("lettersText titles the column %s by the dead letters that it lists", (heading, letters) => {
   expect(lettersText(letters)).toMatch(new RegExp(`^ID +REASON +${heading} +SUBJECT`));
 });
+
+it.each([
+  ["paused", true, true],
+  ["paused", undefined, false],
+  ["unknown_outcome", true, false],
+])(
+  "letterText of %s, unmarked refusal %s, names NonRetryableError: %s",
+  (reason, isUnmarkedRefusal, isNamed) => {
+    const errors = [{ attempt: 1, name: "Error", message: "payment required", isUnmarkedRefusal }];
+    const shown = { ...OWN, reason, errors, states: [], lastSeenAt: null, envelope: null };
+    const names = { event: String, states: String, call: String };
+    expect(letterText(shown as never, names as never).includes("NonRetryableError")).toBe(isNamed);
+  },
+);

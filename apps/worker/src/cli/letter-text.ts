@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { adviceOf, reasonTextsOf } from "@sagascope/core/internal/reasons";
+import { adviceOf, reasonTextsOf, refusalNoteOf } from "@sagascope/core/internal/reasons";
 import { workLabel } from "@sagascope/core/internal/sagas";
 import type { LetterSummary } from "@sagascope/core/postgres";
 import { ROOT } from "../installation.ts";
@@ -130,7 +130,9 @@ function nextSteps(
   const { replay } = reasonTextsOf(letter.reason);
   if (letter.resolvedAt !== null || advice === null) return [];
   const commands = cause?.actions?.map(suggestionText) ?? commandsOfReason(letter);
+  const refusal = refusalNoteOf(letter);
   return [
+    ...(refusal === undefined ? [] : [["note", refusal] as const]),
     ...(letter.reason === "unknown_outcome" ? compensationErrorNote(letter, names) : []),
     ["note", `${advice.situation}: ${advice.action}`],
     ...(replay === null ? [] : [["note", replay] as const]),

@@ -141,6 +141,18 @@ export function adviceOf(reason: string, inDoubt: PauseInDoubt | undefined): Rea
   };
 }
 
+export const UNMARKED_REFUSAL =
+  "The service refused the call, which is treated like an outage unless the code throws NonRetryableError.";
+
+/** Explains a pause on a refusal that its code did not mark, such as a library's own 402. */
+export function refusalNoteOf(letter: {
+  readonly reason: string;
+  readonly errors: readonly { readonly isUnmarkedRefusal?: true | undefined }[];
+}): string | undefined {
+  const isUnmarked = letter.reason === "paused" && letter.errors.at(-1)?.isUnmarkedRefusal;
+  return isUnmarked ? UNMARKED_REFUSAL : undefined;
+}
+
 export { type CheckCode, checkCodeOf } from "./check-codes.ts";
 export {
   EVIDENCE_TEXTS,

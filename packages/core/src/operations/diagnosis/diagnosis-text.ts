@@ -1,6 +1,6 @@
 // The wording of a diagnosis, for the console and the CLI. Nothing reads these sentences back. Browser-safe.
 
-import { reasonTextsOf } from "../../dead-letters/reasons.ts";
+import { reasonTextsOf, UNMARKED_REFUSAL } from "../../dead-letters/reasons.ts";
 import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
@@ -228,9 +228,6 @@ function parentSentences(cause: Worded, link: ChildLink, index: number): readonl
   const items = progress === undefined ? "" : `${progressText(progress)}, and `;
   return [`${lead}: ${items}it waits for ${child}.`, cancellationNote(at, cause.links[index - 1])];
 }
-
-const UNMARKED_REFUSAL =
-  "The service refused the call, which is treated like an outage unless the code throws NonRetryableError.";
 
 export function problemSentences(cause: Worded, wording: Wording): readonly string[] {
   const { links, at, problem, isAside } = cause;

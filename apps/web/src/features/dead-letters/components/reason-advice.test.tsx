@@ -34,3 +34,14 @@ it("ReasonAdvice does not ask whether a step took effect once its service has co
   expect(document.body.textContent).toContain("confirmed late that it undid the step");
   expect(document.body.textContent).not.toContain("may have taken effect");
 });
+
+it.each([true, undefined])(
+  "ReasonAdvice names NonRetryableError only for an unmarked refusal: %s",
+  (isUnmarkedRefusal) => {
+    const letter = { reason: "paused", resolvedAt: null, errors: [{ isUnmarkedRefusal }] };
+    renderWithMockServer(<ReasonAdvice letter={letter as never} mayOperate />, {});
+    expect(document.body.textContent?.includes("NonRetryableError")).toBe(
+      isUnmarkedRefusal === true,
+    );
+  },
+);

@@ -1,4 +1,9 @@
-import { adviceOf, LATE_COMPENSATION, reasonTextsOf } from "@sagascope/core/internal/reasons";
+import {
+  adviceOf,
+  LATE_COMPENSATION,
+  reasonTextsOf,
+  refusalNoteOf,
+} from "@sagascope/core/internal/reasons";
 import { paths } from "@/lib/paths.ts";
 import { sentence } from "@/lib/sentence.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
@@ -57,7 +62,7 @@ export function ReasonAdvice(props: { readonly letter: Letter; readonly mayOpera
         )
       }
     >
-      {sentence(advice.action)}. {replay && `${sentence(replay)}.`}
+      {refusalNoteOf(props.letter)} {sentence(advice.action)}. {replay && `${sentence(replay)}.`}
     </Note>
   );
 }

@@ -11,6 +11,7 @@ const errorSchema = z.object({
   attempt: z.number().int().catch(0),
   source: z.string().optional().catch(undefined),
   stack: z.string().optional().catch(undefined),
+  isUnmarkedRefusal: z.literal(true).optional().catch(undefined),
   causes: z
     .array(z.object({ name: z.string(), message: z.string(), code: z.string().optional() }))
     .optional()

@@ -1,0 +1,11 @@
+import { refusalNoteOf } from "@sagascope/core/internal/reasons";
+import { expect, it } from "vitest";
+import { letterErrors } from "./letter-errors.ts";
+
+it("letterErrors keeps what the page needs to name NonRetryableError", () => {
+  const stored = [
+    { name: "Error", message: "payment required", attempt: 1, isUnmarkedRefusal: true },
+  ];
+  const errors = letterErrors(stored, { redactText: String } as never);
+  expect(refusalNoteOf({ reason: "paused", errors })).toContain("NonRetryableError");
+});
