@@ -241,6 +241,7 @@ describe("the order recipe", () => {
 
 describe("the invoice recipe", () => {
   const DECLINED = "ada: Payment declined";
+  const UNPAID = "ada: Invoice unpaid";
   const bill = (faults, edit) => place({ card: "bad1" }, faults, "invoice", edit);
   const asPause = (text) => text.replaceAll(/ +(event|onTimeout): .*\n/g, "");
 
@@ -257,7 +258,7 @@ describe("the invoice recipe", () => {
     expect(await booksAfter(DAY_MS)).toEqual({
       state: "failed",
       effects: ["decline bad1", "decline bad1", "decline bad1"],
-      mails: [DECLINED, DECLINED],
+      mails: [DECLINED, DECLINED, UNPAID],
       letters: [],
     });
   });
@@ -267,6 +268,26 @@ describe("the invoice recipe", () => {
     await offer("bad2");
     expect((await booksAfter(DAY_MS - 1)).effects).toEqual(["decline bad1", "decline bad2"]);
     expect((await booksAfter(1)).effects).toEqual(["decline bad1", "decline bad2", "decline bad2"]);
+  });
+
+  it("fails at once after two bad new cards, with nothing undone, and takes no further card", async () => {
+    const { booksAfter, offer, engine } = await bill();
+    for (const card of ["bad2", "bad3", "amex"]) await offer(card);
+    expect(await booksAfter()).toEqual({
+      state: "failed",
+      effects: ["decline bad1", "decline bad2", "decline bad3"],
+      mails: [DECLINED, DECLINED, UNPAID],
+      letters: ["instance_done"],
+    });
+    const { shownStatus, ledger } = await engine.client.get("invoice", "o-1");
+    expect(shownStatus).toBe("compensated");
+    expect(ledger.map(({ state }) => state)).not.toContain("undone");
+  });
+
+  it("sends no last e-mail if it is cancelled", async () => {
+    const { booksAfter, engine } = await bill();
+    await engine.client.cancel("invoice", "o-1");
+    expect(await booksAfter(3 * DAY_MS)).toMatchObject({ state: "failed", mails: [DECLINED] });
   });
 
   it("is paid once, although the bank is down when each round begins", async () => {
