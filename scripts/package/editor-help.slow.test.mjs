@@ -21,6 +21,7 @@ const CURSOR = "/*here*/";
 const CALL = { invoke: "async ({ subject }) => subject" };
 const ITEMS = { ...CALL, items: "() => [1]" };
 const ON_FAILURE = { compensateOnFailure: "true", compensate: "async ({ result }) => result" };
+const EITHER = { compensateOnFailure: "Boolean(1)", compensate: "async () => {}" };
 const REQUEST = { service: '"bank"', command: '"pay"', success: '"paid"', timeoutMs: "1" };
 /** Options that exclude each other. */
 const EXCLUSIVE = { durationMs: "1", until: "() => 1", count: "1", share: "1" };
@@ -57,10 +58,13 @@ const PLACES = [
   { name: "RetryPolicy", around: (options) => `new RetryPolicy(${options})` },
   stepOf("step", CALL),
   stepOf("step", { ...CALL, ...ON_FAILURE }, "step with compensateOnFailure"),
+  stepOf("step", { ...CALL, ...EITHER }, "step with a run-time flag"),
   branchOf("parallel", CALL),
+  branchOf("parallel with a run-time flag", { ...CALL, ...EITHER }),
   branchOf("parallel with compensateOnFailure", { ...CALL, ...ON_FAILURE }),
   stepOf("forEach", ITEMS),
   stepOf("forEach", { ...ITEMS, ...ON_FAILURE }, "forEach with compensateOnFailure"),
+  stepOf("forEach", { ...ITEMS, ...EITHER }, "forEach with a run-time flag"),
   // The type of `tolerate` is inferred from its value, so `takesOptions` cannot see its fields.
   {
     name: "forEach.tolerate",
@@ -196,6 +200,16 @@ it.each(["completion", "hover"])(
     ).toEqual([]);
   },
 );
+
+it("shows the options that do not depend on compensateOnFailure when type arguments are explicit", () => {
+  const calls = [
+    `saga.step<"a", string>("a", { invoke: value, ${CURSOR}timeoutMs: 1 })`,
+    `saga.parallel<{ a: string }>("all", { a: { invoke: value, ${CURSOR}timeoutMs: 1 } })`,
+    `saga.forEach<"a", 1>("a", { items: value, invoke: value, ${CURSOR}timeoutMs: 1 })`,
+  ];
+  for (const position of open(calls))
+    expect(commentOf(service.getQuickInfoAtPosition(file, position))).toContain("30,000");
+});
 
 it("shows the same text and defaults for every form of defineSaga", () => {
   const forms = [

@@ -14,9 +14,9 @@ const MERGED = [
   "Continuing",
   "CallRounds",
   "WaitRounds",
-  "CompensateIf",
-  "IfEither",
+  "Inferring",
 ];
+const FIRST_PART = /^(?:ByFlag<)?(\w+)<.* & /;
 /** A clause of a comment that only states a default. */
 const DEFAULT = /(?:^|[.;] )[Dd]efault(?::|s to)? ((?:`[^`]*`|\.\d|[^.`])+)\.(?= |$)/;
 
@@ -154,6 +154,7 @@ function typeText(type, mentions) {
       if (name === "NoInfer") return show(typeArguments[0]);
       if (name === "OfContext") return `(({ context }) => ${show(typeArguments[2])})`;
       if (name === "OptionsWithSchema") return "SagaOptions & { input: Schema }";
+      if (name === "ByFlag") return show(typeArguments[0]);
       if (name === "TypedStepOptions" || name === "ItemOptions")
         return show({
           type: "reference",
@@ -183,7 +184,7 @@ function typeText(type, mentions) {
         .join(" & ");
     case "unknown":
       // TypeDoc gives only the text of an intersection with a union. Its first part names it.
-      return show({ type: "reference", name: /^\w+(?=<.* & )/.exec(type.name)?.[0] ?? type.name });
+      return show({ type: "reference", name: FIRST_PART.exec(type.name)?.[1] ?? type.name });
     case "array":
       return `${operand("arrayElement")(type.elementType)}[]`;
     case "typeOperator":

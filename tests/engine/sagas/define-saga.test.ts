@@ -228,6 +228,63 @@ describe("the types of a saga", () => {
     expect(() => saga().step("h", { invoke, compensateOnFailure })).toThrow("no compensate");
   });
 
+  it("check compensateOnFailure when type arguments are explicit or the flag is not a literal", () => {
+    type Made = { id: string };
+    const invoke = async () => ({ id: "a" });
+    const undo = async (_call: { context: { results: { a: Made } } }) => {};
+    const items = () => [1];
+    const saga = () => defineSaga("order");
+    const always = { invoke, compensateOnFailure: true } as const;
+    saga().step<"a", Made>("a", {
+      invoke,
+      compensate: async ({ context }) => context.results.a.id,
+    });
+    saga().parallel<{ a: Made }>("all", {
+      a: { invoke, compensate: async ({ context }) => context.results.a.id },
+    });
+    saga().forEach<"a", number, Made>("a", {
+      items,
+      invoke,
+      compensate: async ({ result }) => result.id,
+    });
+    saga().step<"a", Made>("a", {
+      invoke,
+      compensateOnFailure: true,
+      // @ts-expect-error the step may have failed
+      compensate: async ({ context }) => context.results.a.id,
+    });
+    saga().parallel<{ a: Made }>("all", {
+      a: {
+        invoke,
+        compensateOnFailure: true,
+        // @ts-expect-error the step may have failed
+        compensate: async (call) => call.context.results.a.id,
+      },
+    });
+    saga().forEach<"a", number, Made>("a", {
+      items,
+      invoke,
+      compensateOnFailure: true,
+      // @ts-expect-error the item may have failed
+      compensate: async ({ result }) => result.id,
+    });
+    // @ts-expect-error there is no compensation
+    expect(() => saga().step<"a", Made>("a", always)).toThrow("no compensate");
+    // @ts-expect-error there is no compensation
+    expect(() => saga().parallel<{ a: Made }>("all", { a: always })).toThrow("no compensate");
+
+    const either = { invoke, compensateOnFailure: Boolean(0) };
+    saga().step("a", { invoke, compensate: undo });
+    saga().step("a", { ...either, compensate: async () => {} });
+    // @ts-expect-error the flag may be true
+    saga().step("a", { ...either, compensate: undo });
+    // @ts-expect-error the flag may be true
+    saga().parallel("all", { a: { ...either, compensate: undo } });
+    // @ts-expect-error the flag may be true, and there is no compensation
+    saga().step("a", either);
+    saga().step("a", { invoke, compensateOnFailure: JSON.parse("false") });
+  });
+
   it("take a parallel group in which every step has a compensation", () => {
     const connect = async (flat: string) => ({ flat });
     const saga = defineSaga<{ flat: string }>("tenancy")

@@ -3,12 +3,12 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { StandardSchema } from "../schemas/standard-schema.ts";
 import type { Saga } from "./child-saga.ts";
 import type { ContinueOn } from "./continue-on.ts";
-import type { ForEachOptions, ItemOptions, ToleranceFields, Tolerant } from "./for-each.ts";
+import type { ItemOptions, ToleranceFields, Tolerant } from "./for-each.ts";
 import type { RequestOptions } from "./request-types.ts";
 import type { SagaStep } from "./saga-step.ts";
 import type {
   CallRounds,
-  CompensateIf,
+  Compensated,
   Conditional,
   Continuing,
   Failed,
@@ -147,19 +147,32 @@ export interface SagaBuilder<
     GoesOn extends ContinueOn = never,
     Count extends number = never,
     Next extends Event["type"] = never,
-    OnFailure extends boolean | undefined = boolean | undefined,
+    Keys extends PropertyKey = FlagKey,
+    OnFailure = never,
   >(
     name: Name,
-    options: TypedStepOptions<
-      Input,
-      Results,
-      Name,
-      Result,
-      ChildInput,
-      NoInfer<RoundOf<Event, Count, Next>>,
+    options: ByFlag<
+      TypedStepOptions<
+        Input,
+        Results,
+        Name,
+        Result,
+        ChildInput,
+        NoInfer<RoundOf<Event, Count, Next>>,
+        false
+      >,
+      TypedStepOptions<
+        Input,
+        Results,
+        Name,
+        Result,
+        ChildInput,
+        NoInfer<RoundOf<Event, Count, Next>>
+      >,
+      Keys,
       OnFailure
     > &
-      CompensateIf<OnFailure> &
+      Inferring<Keys, OnFailure> &
       Conditional<Input, Results, Holds> &
       Continuing<GoesOn> &
       CallRounds<Input, Results, Count, Next>,
@@ -185,18 +198,22 @@ export interface SagaBuilder<
   >(
     name: string,
     steps: {
-      readonly [Name in keyof Branches]: TypedStepOptions<
-        Input,
-        ResultsFor<Name, Results>,
-        Name & string,
-        Branches[Name],
-        unknown,
-        unknown,
+      readonly [Name in keyof Branches]: ByFlag<
+        TypedStepOptions<
+          Input,
+          ResultsFor<Name, Results>,
+          Name & string,
+          Branches[Name],
+          unknown,
+          unknown,
+          false
+        >,
+        TypedStepOptions<Input, ResultsFor<Name, Results>, Name & string, Branches[Name]>,
+        KeysOf<OnFailure, Name>,
         FlagOf<OnFailure, Name>
-      > &
-        CompensateIf<FlagOf<OnFailure, Name>>;
+      >;
     } & {
-      readonly [Name in keyof OnFailure]: { readonly compensateOnFailure?: OnFailure[Name] };
+      readonly [Name in keyof OnFailure]: Inferring<FlagKey, OnFailure[Name]>;
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> } & {
       readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] } & AnyOptions;
     },
@@ -222,15 +239,17 @@ export interface SagaBuilder<
     Holds extends boolean = never,
     Tolerated extends Tolerance = never,
     ChildInput = unknown,
-    OnFailure extends boolean | undefined = boolean | undefined,
+    Keys extends PropertyKey = FlagKey,
+    OnFailure = never,
   >(
     name: Name,
-    options: ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure> &
-      CompensateIf<OnFailure> &
-      IfEither<
-        OnFailure,
-        ForEachOptions<Input, Results, NoInfer<Item>, NoInfer<Result>, NoInfer<ChildInput>>
-      > &
+    options: ByFlag<
+      ItemOptions<Input, Results, Item, Result, ChildInput, false>,
+      ItemOptions<Input, Results, Item, Result, ChildInput>,
+      Keys,
+      OnFailure
+    > &
+      Inferring<Keys, OnFailure> &
       Tolerant<Tolerated> &
       ToleranceFields &
       Conditional<Input, Results, Holds>,
@@ -368,13 +387,29 @@ type AnyOptions = {
   readonly [Option in keyof TypedStepOptions<never, never, never, never>]?: unknown;
 };
 
-/** The `compensateOnFailure` of a parallel step. */
-type FlagOf<Flags, Name extends PropertyKey> = [Flags] extends [Record<Name, true>]
-  ? true
-  : boolean | undefined;
+type FlagKey = "compensateOnFailure";
 
-/** Options whose flag is known only at run time must fit both of its values. */
-type IfEither<Flag, Options> = [Flag, boolean] extends [boolean, Flag] ? Options : unknown;
+/**
+ * Accepts the same options as the unions `StepOptions` and `ForEachOptions`. An editor shows an option's comment only if the
+ * literal values in the call leave one member of a union, or the members share that option. So the second member is dropped if
+ * the `Keys` of the call lack the flag, and the third stands in for both if the flag is known only at run time. With explicit
+ * type arguments nothing is inferred, and this is the plain union.
+ */
+type ByFlag<Plain, Always, Keys, Flag> =
+  | Plain
+  | (Always & Compensated<true> & (FlagKey extends Keys ? unknown : never))
+  | (Always &
+      Compensated<boolean | undefined> &
+      ([Flag, boolean] extends [boolean | undefined, Flag] ? unknown : never));
+
+/** Infers the names of the options and the flag, but checks nothing: the condition is false once there is an option. */
+type Inferring<Keys extends PropertyKey, Flag> = [Keys, Flag] extends [never, never]
+  ? { readonly [Key in Keys]?: unknown } & { readonly compensateOnFailure?: Flag }
+  : unknown;
+
+/** The `compensateOnFailure` of a parallel step, which is inferred as `unknown` if the step has none. */
+type FlagOf<Flags, Name> = Name extends keyof Flags ? Flags[Name] : never;
+type KeysOf<Flags, Name> = unknown extends FlagOf<Flags, Name> ? never : FlagKey;
 
 type NoSleeps = Record<never, never>;
 

@@ -8,7 +8,7 @@ import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import { groupSrcOf } from "./saga-names.ts";
 import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.ts";
 import type {
-  CompensateIf,
+  Compensated,
   Limits,
   Loaded,
   ResultToUndo,
@@ -41,8 +41,18 @@ type ItemArguments<Input, Results, Item> = Pick<
   "subject" | "context" | "item" | "index"
 >;
 
-/** {@link ForEachOptions} without a union, whose options an editor shows no comments for. */
-export interface ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure>
+/** The options of `forEach` whose `compensateOnFailure` is `OnFailure`. */
+export type ItemOptions<
+  Input,
+  Results,
+  Item,
+  Result,
+  ChildInput,
+  OnFailure = boolean,
+> = CommonOptions<Input, Results, Item, Result, ChildInput> &
+  UndoOptions<Input, Results, Item, Result, OnFailure>;
+
+interface CommonOptions<Input, Results, Item, Result, ChildInput>
   extends Pick<
       SagaStepOptions,
       "timeoutMs" | "retry" | "compensateRetry" | "compensateTimeoutMs" | "readOnly" | "pauseOn"
@@ -67,6 +77,9 @@ export interface ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure
   readonly invoke:
     | ((call: ItemCallOf<Input, Results, Item> & SentKey) => Promise<Result>)
     | Saga<ChildInput, Result>;
+}
+
+interface UndoOptions<Input, Results, Item, Result, OnFailure> {
   /**
    * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
    * If an operator replays an unknown outcome, `result` is undefined despite its type. Default: none.
@@ -75,7 +88,7 @@ export interface ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure
     Input,
     Results,
     Item,
-    ResultToUndo<NoInfer<Result>> | ([OnFailure] extends [true] ? undefined : never)
+    ResultToUndo<NoInfer<Result>> | (true extends OnFailure ? undefined : never)
   >;
   /**
    * Also compensate the items that failed. They have no `result`, so use `stepIdempotencyKey` to find what to undo.
@@ -91,8 +104,7 @@ type ItemCompensation<Input, Results, Item, Result> = (
 /** The options of `forEach`. Timeouts and retry policies apply to each item. */
 export type ForEachOptions<Input, Results, Item, Result, ChildInput = unknown> =
   | ItemOptions<Input, Results, Item, Result, ChildInput, false>
-  | (ItemOptions<Input, Results, Item, Result, ChildInput, true> &
-      CompensateIf<true> & { readonly compensateOnFailure: true });
+  | (ItemOptions<Input, Results, Item, Result, ChildInput> & Compensated<true>);
 
 /** The option that lets items fail. `Given` is inferred only if it is set. */
 export interface Tolerant<Given> {

@@ -120,19 +120,20 @@ export interface CompensationCall<Input, Results, Result> extends SagaCall<Input
   readonly result: Result | undefined;
 }
 
-/**
- * A step whose code is given as functions, or by the names of services. The builder takes this type and infers `OnFailure`,
- * because an editor shows no comment for an option of a union such as {@link StepOptions}.
- */
-export interface TypedStepOptions<
+/** A step whose code is given as functions, or by the names of services. `OnFailure` is its `compensateOnFailure`. */
+export type TypedStepOptions<
   Input,
   Results,
   Name extends string,
   Result,
   ChildInput = unknown,
   Round = unknown,
-  OnFailure = boolean | undefined,
-> extends Omit<SagaStepOptions, "invoke" | "compensate">,
+  OnFailure = boolean,
+> = CallOptions<Input, Results, Result, ChildInput, Round> &
+  UndoOptions<Input, Results, Name, Result, Round, OnFailure>;
+
+interface CallOptions<Input, Results, Result, ChildInput, Round>
+  extends Omit<SagaStepOptions, "invoke" | "compensate">,
     StepLimits<Input, Results>,
     KeyLifetimes,
     Lookups<
@@ -149,6 +150,9 @@ export interface TypedStepOptions<
     | string
     | ((call: SagaCall<Input, Results> & SentKey & Round) => Promise<Result>)
     | Saga<ChildInput, Result>;
+}
+
+interface UndoOptions<Input, Results, Name extends string, Result, Round, OnFailure> {
   /**
    * The name of a service, or a function, which is registered as the service `compensate_<step>`. Read the step's own result
    * from `result`: if an operator replays an unknown outcome, `context.results` lacks it despite its type. Default: none.
@@ -172,13 +176,14 @@ export interface TypedStepOptions<
   readonly compensateOnFailure?: OnFailure;
 }
 
-/** `compensateOnFailure: true` needs a `compensate`. */
-export type CompensateIf<OnFailure> = [OnFailure] extends [true]
-  ? { readonly compensate: NonNullable<unknown> }
-  : unknown;
+/** A `compensateOnFailure` that may be true needs a `compensate`. */
+export interface Compensated<OnFailure> {
+  readonly compensateOnFailure: OnFailure;
+  readonly compensate: NonNullable<unknown>;
+}
 
 /** A step's own entry in the results that its compensation reads. A step that has failed has none. */
-type OwnResult<Name extends string, Result, OnFailure> = [OnFailure] extends [true]
+type OwnResult<Name extends string, Result, OnFailure> = true extends OnFailure
   ? { readonly [Key in Name]?: Result }
   : { readonly [Key in Name]: Result };
 
@@ -192,8 +197,7 @@ export type StepOptions<
   Round = unknown,
 > =
   | TypedStepOptions<Input, Results, Name, Result, ChildInput, Round, false>
-  | (TypedStepOptions<Input, Results, Name, Result, ChildInput, unknown, true> &
-      CompensateIf<true> & { readonly compensateOnFailure: true });
+  | (TypedStepOptions<Input, Results, Name, Result, ChildInput> & Compensated<true>);
 
 /** The options of `waitFor`, including how to compensate what its event represents, such as a payment. */
 export interface WaitOptions<
