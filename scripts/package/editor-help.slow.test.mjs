@@ -201,14 +201,14 @@ it.each(["completion", "hover"])(
   },
 );
 
-it("shows the options that do not depend on compensateOnFailure when type arguments are explicit", () => {
+it("shows the comment of a shared option when type arguments are explicit", () => {
   const calls = [
-    `saga.step<"a", string>("a", { invoke: value, ${CURSOR}timeoutMs: 1 })`,
-    `saga.parallel<{ a: string }>("all", { a: { invoke: value, ${CURSOR}timeoutMs: 1 } })`,
-    `saga.forEach<"a", 1>("a", { items: value, invoke: value, ${CURSOR}timeoutMs: 1 })`,
+    `saga.step<"a", string>("a", { ${CURSOR}invoke: value })`,
+    `saga.parallel<{ a: string }>("all", { a: { ${CURSOR}invoke: value } })`,
+    `saga.forEach<"a", 1>("a", { items: value, ${CURSOR}invoke: value })`,
   ];
   for (const position of open(calls))
-    expect(commentOf(service.getQuickInfoAtPosition(file, position))).toContain("30,000");
+    expect(commentOf(service.getQuickInfoAtPosition(file, position))).toContain("Required.");
 });
 
 it("shows the same text and defaults for every form of defineSaga", () => {

@@ -42,16 +42,12 @@ type ItemArguments<Input, Results, Item> = Pick<
 >;
 
 /** The options of `forEach` whose `compensateOnFailure` is `OnFailure`. */
-export type ItemOptions<
-  Input,
-  Results,
-  Item,
-  Result,
-  ChildInput,
-  OnFailure = boolean,
-> = CommonOptions<Input, Results, Item, Result, ChildInput> &
+export type ItemOptions<Input, Results, Item, Result, ChildInput, OnFailure = boolean> = Readonly<
+  CommonOptions<Input, Results, Item, Result, ChildInput>
+> &
   UndoOptions<Input, Results, Item, Result, OnFailure>;
 
+/** Wrapped in `Readonly`, these options keep their comments in a union. */
 interface CommonOptions<Input, Results, Item, Result, ChildInput>
   extends Pick<
       SagaStepOptions,

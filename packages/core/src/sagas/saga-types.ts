@@ -129,9 +129,10 @@ export type TypedStepOptions<
   ChildInput = unknown,
   Round = unknown,
   OnFailure = boolean,
-> = CallOptions<Input, Results, Result, ChildInput, Round> &
+> = Readonly<CallOptions<Input, Results, Result, ChildInput, Round>> &
   UndoOptions<Input, Results, Name, Result, Round, OnFailure>;
 
+/** Wrapped in `Readonly`, these options keep their comments in a union. */
 interface CallOptions<Input, Results, Result, ChildInput, Round>
   extends Omit<SagaStepOptions, "invoke" | "compensate">,
     StepLimits<Input, Results>,
