@@ -63,6 +63,7 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
   }
   emitDeclarations(entries, [...library], (file, text) => {
     const output = outputOf(file).replace(/\.([cm])js$/, ".d.$1ts");
+    mkdirSync(path.dirname(output), { recursive: true });
     writeFileSync(output, withoutPrivateBrands(tolerateMissingPeers(relink(file, text))));
   });
   for (const name of vendoredNames) {
