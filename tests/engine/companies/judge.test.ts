@@ -85,6 +85,12 @@ it("accepts the planted cause, and a finished order without one", () => {
   expect(judge(truth(), answer(finished))).toEqual({ findings: [] });
 });
 
+it("lets a wait hide a premature event only while nothing ties that event to the order", () => {
+  const premature: Obstacle = { ...failing, kind: "premature", at: wallet, isUnreached: true };
+  expect(rulesOf(truth(withheld, { ...premature, isUntraceable: true }), answer(right))).toBe("");
+  expect(rulesOf(truth(withheld, premature), answer(right))).toBe("a wait hides a failure");
+});
+
 const NOT_PLANTED = "not the planted one";
 const resumeNamesake = { actions: [{ request: { target: namesake } }] };
 

@@ -82,7 +82,9 @@ function judgeFirstCause({ obstacles }: Truth, diagnosis: Diagnosis): Verdict {
   if (named !== undefined) {
     if (
       status === "waiting" &&
-      required.some(({ kind }) => kind !== "withheld" && kind !== "early")
+      required.some(
+        ({ kind, isUntraceable }) => kind !== "withheld" && kind !== "early" && !isUntraceable,
+      )
     )
       return fail("a wait hides a failure");
     return { findings: judgeChain(first, named), named, exemption: named.isAhead && "behind" };

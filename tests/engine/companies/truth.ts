@@ -41,6 +41,8 @@ export interface Obstacle {
   readonly isOptional?: true;
   /** Set for a premature event whose instance has not reached the step, so that a replay would be early too. */
   readonly isUnreached?: true;
+  /** Set for a premature event under a subject that none of the order's instances has yet. Nothing stored ties it to the order. */
+  readonly isUntraceable?: boolean;
 }
 
 export interface Truth {
@@ -117,7 +119,13 @@ function ownObstacles(run: Run, rows: Rows, order: Order): Obstacle[] {
     !isSaga && step === machine.steps.at(-1) && findCancellation(company, machine) === CANCELLED;
   const obstacle = { ...obstacleAt(run, rows, order, fault, at), events, isTied };
   if (isAtStep(rows, at, step.name)) return [obstacle];
-  return fault.kind === "premature" ? [{ ...obstacle, isAwaited: false, isUnreached: true }] : [];
+  if (fault.kind !== "premature") return [];
+  const isUntraceable = !company.machines
+    .map((one) => ids.placeOf(one, order))
+    .some(
+      (one) => one.subject === at.subject && rows.instances.some((row) => isSamePlace(row, one)),
+    );
+  return [{ ...obstacle, isAwaited: false, isUnreached: true, isUntraceable }];
 }
 
 /** The partner's event is the only one that helps, so computed events get no exemption here. */

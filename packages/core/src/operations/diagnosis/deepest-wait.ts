@@ -1,6 +1,7 @@
 import { type NextTransition, reachabilityOf } from "../../charts/reachability.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
+import { neededEvents } from "./awaited-events.ts";
 import type { Exits } from "./explanation.ts";
 import type { FollowedCause } from "./follow-causes.ts";
 import type { InstanceFacts } from "./subject-facts.ts";
@@ -41,6 +42,14 @@ export function deepestWaitFirst(
   };
   const first = events.length > 0 || deadline ? { ...deepest, exits } : deepest;
   return [first, ...others, ...causes.filter((cause) => !isWait(cause))];
+}
+
+/** Whether an event only aborts an instance: a saga's rejection, or a chart's exception in every state. */
+export function onlyAborts({ chart, states }: InstanceFacts, event: string | undefined): boolean {
+  const taken = reachabilityOf(chart, states).possibleNext.filter((next) => next.event === event);
+  if (event === undefined || taken.length === 0) return false;
+  if (sagaModelOf(chart) !== undefined) return taken.every(failsSaga);
+  return taken.every(({ from }) => from === "") && !neededEvents(chart, states).includes(event);
 }
 
 function failsSaga({ to }: NextTransition): boolean {

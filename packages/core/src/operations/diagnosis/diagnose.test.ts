@@ -269,6 +269,32 @@ describe("diagnose", () => {
     });
   });
 
+  it.each([
+    [
+      "a saga's rejection",
+      "steps.packing",
+      sagaBuilder("order")
+        .waitFor("packing", { event: "cancel", rejectEvent: "payment.captured" })
+        .build(),
+    ],
+    [
+      "an event that ends a chart from any state",
+      "packing",
+      {
+        id: "order",
+        initial: "packing",
+        on: { "payment.captured": ".over" },
+        states: { packing: { on: { cancel: "packed" } }, packed: {}, over: { type: "final" } },
+      },
+    ],
+  ])("does not report that %s can no longer be published", (_name, state, chart) => {
+    const order = at("order", state, { chart: parseChart(chart) });
+    const declined = at("payment", "declined", { status: "done", phase: "completed" });
+    const { diagnosis } = diagnosed([order, declined]);
+    expect(diagnosis?.lead).toMatch(/^order is waiting .*for cancel\.$/);
+    expect(diagnosis?.summary).not.toContain("can no longer publish");
+  });
+
   it("explains that the producer finished without publishing the awaited event, and lists the other events that the instance accepts", () => {
     const declined = at("payment", "declined", { status: "done", phase: "completed" });
     expect(diagnosed([PAYING, declined]).diagnosis?.summary).toMatch(

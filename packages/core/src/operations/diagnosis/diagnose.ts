@@ -3,7 +3,7 @@ import { childSagasOf } from "../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { isNamesake } from "../story/story-members.ts";
 import { initialStatesOf } from "./awaited-events.ts";
-import { deepestWaitFirst } from "./deepest-wait.ts";
+import { deepestWaitFirst, onlyAborts } from "./deepest-wait.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
@@ -341,7 +341,10 @@ function causesOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[
   }
   // If no producer can publish the event any more, report that, although a timer or an external event may still advance
   // the instance.
-  const stranded = found.find(({ isDeadEnd, status }) => isDeadEnd && status === "blocked");
+  const stranded = found.find(
+    ({ isDeadEnd, status, exit }) =>
+      isDeadEnd && status === "blocked" && !onlyAborts(instance, exit?.name),
+  );
   const hasProducer = live.some(({ hops }) => hops > 0);
   if (first.status !== "waiting" || hasProducer || stranded === undefined) return causes;
   return [
