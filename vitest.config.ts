@@ -21,7 +21,11 @@ function project({ exclude = [INT], ...test }: ProjectOptions): TestProjectInlin
     resolve: {
       alias: [
         { find: "@", replacement: path.resolve("apps/web/src") },
-        // Templates import the published package by its name.
+        // Templates and examples import the published package by its name.
+        {
+          find: "sagascope/brokers",
+          replacement: path.resolve("packages/sagascope/src/brokers.ts"),
+        },
         { find: /^sagascope$/, replacement: path.resolve("packages/sagascope/src/index.ts") },
       ],
     },

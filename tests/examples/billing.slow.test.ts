@@ -4,7 +4,6 @@ import { db } from "../../examples/billing/lib/db.ts";
 import { monthlyBilling } from "../../examples/billing/sagas/monthly-billing.ts";
 
 // The test is outside the example, because `next build` checks every file in that folder.
-vi.mock("sagascope/brokers", () => import("../../packages/sagascope/src/brokers.ts"));
 
 const SUBSCRIBERS = Array.from({ length: 200 }, (_, n) => ({
   id: `subscription-${n}`,
