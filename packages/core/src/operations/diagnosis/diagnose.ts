@@ -7,7 +7,7 @@ import { deepestWaitFirst, onlyAborts } from "./deepest-wait.ts";
 import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
-import { followCauses } from "./follow-causes.ts";
+import { followCauses, requestsOf } from "./follow-causes.ts";
 import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
 import { letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
@@ -188,12 +188,14 @@ function causesElsewhere(facts: Inquiry, own: readonly FoundCause[]): readonly F
       ...causesOf(facts, one).filter(({ status }) => status === "blocked" || !isIdle(facts, one)),
       ...lettersBelow(facts, one),
     ]);
-  // An instance may only be listening, so its wait counts only if it leads to one of the others, or to a shared instance's failure.
+  // An instance may only be listening, so its wait counts only if it leads to one of the others, to a shared instance's failure,
+  // or to a shared instance that it has asked.
   const isDirect = ({ links }: FoundCause): boolean => links[0]?.kind !== "awaits-event";
   const found = all.filter(
     (cause) =>
       all.some((one) => one.root === cause.root && isDirect(one)) ||
-      (["blocked", "retrying"].includes(cause.status) && story.shared.some(isAt(cause.at))),
+      (story.shared.some(isAt(cause.at)) &&
+        (["blocked", "retrying"].includes(cause.status) || requestsOf(facts, cause).length > 0)),
   );
   const failures = found.filter(({ status, problem }) => status === "blocked" && problem.letterId);
   const unreported = facts.letters

@@ -141,12 +141,20 @@ function examine(facts: Inquiry, visit: Visit): Examined {
   };
 }
 
+/** The events that the end of a chain has received from the instance that waits for it. */
+export function requestsOf(
+  { story }: SubjectFacts,
+  { at, links }: { readonly at: Position; readonly links: readonly Link[] },
+): readonly { readonly type: string }[] {
+  const asker = links.at(-1)?.at;
+  return (story?.arrivals ?? []).filter(
+    (one) => isAt(at)(one) && asker && one.sender && isAt(asker)(one.sender),
+  );
+}
+
 /** A shared instance that has received the request of the one that waits for it does not need another, unless it takes nothing else. */
 function withoutRequests(facts: SubjectFacts, visit: Visit, events: string[]): string[] {
-  const asker = visit.links.at(-1)?.at;
-  const taken = (facts.story?.arrivals ?? []).filter(
-    (one) => isAt(visit)(one) && asker && one.sender && isAt(asker)(one.sender),
-  );
+  const taken = requestsOf(facts, { at: visit, links: visit.links });
   const others = events.filter(
     (event) =>
       !routesTo(facts, visit.machineId, event).some(({ type }) =>
