@@ -73,3 +73,32 @@ it("lets only the order that waits behind a failed call in a shared instance nam
   const last = hearings.filter(({ round }) => round === 1);
   expect(last.map(({ answer }) => answer.diagnosis?.status)).toEqual(Array(3).fill("finished"));
 });
+
+it("does not call a completed order finished while its follower waits in a shared instance", async () => {
+  const held: Company = {
+    seed: 0,
+    machines: [
+      { id: "order", role: "order", isKeyed: true, steps: [{ kind: "call", name: "book" }] },
+      {
+        id: "survey",
+        role: "follower",
+        starter: { machineId: "order", stepsDone: 1 },
+        isKeyed: true,
+        steps: [{ kind: "await", name: "reward", machineId: "wallet", hasDeadline: false }],
+      },
+      {
+        id: "wallet",
+        role: "shared",
+        starter: { machineId: "survey", stepsDone: 0 },
+        isKeyed: true,
+        steps: [],
+        releases: ["withheld"],
+      },
+    ],
+    orders: [order(0, 0), order(1, 0)],
+  };
+  const hearings = await tryCompany(held, [{ ids: "named", machines: "json" }]);
+  expect(hearings.filter(({ findings }) => findings.length > 0).map(describeHearing)).toEqual([]);
+  const first = hearings.filter(({ round }) => round === 0);
+  expect(first.map(({ answer }) => answer.diagnosis?.status)).toEqual(["waiting", "waiting"]);
+});
