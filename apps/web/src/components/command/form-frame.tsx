@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from "react";
+import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from "react";
 import { cx } from "@/lib/cx.ts";
 import { Button } from "@/ui/button.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
@@ -49,15 +49,26 @@ export function DryRunSection({
   readonly heading: ReactNode;
   readonly onAgain: (() => void) | undefined;
 }) {
+  const header = useRef<HTMLDivElement>(null);
+  const isDisabled = !onAgain;
+  // A dry run can start by itself while the button has the focus, which a disabled button loses.
+  useLayoutEffect(() => {
+    if (isDisabled && header.current?.contains(document.activeElement))
+      header.current.parentElement?.focus();
+  }, [isDisabled]);
   return (
     <section
       aria-label="Dry run"
-      className="flex min-w-0 flex-col overflow-clip rounded-2 border border-line bg-surface [.flex>&]:min-h-0"
+      tabIndex={-1}
+      className="flex min-w-0 flex-col overflow-clip rounded-2 border border-line bg-surface -outline-offset-2 [.flex>&]:min-h-0"
       {...rest}
     >
-      <div className="flex items-center justify-between gap-2 border-b border-line pr-1 pl-3.5 text-12">
+      <div
+        ref={header}
+        className="flex items-center justify-between gap-2 border-b border-line pr-1 pl-3.5 text-12"
+      >
         <h3 className="font-strong text-ink-2">{heading}</h3>
-        <Button size="sm" kind="ghost" glyph="flask" onClick={onAgain} disabled={!onAgain}>
+        <Button size="sm" kind="ghost" glyph="flask" onClick={onAgain} disabled={isDisabled}>
           Run again
         </Button>
       </div>

@@ -157,6 +157,22 @@ describe("ActionDialog", () => {
     expect(sent()).toMatchObject([{ event: "ODD" }, { event: "PAY" }]);
   });
 
+  it.each([
+    ["to the dry run from its button", () => button("Run again"), "Dry run"],
+    ["nowhere from a field", typed, undefined],
+  ])("moves the focus %s when a dry run starts by itself", async (_where, focused, region) => {
+    renderWithMockServer(<Acting />, {
+      "operations.send": () => new Promise(() => {}),
+      "asyncapi.get": () => ({ messages: [] }),
+    });
+    fireEvent.change(typed(), { target: { value: "ODD" } });
+    focused().focus();
+    await waitFor(() => expect(button("Run again").disabled).toBe(true));
+    expect(document.activeElement).toBe(
+      region ? screen.getByRole("region", { name: region }) : focused(),
+    );
+  });
+
   it("skips a saga's failed compensation, and names steps instead of generated states", async () => {
     const call = async (): Promise<null> => null;
     const saga = sagaBuilder("payroll")
