@@ -8,7 +8,7 @@ import { createDice, times } from "../simulation/scenario.ts";
 
 const DAY_MS = 86_400_000;
 const FAILS = "the saga fails and compensates.";
-const SEND = "A client or an operator must send it.";
+const SEND = "A client or an operator can send it.";
 
 /** An order, and how far its people take it. */
 function drawOrder(seed: number) {
@@ -122,3 +122,25 @@ it.each(times(sized(40, 600), (seed) => seed))(
       ).toMatchObject({ refusals: [], outcome: "processed" });
   },
 );
+
+it("offers to replay a card that came too late, once the restarted order waits for one", async () => {
+  const plain = { ...drawOrder(0), silentRounds: 0, isApproved: true, canShip: true };
+  const { bench } = await play({ ...plain, cards: 2, declines: 1, customer: "leaves" });
+  const actionsNow = () =>
+    diagnoseInMemory(bench.database, "o-1").diagnosis?.causes[0]?.actions.map(({ kind }) => kind);
+  await bench.client.send("order", "o-1", { type: "NEW_CARD" });
+  await bench.runUntilQuiet();
+  expect(actionsNow()).toEqual(["resolve"]);
+
+  await bench.act({ kind: "restart" });
+  expect(actionsNow()).toEqual(["resolve"]);
+  await bench.client.send("order", "o-1", { type: "APPROVE" });
+  await bench.runUntilQuiet();
+  expect(actionsNow()).toEqual(["resolve", "replay"]);
+  expect(diagnoseInMemory(bench.database, "o-1").diagnosis?.summary).toContain(
+    "NEW_CARD arrived when an earlier run had ended.",
+  );
+
+  await bench.replay();
+  expect(diagnoseInMemory(bench.database, "o-1").diagnosis?.summary).toBe("order completed.");
+});

@@ -289,7 +289,7 @@ describe.each([
     "a wait that continues",
     { event: "NEW_CARD", onTimeout: "continue" },
     " for NEW_CARD",
-    "A client or an operator must send it. Its round 2 of 3 is due at DUE, or as soon as NEW_CARD arrives.",
+    "A client or an operator can send it. Its round 2 of 3 is due at DUE, or as soon as NEW_CARD arrives.",
   ],
 ] as const)("%s between rounds", (_, form, awaited, timer) => {
   it.each([

@@ -12,7 +12,7 @@ import { callerAs } from "../server/trpc/testing/caller-as.ts";
 
 vi.setConfig({ testTimeout: 90_000 });
 const POLL = { timeout: 15_000, interval: 250 };
-const ASKED = "A client or an operator must send it.";
+const ASKED = "A client or an operator can send it.";
 const REFUSED = "after round 1 of 3 was refused (*** is declined)";
 
 /** By subject: the diagram from `approval` on, and the banner. */

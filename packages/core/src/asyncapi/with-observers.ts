@@ -6,6 +6,7 @@ import { OBSERVED } from "./extensions.ts";
 import { mapComponents } from "./generated-messages.ts";
 import { sanitiseKey, unusedName } from "./message-keys.ts";
 import { outlineOf } from "./outline.ts";
+import { without } from "./with-traits.ts";
 
 const SUMMARY = "An observed service's event, in the form in which Sagascope records it.";
 
@@ -40,7 +41,8 @@ export function withObservers(
     for (const one of keys) added.add(one);
   }
   for (const { key } of messages) added.delete(key);
+  // A message's bindings describe how Sagascope sends it, and an observed service may use another key or encoding.
   return mapComponents({ ...document, operations }, "messages", (message, key) =>
-    added.has(key) ? { ...message, summary: SUMMARY } : message,
+    added.has(key) ? { ...without(message, ["bindings"]), summary: SUMMARY } : message,
   );
 }

@@ -74,7 +74,7 @@ function Documents({ list }: { readonly list: List }) {
                 {none}{" "}
                 {kind === "import"
                   ? "Import an external service's AsyncAPI document to list it here and name it in conversations."
-                  : "They appear when a worker starts with a project."}
+                  : "They appear when a worker starts with a project that has any."}
               </p>
             )}
           </Card>

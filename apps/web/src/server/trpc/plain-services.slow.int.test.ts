@@ -126,7 +126,7 @@ const FAILED = "warehouse failed on payment.captured (boom).";
 const INVOICING = "invoicing has an open dead letter for payment.captured.";
 const DELIVERED = "Last seen: shipment.delivered from shipping.";
 const DISPATCHED = "Last seen: shipment.dispatched from shipping.";
-const INVOICED = "Also seen, but in no document: invoice.issued.";
+const INVOICED = "Also seen, but listed by no observer or document: invoice.issued.";
 const TOO_FEW = / order-\d+ has had no event for .* what usually follows\. So far, .*?\.(?= |$)/;
 
 describe("without a chart", () => {

@@ -154,6 +154,28 @@ describe("the list of quiet orders", () => {
     });
   });
 
+  it("separates orders with the same last event that lack different ones", async () => {
+    const parallel = await openTestDatabase();
+    onTestFinished(() => parallel.drop());
+    const sql = fromPgPool(parallel.pool);
+    const observers = [{ name: "shop", topic: "sales" }];
+    await registerProject(sql, defineProject({ name: "shop", observers }));
+    const paths = Array.from({ length: 30 }, () => ["placed", "paid", "reserved", "confirmed"]);
+    paths.push(["placed", "paid", "reserved"], ["placed", "reserved"]);
+    await postgresIntakeStore(sql).receive(
+      paths.flatMap((types, order) =>
+        types.map((type, at) => eventOf(order, "sales", type, startOf(order) + at * SECOND)),
+      ),
+    );
+    const { groups } = await callerAs("viewer", parallel).choreography.quiet();
+    expect(
+      groups.map(({ usually, orders }) => [usually.after.event, usually.next[0]?.event, orders]),
+    ).toMatchObject([
+      ["reserved", "confirmed", [{ subject: "order-30" }]],
+      ["reserved", "paid", [{ subject: "order-31" }]],
+    ]);
+  });
+
   it("leaves an order that has an instance to its chart", async () => {
     const chart = { id: "order", initial: "idle", states: { idle: {} } };
     const chartId = await seedChart(database.prisma, { machineId: "order", chart });

@@ -246,6 +246,10 @@ function letterActions(
     return at.ending === undefined
       ? [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }]
       : [resolve];
+  const event = problem.work.replace(`xsm.${at.machineId}.`, "");
+  // Only a person knows whether it applies to this run too, so a program that takes the first action does not deliver it.
+  if (problem.isFromEarlierRun && at.awaitedEvents?.includes(event))
+    return [resolve, onLetter("replay", letterId)];
   if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const resume = onInstance("resume", at, { kind: "resume", letterId });

@@ -254,6 +254,17 @@ describe("diagnose", () => {
     );
   });
 
+  it.each([
+    ["is due", -1, false, "no-worker"],
+    ["is not yet due", 1, false, "awaits-event"],
+    ["is due, and a worker is running", -1, true, "awaits-event"],
+  ])("counts a timer as work without a worker: it %s", (_when, dueInMs, hasWorker, kind) => {
+    const timerDueAt = new Date(AT.getTime() + dueInMs);
+    const waiting = { ...PAYING, timers: ["1000"], timerDueAt };
+    const { diagnosis } = diagnosed([waiting], { readAt: AT }, hasWorker);
+    expect(diagnosis?.causes).toMatchObject([{ problem: { kind } }]);
+  });
+
   it("finds the dead letter that kept the awaited event's producer from starting", () => {
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined };
     expect(diagnosed([PAYING], { letters: [letter] }).diagnosis?.summary).toBe(
@@ -523,7 +534,7 @@ describe("a wait for a client's event", () => {
     expect(diagnosed([waitingSaga(["after.60000"])], { routes }).diagnosis).toMatchObject({
       status: "waiting",
       summary:
-        "order is waiting at step approval for APPROVE or WAIVE. A client or an operator must send it. On REJECT, the saga fails and compensates.",
+        "order is waiting at step approval for APPROVE or WAIVE. A client or an operator can send it. On REJECT, the saga fails and compensates.",
       causes: [
         {
           problem: { event: "xsm.order.APPROVE", clientEvent: "APPROVE" },
@@ -541,7 +552,7 @@ describe("a wait for a client's event", () => {
   it("does the same for a machine that is not a saga", () => {
     const routes = routesOf("payment", "pay");
     expect(diagnosed([at("payment", "idle")], { routes }).diagnosis).toMatchObject({
-      summary: "payment is waiting for pay. A client or an operator must send it.",
+      summary: "payment is waiting for pay. A client or an operator can send it.",
       causes: [{ actions: sends("payment", "pay") }],
     });
   });

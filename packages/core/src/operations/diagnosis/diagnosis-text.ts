@@ -168,7 +168,9 @@ function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen
   const { rivals, undocumented, usually, intakeBehind } = problem;
   return [
     `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText(inSequence([problem, ...rivals], problem))}.`,
-    undocumented.length === 0 ? "" : `Also seen, but in no document: ${undocumented.join(", ")}.`,
+    undocumented.length === 0
+      ? ""
+      : `Also seen, but listed by no observer or document: ${undocumented.join(", ")}.`,
     ...(usually ? usuallySentences(subject, usually) : []),
     intakeBehind === undefined ? "" : intakeBehindText(intakeBehind),
   ];
@@ -405,7 +407,7 @@ function producerSentence(problem: ProblemOf<"awaits-event">): string {
   if (producer === "missed")
     return "That event was recorded but caused no transition: it may have arrived too early, failed a guard, or been resolved without a replay.";
   if (producer === "external") return "";
-  if (clientEvent !== undefined) return "A client or an operator must send it.";
+  if (clientEvent !== undefined) return "A client or an operator can send it.";
   return `No machine ${producer === "hidden" ? "that your role can see " : ""}publishes it.`;
 }
 

@@ -165,6 +165,7 @@ function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-le
   const work = problem.work || "a message";
   if (source === "external") return problemSentences(cause, {}).join(" ");
   if (problem.isEarly) return `${work} reached ${name} before it had started.`;
+  if (problem.isFromEarlierRun) return `${work} reached ${name} when an earlier run had ended.`;
   if (reason === "no_instance") return `${work} reached ${name}, which has not started.`;
   const { isFailure, label } = reasonTextsOf(reason);
   if (reason === "dead_letter_state" && !problem.hasMovedOn)

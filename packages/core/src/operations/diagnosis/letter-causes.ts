@@ -66,6 +66,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     error: isTitle ? undefined : (thrown ?? error),
     ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply) && { hasMovedOn: true }),
     ...(reason === "no_instance" && instance !== undefined && { isEarly: true }),
+    ...(reason === "instance_done" && instance?.status === "active" && { isFromEarlierRun: true }),
     ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
 }

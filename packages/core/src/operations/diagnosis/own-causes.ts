@@ -74,7 +74,11 @@ export function ownCauses(
     problem: { kind: "no-worker" },
     root: "worker",
   });
-  if (!hasWorker) return causes.map((cause) => (cause.status === "blocked" ? cause : noWorker));
+  if (!hasWorker) {
+    const dueAt = isOver ? undefined : instance?.timerDueAt;
+    if (causes.length === 0 && dueAt && facts.readAt && dueAt < facts.readAt) return [noWorker];
+    return causes.map((cause) => (cause.status === "blocked" ? cause : noWorker));
+  }
   if (instance?.heldBecause === undefined) return causes;
   return [
     heldCause(at, instance, instance.heldBecause),

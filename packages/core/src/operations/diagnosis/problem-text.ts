@@ -298,6 +298,7 @@ export function doubtNote(
 
 function letterClause(problem: ProblemOf<"dead-letter">): string {
   const { source, reason = "", work, attempts, error } = problem;
+  if (problem.isFromEarlierRun) return `${work} arrived when an earlier run had ended`;
   if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
   if (problem.isEarly) return `${work || "an event"} arrived before the instance had started`;
   if (reason === "foreign_subject")

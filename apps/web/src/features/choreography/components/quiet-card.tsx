@@ -25,10 +25,10 @@ export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose
         <IconButton glyph="x" label="Close quiet orders" onClick={props.onClose} />
       </CardHeader>
       {groups.map((group) => (
-        <Group key={JSON.stringify(group.usually.after)} {...group} />
+        <Group key={group.orders[0]?.subject} {...group} />
       ))}
       {possible.map((group) => (
-        <Group key={JSON.stringify(group.usually.after)} {...group} />
+        <Group key={group.orders[0]?.subject} {...group} />
       ))}
       <div className="grid gap-1 px-3.5 py-2.5 text-12 text-ink-2 wrap-anywhere">
         {intakeBehind !== undefined && <p>{intakeBehindText(intakeBehind)}</p>}

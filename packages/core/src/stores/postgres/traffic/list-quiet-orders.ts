@@ -33,7 +33,7 @@ const RECENT = `
                  AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = n.subject OFFSET 0)) AS subjects
   FROM newest`;
 
-/** The quiet orders that have the same last event. */
+/** The quiet orders that have the same last event, and the same most frequent next one. */
 interface QuietGroup {
   readonly count: number;
   /** The evidence for the order that has waited longest. */
@@ -114,7 +114,10 @@ function groupsOf(quiet: readonly Judged[]): QuietGroup[] {
   const longestFirst = quiet.toSorted(
     (one, other) => other.usually.waitedMs - one.usually.waitedMs,
   );
-  return [...groupBy(longestFirst, ({ usually }) => JSON.stringify(usually.after)).values()]
+  // With parallel steps, orders that have the same last event can lack different ones.
+  const placeOf = ({ usually: { after, next } }: Judged): string =>
+    JSON.stringify([after, { ...next[0], count: undefined }]);
+  return [...groupBy(longestFirst, placeOf).values()]
     .flatMap((all) => {
       const orders = all
         .slice(0, LISTED_MAX)
