@@ -65,6 +65,9 @@ test("erasing a customer after a dry run removes the customer's name from every 
   await erase.click();
   await expect(page.getByRole("note")).toContainText("Erased by");
   await expect(page.getByRole("main")).not.toContainText("Quorn");
+  await expect(page.getByRole("main")).not.toContainText("That list is not stored");
+  await page.reload();
+  await expect(page.getByRole("main")).toContainText("That list is not stored");
   expect(urls.filter((url) => /quorn/i.test(url))).toEqual([]);
 
   await till.postEvent(placed);

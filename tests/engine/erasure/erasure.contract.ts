@@ -54,7 +54,9 @@ export function erasureContract(trials: readonly (Variant & { readonly seed: num
         const report = await dryRun({ leaveOut });
         reports.push([customer, report]);
         const own = reports.flatMap(([one, each]) => (one === customer ? [each] : []));
-        await runErasure(sql, { ...report, actor: "dpo", reason: "request 17" }, TEST_SEAL_KEYS);
+        const request = { ...report, actor: "dpo", reason: "request 17" };
+        const done = await runErasure(sql, request, TEST_SEAL_KEYS);
+        expect(done.words.remains).toEqual(report.words.remains);
         const before = rows;
         rows = await readAllRows(database.pool);
         const texts = new Set(rows.map(({ text }) => text));

@@ -21,7 +21,10 @@ export function ErasureReport(props: {
   readonly isOutdated: boolean;
 }) {
   const { erasure, isOutdated } = props;
-  const { plan, words, finishedAt } = erasure;
+  const { plan, finishedAt } = erasure;
+  // A stored erasure no longer names what remains, but the answer to its confirmation does.
+  const [applied, setApplied] = useState<Erasure>();
+  const { words } = (finishedAt && applied) || erasure;
   return (
     <Card label={plan ? "Dry run result" : "Erasure result"}>
       <CardHeader
@@ -61,7 +64,9 @@ export function ErasureReport(props: {
         {plan && isOutdated && (
           <Note kind="warn">The form has changed. Repeat the dry run before you erase.</Note>
         )}
-        {plan && !isOutdated && words.counts.length > 0 && <Apply erasure={erasure} plan={plan} />}
+        {plan && !isOutdated && words.counts.length > 0 && (
+          <Apply erasure={erasure} plan={plan} onDone={setApplied} />
+        )}
       </div>
     </Card>
   );
@@ -103,7 +108,12 @@ function Subjects({ plan }: { readonly plan: Plan }) {
   );
 }
 
-function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Plan }) {
+function Apply(props: {
+  readonly erasure: Erasure;
+  readonly plan: Plan;
+  readonly onDone: (done: Erasure) => void;
+}) {
+  const { erasure, plan } = props;
   const { id, hash } = erasure;
   const trpc = useTRPC();
   const client = useQueryClient();
@@ -112,6 +122,7 @@ function Apply({ erasure, plan }: { readonly erasure: Erasure; readonly plan: Pl
   // Refetch after an error too: the erasure may have committed even though its response was lost.
   const run = useMutation(
     trpc.erasure.run.mutationOptions({
+      onSuccess: (done) => props.onDone(done),
       onSettled: () => client.invalidateQueries(),
       onError: approval.onError,
     }),

@@ -35,6 +35,10 @@ it("advises to include mentions before applying, and to give a field with an add
   expect(advice({ subjects: ["42"], includeMentions: true }, ["51"])).toEqual([]);
 });
 
+it("does not suggest that only backups remain once the dry run has been deleted", () => {
+  expect(describeErasurePlan({ counts, plan: null }).remains[0]).toMatch(/dry run listed/);
+});
+
 it("names the other shares, also after the erasure", () => {
   expect(describeErasurePlan({ counts, plan: null }, { index: 2, count: 3 }).next).toEqual([
     "This database holds only share 2/3. Run the same erasure in 1/3, 3/3.",

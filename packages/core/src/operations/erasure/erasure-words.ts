@@ -14,9 +14,12 @@ const NAMED_MAX = 20;
 const OUTSIDE =
   "Backups, the database's write-ahead log, brokers, logs, exports, whatever relays and feeds already delivered, and the error texts that alerts already sent to their channels.";
 
+const LISTED =
+  "Anything that the dry run listed as remaining. That list is not stored, because it can identify the customer.";
+
 const KEPT: Readonly<Record<KeptInstance["reason"], string>> = {
   otherValue: "Instances with another customer's value",
-  sameNumber: "Instances that only have the same number",
+  sameNumber: "Instances that have a shared number, but nothing that you gave",
   leftOut: "Instances that were left out",
 };
 
@@ -30,13 +33,13 @@ export function describeErasurePlan(
       .map(([kind, label]) => ({ label, count: counts[kind as ErasedKind] }))
       .filter(({ count }) => count > 0),
     warnings: plan === null ? [] : warningsOf(plan),
-    remains: plan === null ? [OUTSIDE] : [...remainsOf(plan), OUTSIDE],
+    remains: plan === null ? [LISTED, OUTSIDE] : [...remainsOf(plan), OUTSIDE],
     next: [...(plan === null ? [] : searchesOf(plan)), ...sharesOf(share)],
   };
 }
 
 function warningsOf(plan: ErasurePlan): string[] {
-  const { unfinished, target, instances, remaining, sharedNumbers = [] } = plan;
+  const { unfinished, target, instances, remaining, sharedNumbers = [], mentioning = [] } = plan;
   const { runningInstances, openDeadLetters, pendingCalls, pendingMessages } = unfinished;
   const { runningParents = 0 } = remaining;
   const bySubject = instances.filter(({ isBySubjectOnly }) => isBySubjectOnly);
@@ -47,6 +50,8 @@ function warningsOf(plan: ErasurePlan): string[] {
   return [
     numbers.length > 0 &&
       `Instances and dead letters with the same number may be unrelated, and belong to different customers: ${named(numbers)}. A subject that you name is erased in all machines and consumers. Erase by field or address with --include-mentions instead, or leave out what belongs to other customers.`,
+    mentioning.length > 0 &&
+      `These subjects are erased whole, because they mention the customer: ${named(mentioning)}. If one holds other customers' data too, as a mailing list does, name the other subjects instead of including mentions.`,
     runningInstances > 0 &&
       (target.endRunning
         ? `${plural(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
@@ -79,7 +84,7 @@ function remainsOf(plan: ErasurePlan): string[] {
   return [
     ...keptLines,
     keptLetters.length > 0 &&
-      `Failed starts and other dead letters that only have the same number: ${keptLetters.join(", ")}.`,
+      `Failed starts and other dead letters that have a shared number, but nothing that you gave: ${keptLetters.join(", ")}.`,
     narrowed.length > 0 &&
       `Messages that neither belong to an erased instance nor contain the value, address or subject that you gave, under subjects that other customers may use too: ${narrowed.join(", ")}. To erase more of them, give the customer's name or address too, with --include-mentions. Naming a number erases it for every customer.`,
     reused !== undefined &&

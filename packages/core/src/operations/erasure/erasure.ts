@@ -80,12 +80,14 @@ export interface ErasurePlan {
   readonly subjects: readonly string[];
   /** Those of `subjects` that are in use again, and their children. Their current instances remain. Absent if there are none. */
   readonly reused?: readonly string[];
-  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like the next four. */
+  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like the next five. */
   readonly narrowed?: readonly string[];
   readonly kept?: readonly KeptInstance[];
   /** Other dead letters that remain under those subjects, such as failed starts, as `consumer/subject`. */
   readonly keptLetters?: readonly string[];
   readonly sharedNumbers?: readonly SharedNumber[];
+  /** Those of `subjects` that are erased whole only because they mention the customer. */
+  readonly mentioning?: readonly string[];
   /** The texts whose mentions were searched for. */
   readonly searched?: readonly string[];
   /** The first few instances to be erased, with running instances listed first. */

@@ -98,6 +98,8 @@ export interface ErasureScope extends Omit<ErasureValues, "id" | "afterSeq" | "u
   /** The texts that `patterns` find. */
   readonly terms: readonly string[];
   readonly sealed: SealedSearch;
+  /** Those of `subjects` that are included only because they mention the customer. */
+  readonly mentioning?: readonly string[];
 }
 
 /**
@@ -180,7 +182,8 @@ export async function findScope(
   let scope = first;
   if (others.length > 0) {
     const { subjects, unshared } = await judgeMentions(sql, customer, first, bounded(others));
-    scope = await scopeOf({ ...customer, unshared }, bounded([...own, ...subjects]));
+    const wider = await scopeOf({ ...customer, unshared }, bounded([...own, ...subjects]));
+    scope = { ...wider, mentioning: subjects.filter((one) => wider.subjects.includes(one)) };
   }
   await requireLeftOut(sql, target, scope);
   return scope;

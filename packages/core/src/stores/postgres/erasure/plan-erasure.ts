@@ -223,6 +223,7 @@ async function describe(
     kept: scope.keptInstances,
     keptLetters: await namedList(sql, "list kept dead letters", LIST_KEPT_LETTERS, scope),
     sharedNumbers: await listSharedNumbers(sql, target, scope),
+    mentioning: scope.mentioning,
     searched: scope.terms,
     instances: instances.map((row) => ({
       ...row,

@@ -8,6 +8,7 @@ import {
   type ErasurePlan,
   erasureRefused,
 } from "../../../operations/erasure/erasure.ts";
+import { describeErasurePlan } from "../../../operations/erasure/erasure-words.ts";
 import { withoutMentions } from "../../../operations/erasure/mentions.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { claimApproval } from "../approvals/claim-approval.ts";
@@ -141,7 +142,10 @@ async function erase(
   await appendAudit(sql, [
     { actor, action: "erase", target: `erasure ${id}`, reason, outcome: "erased", detail },
   ]);
-  return (await findErasure(sql, id)) as Erasure;
+  const done = (await findErasure(sql, id)) as Erasure;
+  // The plan has been deleted, so only this answer can still name what remains.
+  const { remains } = describeErasurePlan({ counts, plan });
+  return { ...done, words: { ...done.words, remains } };
 }
 
 async function getPlan(sql: Sql, { id, hash }: ErasureRequest): Promise<ErasurePlan> {

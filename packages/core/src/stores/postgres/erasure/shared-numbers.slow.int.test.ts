@@ -167,6 +167,18 @@ describe("an erasure that includes mentions", () => {
     ]);
   });
 
+  it("warns of a subject that is erased whole because one of its messages mentions the customer", async () => {
+    await start("order", "order-61", { email: "dora@example.org" });
+    for (const member of ["dora@example.org", "omar@example.org"])
+      await publish(database.pool, "events", "joined", "list-2", { member });
+    const target = { address: "dora@example.org" };
+    expect((await dryRun({ ...target, includeMentions: true })).words.warnings).toEqual([
+      expect.stringMatching(/erased whole, because they mention the customer: list-2\./),
+      expect.stringMatching(/^2 open dead letters can never be replayed/),
+    ]);
+    expect((await dryRun(target)).words.warnings.join()).not.toMatch(/erased whole/);
+  });
+
   it("erases a parent with its child saga if a name is given as the subject", async () => {
     await start("payment", "51", { billTo: "Zelda Quorn" });
     await start("order", "51", { customer: "Pia Wunderlich" });
