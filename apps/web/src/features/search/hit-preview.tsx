@@ -11,7 +11,10 @@ const INSTANCE = /^instance ([^/]+)\/(.+)$/s;
  * anything else.
  */
 export function HitPreview({ item }: { readonly item: PaletteItem }) {
-  if (item.id.startsWith("subject ")) return <SubjectPreview key={item.id} subject={item.title} />;
+  if (item.id.startsWith("subject ")) {
+    const machineId = new URLSearchParams(item.href.split("?")[1]).get("machine") ?? undefined;
+    return <SubjectPreview key={item.id} subject={item.title} machineId={machineId} />;
+  }
   const [, machineId, subject] = INSTANCE.exec(item.id) ?? [];
   if (machineId && subject) {
     return <InstancePreview key={item.id} machineId={machineId} subject={subject} />;

@@ -3,12 +3,14 @@ import { useQuery } from "@tanstack/react-query";
 import { OverallStatus } from "@/components/overall-status.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { type SubjectKey, subjectKeyOf } from "@/trpc/subject-key.ts";
 import { KeyValues } from "@/ui/card.tsx";
 
 /** A subject's diagnosis and each machine's state, beside the search results. */
-export function SubjectPreview({ subject }: { readonly subject: string }) {
+export function SubjectPreview(key: SubjectKey) {
+  const { subject } = key;
   const trpc = useTRPC();
-  const query = useQuery(trpc.subjects.diagnosis.queryOptions({ subject }));
+  const query = useQuery(trpc.subjects.diagnosis.queryOptions(subjectKeyOf(key)));
   return (
     <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
       {({ overall, choices, labelled }) => (

@@ -132,3 +132,29 @@ it("replaces the digest of a changed address, and deletes those of a field that 
   await index();
   expect(await digests()).toBe(1);
 });
+
+it("lists a number that a field has found without other customers' instances of that number", async () => {
+  const engine = await startTestEngine(database, projectOf(["customer", "email"]));
+  const client = createClient({ databaseUrl: database.url });
+  await client.start("order", "42", { customer: "Ilse Marr", email: "ilse@x.org" });
+  await client.start("rental", "42", { contact: "omar@x.org" });
+  const where = { subject: "42" };
+  await eventually(
+    "both sagas",
+    async () => (await database.prisma.instance.count({ where })) === 2,
+  );
+  await Promise.all([client.close(), engine.stop(0)]);
+  await index();
+  const hits = async (text: string) =>
+    (await search(database.prisma, text)).groups.flatMap((group) => group.hits);
+  for (const text of ["ilse@x.org", "Marr"]) {
+    expect(await hits(text)).toMatchObject([
+      { kind: "subject", href: "/subjects/42?machine=order", displayStatus: "active" },
+      { kind: "instance", id: "order/42" },
+    ]);
+    expect(JSON.stringify(await hits(text))).not.toContain("rental");
+  }
+  expect((await hits("42")).map(({ id }) => id)).toEqual(
+    expect.arrayContaining(["order/42", "rental/42"]),
+  );
+});

@@ -1,4 +1,5 @@
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
+import { isSerial } from "@sagascope/core/internal/words";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
 import type { FieldMatch } from "./find-by-field.ts";
@@ -22,6 +23,8 @@ export interface FoundSubject {
   readonly exact: boolean;
   /** The searchable field through which the subject was found, if any. */
   readonly field: FieldMatch | undefined;
+  /** Set if only this machine's instance matches, and others have the same number. */
+  readonly machineId?: string | undefined;
   /** The subject's instances; those that need attention come first. */
   readonly instances: readonly InstanceRow[];
   /** The number of open dead letters, including those that belong to no machine. */
@@ -81,9 +84,16 @@ export async function findSubjects(
   });
   const described = (await describeInstances(prisma, rows)).sort(byAttention);
   return kept
-    .map(({ subject, openLetters, lastEventAt }) => {
+    .map(({ subject, lastEventAt, ...counts }) => {
       const { match = MATCH.beginning, field } = best.get(subject) ?? {};
-      const instances = described.filter((row) => row.subject === subject);
+      const numbered = described.filter((row) => row.subject === subject);
+      // A customer's order 42 says nothing about payment 42, which may be another customer's.
+      const isByField = field && isSerial(subject) && !patterns.exact.includes(subject);
+      const instances = isByField ? numbered.filter((row) => isMatched(row, fields)) : numbered;
+      const isNarrowed = instances.length < numbered.length;
+      const openLetters = isNarrowed
+        ? instances.reduce((sum, row) => sum + row.openLetters, 0)
+        : counts.openLetters;
       const urgency = openLetters > 0 ? 0 : Math.min(URGENCY_MAX, ...instances.map(urgencyOf));
       return {
         subject,
@@ -91,6 +101,7 @@ export async function findSubjects(
         urgency,
         exact: match < MATCH.beginning,
         field,
+        machineId: isNarrowed && instances.length === 1 ? instances[0]?.machineId : undefined,
         instances,
         openLetters,
         lastEventAt: lastEventAt ?? undefined,
@@ -103,6 +114,10 @@ export async function findSubjects(
         Number(b.subject === text) - Number(a.subject === text),
     )
     .slice(0, limit);
+}
+
+function isMatched({ machineId, subject }: InstanceRow, fields: readonly FieldMatch[]): boolean {
+  return fields.some((one) => one.machineId === machineId && one.subject === subject);
 }
 
 function bestMatches(candidates: readonly Candidate[]): ReadonlyMap<string, Candidate> {

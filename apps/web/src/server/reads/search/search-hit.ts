@@ -13,6 +13,8 @@ export interface SearchHit {
   readonly at: Date | undefined;
   /** The subject whose own hit, if there is one, also leads to this. */
   readonly subject?: string | undefined;
+  /** For a subject: the machine that is meant, if others have the same number. */
+  readonly machineId?: string | undefined;
   /** Set for a subject or an instance. */
   readonly displayStatus?: DisplayStatus;
   readonly retries?: readonly Retry[] | undefined;

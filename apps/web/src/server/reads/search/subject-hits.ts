@@ -18,7 +18,7 @@ export async function withOverallStatus(
   isPartial: boolean,
 ): Promise<SearchHit> {
   if (hit.displayStatus === undefined) return hit;
-  const { overall } = await diagnoseSubject(sql, hit.id, { isPartial });
+  const { overall } = await diagnoseSubject(sql, hit.id, { isPartial, machineId: hit.machineId });
   if (overall === undefined) return hit;
   const { displayStatus, retries, remains, shownAs } = overall;
   return { ...hit, displayStatus, retries, remains, shownAs };
@@ -26,7 +26,7 @@ export async function withOverallStatus(
 
 /** A subject as a search result, with every machine's state. */
 export function subjectHit(found: FoundSubject): SearchHit {
-  const { subject, exact, field, instances, lastEventAt } = found;
+  const { subject, exact, field, machineId, instances, lastEventAt } = found;
   const mayBeUnrelated = isSerial(subject) && instances.length > 1;
   const { parts, ...status } = mayBeUnrelated ? describeEach(found) : describeTogether(found);
   const all = [
@@ -39,7 +39,8 @@ export function subjectHit(found: FoundSubject): SearchHit {
     id: subject,
     title: subject,
     subtitle: all.filter(Boolean).join(" · ") || "resolved dead letters only",
-    href: paths.subject(subject),
+    href: paths.subject(subject, { machine: machineId }),
+    ...(machineId !== undefined && { machineId }),
     exact,
     at: instances[0]?.startedAt ?? lastEventAt,
     ...status,
