@@ -60,6 +60,6 @@ test.describe("a conversation of ten thousand envelopes", () => {
     await conversation.open(LARGE, `?event=${named}`);
     await expect(conversation.dock).toContainText(named);
     await expect(conversation.selected).toBeVisible();
-    await expect(conversation.counts).toContainText("causes not recorded");
+    await expect(conversation.counts).toContainText("causes not found");
   });
 });

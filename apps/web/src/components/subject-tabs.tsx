@@ -10,7 +10,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { machineParamOf, type SubjectKey } from "@/trpc/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
-import { useMe } from "@/trpc/use-me.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
 import { Link } from "@/ui/link.tsx";
@@ -34,7 +34,7 @@ interface SubjectTabsProps extends SubjectKey {
 /** The facts and tabs under a subject's title: its machines, the other subjects of its story, and the story's conversation, timeline and dead letters. */
 export function SubjectTabs({ subject, current, children, ...props }: SubjectTabsProps) {
   const key = { subject, machineId: props.machineId };
-  const isLimited = useMe().data?.machines !== undefined; // such a role cannot read the map
+  const isLimited = useIsLimitedRole(); // such a role cannot read the map
   const { instances = [], story } = useDiagnosis(key).data ?? {};
   const chosen = machineParamOf(key);
   const letterCount = story?.letters.length ?? 0;

@@ -8,6 +8,11 @@ export function useMe() {
   return useQuery(useTRPC().session.me.queryOptions());
 }
 
+/** Whether the user's role is limited to machines, so that what it does not find may only be hidden. */
+export function useIsLimitedRole(): boolean {
+  return useMe().data?.machines !== undefined;
+}
+
 /** Whether the user has a permission; false while that is unknown. The server enforces permissions regardless. */
 export function useHasPermission(permission: Permission): boolean {
   return useMe().data?.permissions.includes(permission) ?? false;

@@ -6,6 +6,7 @@ import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Link } from "@/ui/link.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -51,6 +52,7 @@ export function DocumentsPage() {
 }
 
 function Documents({ list }: { readonly list: List }) {
+  const isLimited = useIsLimitedRole();
   const { rowProps } = useRowKeys(
     GROUPS.flatMap(({ kind }) => list.rows.filter((row) => row.kind === kind)).map(
       ({ kind, name }) => ({
@@ -69,6 +71,8 @@ function Documents({ list }: { readonly list: List }) {
             <CardHeader title={title} sub={String(rows.length)} />
             {rows.length > 0 ? (
               <DocumentsTable title={title} rows={rows} rowProps={rowProps} />
+            ) : isLimited ? (
+              <p className="px-3.5 py-3 text-12 text-ink-3">None that your role can see.</p>
             ) : (
               <p className="px-3.5 py-3 text-12 text-ink-3">
                 {none}{" "}

@@ -5,7 +5,7 @@ import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMe } from "@/trpc/use-me.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -22,7 +22,7 @@ const CHANGES = { anyCorrelation: true, deadLetters: true } as const;
 /** One event type across all projects and imported services. */
 export function EventTypePage({ type }: { readonly type: string }) {
   const trpc = useTRPC();
-  const isLimited = useMe().data?.machines !== undefined;
+  const isLimited = useIsLimitedRole();
   const query = useLiveQuery(trpc.asyncapi.eventType.queryOptions({ type }), CHANGES, {
     intervalMs: REFRESH_MS,
   });

@@ -13,7 +13,7 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useHasPermission } from "@/trpc/use-me.ts";
+import { useHasPermission, useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -54,6 +54,7 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
   const trpc = useTRPC();
   const url = useUrlParams();
   const version = url.get("version");
+  const isLimited = useIsLimitedRole();
   const query = useLiveQuery(
     trpc.machines.get.queryOptions({ machineId, version }),
     { anyInstance: true, deadLetters: true },
@@ -106,7 +107,7 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
                 title={
                   machine
                     ? `${machineId} has no version ${version}.`
-                    : `No machine is named ${machineId}.`
+                    : `No machine ${isLimited ? "that your role can see " : ""}is named ${machineId}.`
                 }
                 because="filtered"
               />

@@ -22,10 +22,20 @@ const parcel = sagaBuilder<string>("parcel")
   .step("label", { invoke: succeed, compensate: refuse })
   .machine();
 
+let isPaying = false;
+let finishPayment: () => void;
+const paid = new Promise<void>((resolve) => {
+  finishPayment = resolve;
+});
+
 /** Each instance's input is its subject, which selects the fault. */
 const order = sagaBuilder<string>("order")
   .step("pay", {
     async invoke({ context }) {
+      if (context.input === "slow") {
+        isPaying = true;
+        await paid;
+      }
       if (context.input === "lost")
         throw Object.assign(new Error("hang up"), { code: "ECONNRESET" });
     },
@@ -128,6 +138,17 @@ it("a limited role cannot reach a hidden child, whatever machines it names itsel
     expect(answer.report?.outcome).toBe("refused");
     expect(JSON.stringify(answer)).not.toContain("label");
   }
+});
+
+it("a limited role is not told of a hidden child that its saga has not reached", async () => {
+  await client.start("order", "slow", "slow");
+  await eventually("the slow payment", async () => isPaying);
+  for (const subject of ["slow", "lost", "own"]) {
+    const { diagnosis } = await limited().subjects.diagnosis({ subject });
+    expect(diagnosis?.summary, subject).toMatch(/pay/);
+    expect(diagnosis?.summary, subject).not.toMatch(/parcel/);
+  }
+  finishPayment();
 });
 
 it("a limited role's bulk resume is refused only if it could reach a hidden child", async () => {

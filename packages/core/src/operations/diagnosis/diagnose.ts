@@ -1,5 +1,4 @@
 import { omit } from "../../kernel/omit.ts";
-import { childSagasOf } from "../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { isNamesake } from "../story/story-members.ts";
 import { initialStatesOf } from "./awaited-events.ts";
@@ -8,6 +7,7 @@ import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diag
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses, requestsOf } from "./follow-causes.ts";
+import { hiddenBelow } from "./hidden-children.ts";
 import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
 import { letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
@@ -278,18 +278,6 @@ function effectsOf(
     inEffectCount: listing.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
     ...(hiddenMachines.length > 0 && { hiddenMachines }),
   };
-}
-
-/** The machines that these instances' charts run as children, at any depth, and that were not read. */
-function hiddenBelow({ machines }: SubjectFacts, instances: readonly InstanceFacts[]): string[] {
-  const ids = new Set(instances.flatMap(({ chart }) => childSagasOf(chart)));
-  const hidden: string[] = [];
-  for (const id of ids) {
-    const chart = machines.find(({ machineId }) => machineId === id)?.chart;
-    if (chart === undefined) hidden.push(id);
-    else for (const child of childSagasOf(chart)) ids.add(child);
-  }
-  return hidden;
 }
 
 function inquiryOf(facts: SubjectFacts): Inquiry {

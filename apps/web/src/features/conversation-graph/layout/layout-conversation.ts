@@ -71,7 +71,7 @@ function wayOf(
 
 function describe(item: GraphItem, firstAtMs: number): Omit<PlacedItem, "item" | "box"> {
   if (item.kind === "gap") {
-    return { prefix: "not recorded", word: item.type, seconds: "", captions: [] };
+    return { prefix: "not found", word: item.type, seconds: "", captions: [] };
   }
   const parts = typeLabel(item);
   if (item.kind === "expected") return { ...parts, seconds: "", captions: ["expected next"] };

@@ -109,8 +109,7 @@ export function layoutSequence(
 }
 
 function messageLabel({ kind, type, types, count }: GraphItem): string {
-  if (kind === "gap")
-    return count === 1 ? `not recorded ${type.slice(0, 8)}` : `${count} not recorded`;
+  if (kind === "gap") return count === 1 ? `not found ${type.slice(0, 8)}` : `${count} not found`;
   const what = types > 1 ? `${types} types` : type;
   return count > 1 ? `${count} × ${what}` : what;
 }

@@ -73,6 +73,6 @@ function describeCounts({ drawn, folded, stacks, hidden, shut, gaps }: DrawingCo
     parts.push(
       `${formatCount(hidden)} behind ${formatPlural(shut, "collapsed box", "collapsed boxes")}`,
     );
-  if (gaps > 0) parts.push(`${formatPlural(gaps, "cause")} not recorded`);
+  if (gaps > 0) parts.push(`${formatPlural(gaps, "cause")} not found`);
   return parts.join(", ");
 }

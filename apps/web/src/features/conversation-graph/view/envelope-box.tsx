@@ -112,7 +112,7 @@ function GapLabel({ id, count }: { readonly id: string; readonly count: number }
     <span className="flex w-full items-start gap-1.5 text-ink-2">
       <Glyph name="gap" size="sm" className="mt-px" />
       <span className="min-w-0">
-        <span className="block text-11 leading-[15px]">not recorded</span>
+        <span className="block text-11 leading-[15px]">not found</span>
         <span className="block truncate font-mono text-[10px] leading-[14px] text-ink-3">
           {count === 1 ? id.slice(0, 8) : formatPlural(count, "cause")}
         </span>

@@ -8,9 +8,7 @@ import type { GraphItem } from "../layout/fold-envelopes.ts";
 export function itemAccessibleName(item: GraphItem, written: string, beside = item.lane): string {
   const { kind, status, deadCount, dead, attempts, isCollapsed, after, count } = item;
   if (kind === "gap") {
-    return count === 1
-      ? `not recorded, ${item.type}`
-      : `${formatPlural(count, "cause")} not recorded`;
+    return count === 1 ? `not found, ${item.type}` : `${formatPlural(count, "cause")} not found`;
   }
   return [
     written,

@@ -4,6 +4,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { SubjectKey } from "@/trpc/subject-key.ts";
 import { useDiagnosis } from "@/trpc/use-diagnosis.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { StateChip, ToneChip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -21,6 +22,7 @@ export function ConversationTitle(props: {
   const consumers = [...new Set(conversation.letters.map(({ consumer }) => consumer))];
   const owner = consumers.length === 1 ? consumers[0] : formatPlural(consumers.length, "consumer");
   const subject = conversation.subject ?? participants[0]?.subject;
+  const isLimited = useIsLimitedRole();
   return (
     <>
       <PageTitle
@@ -49,7 +51,7 @@ export function ConversationTitle(props: {
         )}
         {gaps > 0 && (
           <ToneChip tone="plain" glyph="gap">
-            {formatPlural(gaps, "cause")} not recorded
+            {formatPlural(gaps, "cause")} {isLimited && "hidden from your role or "}not recorded
           </ToneChip>
         )}
       </PageTitle>

@@ -5,6 +5,7 @@ import { versionSuffix } from "@/lib/version-words.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Card, KeyValues } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -25,6 +26,7 @@ export function EnvelopeDock(props: {
 }) {
   const { id, correlationId, activity } = props;
   const trpc = useTRPC();
+  const isLimited = useIsLimitedRole();
   const query = useLiveQuery(
     trpc.envelopes.get.queryOptions({ id, correlationId }, { placeholderData: (old) => old }),
     { correlations: [correlationId], deadLetters: true },
@@ -32,8 +34,9 @@ export function EnvelopeDock(props: {
   return (
     <Card label="Envelope" className="flex min-h-0 flex-none flex-col overflow-hidden drawer:h-56">
       {isNotFound(query.error) ? (
-        <EmptyState title="This envelope is not recorded." because="filtered">
-          It is referenced as a cause and may have expired.
+        <EmptyState title="This envelope was not found." because="filtered">
+          It is referenced as a cause and may have expired
+          {isLimited && ", or be hidden from your role"}.
         </EmptyState>
       ) : (
         <QueryView query={query} what="the envelope" consequence="It may still exist." rows={5}>
@@ -93,7 +96,7 @@ function Identity({ envelope }: { readonly envelope: Envelope }) {
                 id={envelope.causationRef ?? causationId}
                 correlationId={envelope.correlationId}
               >
-                {causationType ?? `${causationId}, not recorded`}
+                {causationType ?? `${causationId}, not found`}
               </EnvelopeLink>
             ) : machineId ? (
               "none: it is a root event"

@@ -1,9 +1,11 @@
+import { absenceText } from "@sagascope/core/internal/words";
 import { cx } from "@/lib/cx.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { type SubjectKey, subjectKeyOf } from "@/trpc/subject-key.ts";
 import { SUBJECT_CHANGES, SUBJECT_PACE } from "@/trpc/use-diagnosis.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -32,9 +34,10 @@ export function TimelineCard(key: SubjectKey) {
     // No notification announces an observed event.
     { ...SUBJECT_PACE, pollWhile: ({ entries }) => entries.every(({ kind }) => kind !== "step") },
   );
+  const isPartial = useIsLimitedRole();
   const sub = query.data?.more
     ? `the last ${query.data.entries.length} entries`
-    : "all machines, oldest first";
+    : `${isPartial ? "your role's" : "all"} machines, oldest first`;
   return (
     <Card label="Timeline" className="overflow-hidden">
       <CardHeader title="Timeline" sub={sub} />
@@ -46,7 +49,7 @@ export function TimelineCard(key: SubjectKey) {
       >
         {({ entries }) =>
           entries.length === 0 ? (
-            <EmptyState title="Nothing is recorded for this subject." because="none" />
+            <EmptyState title={absenceText({ isPartial })} because="none" />
           ) : (
             <ol>
               {entries.map((entry) => (
