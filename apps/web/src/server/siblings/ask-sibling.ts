@@ -29,6 +29,7 @@ const hit = z.object({
   href: z.string().startsWith("/"),
   exact: z.boolean(),
   subject: z.string().optional(),
+  machineId: z.string().optional(),
   displayStatus: z.enum(DISPLAY_STATUSES).optional().catch(undefined),
   shownAs: z.enum(["paused", "stuck", "needs_decision"]).optional().catch(undefined),
   remains: z.enum(["in-doubt", "in-effect"]).optional().catch(undefined),
