@@ -51,7 +51,7 @@ function warningsOf(plan: ErasurePlan): string[] {
     numbers.length > 0 &&
       `Instances and dead letters with the same number may be unrelated, and belong to different customers: ${named(numbers)}. A subject that you name is erased in all machines and consumers. Erase by field or address with --include-mentions instead, or leave out what belongs to other customers.`,
     mentioning.length > 0 &&
-      `These subjects are erased whole, because they mention the customer: ${named(mentioning)}. If one holds other customers' data too, as a mailing list does, name the other subjects instead of including mentions.`,
+      `These are erased whole, because they mention the customer: ${named(mentioning)}. So are messages without a subject that name one of these subjects. Leave out any instance of another customer. If a subject holds other customers' data too, as a mailing list does, name the other subjects instead of including mentions.`,
     runningInstances > 0 &&
       (target.endRunning
         ? `${plural(runningInstances, "running instance")} will be ended without compensation: nothing is refunded or undone.`
@@ -69,7 +69,7 @@ function warningsOf(plan: ErasurePlan): string[] {
 }
 
 function remainsOf(plan: ErasurePlan): string[] {
-  const { remaining, reused, kept = [], keptLetters = [], narrowed = [] } = plan;
+  const { target, remaining, reused, kept = [], keptLetters = [], narrowed = [] } = plan;
   const { mentions, related, auditEntries, unsearchedMessages = 0 } = remaining;
   const subjects = mentions.filter((subject) => subject !== "");
   const keptLines = Object.entries(KEPT).map(([reason, label]) => {
@@ -86,7 +86,7 @@ function remainsOf(plan: ErasurePlan): string[] {
     keptLetters.length > 0 &&
       `Failed starts and other dead letters that have a shared number, but nothing that you gave: ${keptLetters.join(", ")}.`,
     narrowed.length > 0 &&
-      `Messages that neither belong to an erased instance nor contain the value, address or subject that you gave, under subjects that other customers may use too: ${narrowed.join(", ")}. To erase more of them, give the customer's name or address too, with --include-mentions. Naming a number erases it for every customer.`,
+      `Messages that neither belong to an erased instance nor contain the value, address or subject that you gave, under subjects that other customers may use too: ${narrowed.join(", ")}. To erase more of them, give more of the customer's names and addresses${target.includeMentions ? "" : ", with --include-mentions"}. Naming a number erases it for every customer.`,
     reused !== undefined &&
       `The current instances of these subjects, which started after the customer's data was stored: ${named(reused)}.`,
     subjects.length > 0 && `Other subjects that mention the customer: ${named(subjects)}.`,

@@ -86,7 +86,7 @@ export interface ErasurePlan {
   /** Other dead letters that remain under those subjects, such as failed starts, as `consumer/subject`. */
   readonly keptLetters?: readonly string[];
   readonly sharedNumbers?: readonly SharedNumber[];
-  /** Those of `subjects` that are erased whole only because they mention the customer. */
+  /** The subjects, and the instances (`machine/subject`), that are erased whole only because they mention the customer. */
   readonly mentioning?: readonly string[];
   /** The texts whose mentions were searched for. */
   readonly searched?: readonly string[];

@@ -98,7 +98,7 @@ export interface ErasureScope extends Omit<ErasureValues, "id" | "afterSeq" | "u
   /** The texts that `patterns` find. */
   readonly terms: readonly string[];
   readonly sealed: SealedSearch;
-  /** Those of `subjects` that are included only because they mention the customer. */
+  /** Those of `subjects` and `keys` that are included only because they mention the customer. */
   readonly mentioning?: readonly string[];
 }
 
@@ -183,7 +183,12 @@ export async function findScope(
   if (others.length > 0) {
     const { subjects, unshared } = await judgeMentions(sql, customer, first, bounded(others));
     const wider = await scopeOf({ ...customer, unshared }, bounded([...own, ...subjects]));
-    scope = { ...wider, mentioning: subjects.filter((one) => wider.subjects.includes(one)) };
+    const mentioning = subjects.flatMap((subject) =>
+      wider.subjects.includes(subject)
+        ? subject
+        : wider.keys.filter((key) => instanceOf(key).subject === subject),
+    );
+    scope = { ...wider, mentioning };
   }
   await requireLeftOut(sql, target, scope);
   return scope;

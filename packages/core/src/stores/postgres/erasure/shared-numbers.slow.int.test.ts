@@ -179,6 +179,19 @@ describe("an erasure that includes mentions", () => {
     expect((await dryRun(target)).words.warnings.join()).not.toMatch(/erased whole/);
   });
 
+  it("warns of an instance that is erased under a shared number because it mentions the customer", async () => {
+    await start("order", "103", { customer: "Edda Epsilon" });
+    await start("payment", "104", { note: "a gift from Edda Epsilon" });
+    await start("order", "104", { customer: "Gus Chirico" });
+    const target = { field: "customer", value: "Edda Epsilon", includeMentions: true };
+    const child = "payment/104/ship/1";
+    expect((await dryRun(target)).words.warnings.join()).toContain(
+      `erased whole, because they mention the customer: payment/104, ${child}.`,
+    );
+    const narrower = await dryRun({ ...target, leaveOut: ["payment/104", `shipment/${child}`] });
+    expect(narrower.words.warnings.join()).not.toContain("payment/104");
+  });
+
   it("erases a parent with its child saga if a name is given as the subject", async () => {
     await start("payment", "51", { billTo: "Zelda Quorn" });
     await start("order", "51", { customer: "Pia Wunderlich" });
