@@ -265,6 +265,21 @@ describe("diagnose", () => {
     expect(diagnosis?.causes).toMatchObject([{ problem: { kind } }]);
   });
 
+  it.each([
+    ["only waits", 1, "waiting"],
+    ["has a due timer", -1, "blocked"],
+  ])("follows a child without a worker: it %s", (_what, dueInMs, status) => {
+    const child = { machineId: "payment", subject: "order/42/pay/1" };
+    const parent = { ...PAYING, calls: [{ ...DEAD, ref: "pay", isDead: false, child }] };
+    const timerDueAt = new Date(AT.getTime() + dueInMs);
+    const { diagnosis } = diagnosed(
+      [parent, at("payment", "idle", { ...child, timers: ["1000"], timerDueAt })],
+      { readAt: AT, children: [{ parent, ref: "pay", child }] },
+      false,
+    );
+    expect(diagnosis?.status).toBe(status);
+  });
+
   it("finds the dead letter that kept the awaited event's producer from starting", () => {
     const letter = { ...LETTER, source: "envelope", eventType: "pay", effectId: undefined };
     expect(diagnosed([PAYING], { letters: [letter] }).diagnosis?.summary).toBe(

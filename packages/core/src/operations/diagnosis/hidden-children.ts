@@ -1,4 +1,3 @@
-import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { childSagasOf } from "../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
@@ -18,20 +17,12 @@ export function hiddenBelow(
   return hidden;
 }
 
-/** Leaves out the children of steps that a saga has not reached. */
-function reachedChildrenOf({ chart, ledger, status, states }: InstanceFacts): readonly string[] {
+/** Only a saga in trouble has a ledger. For any other, only the children that it waits for matter. */
+function reachedChildrenOf({ chart, ledger, calls }: InstanceFacts): readonly string[] {
   const saga = sagaModelOf(chart);
   if (saga === undefined) return childSagasOf(chart);
-  const { steps, calls } = saga;
-  const at = steps.findLastIndex(
-    (step) => progressOf(step, { status, states, snapshot: undefined }).isAtStep,
-  );
-  const group = steps[at]?.group;
-  // Only a saga in trouble has a ledger.
-  const reached = steps.filter((step, index) =>
-    ledger === undefined
-      ? at < 0 || index <= at || (group !== undefined && step.group === group)
-      : ledger.some((entry) => entry.step === step.name),
-  );
-  return reached.flatMap(({ name }) => calls.get(name)?.child ?? []);
+  return [
+    ...calls.flatMap(({ child }) => child?.machineId ?? []),
+    ...(ledger ?? []).flatMap(({ step }) => saga.calls.get(step)?.child ?? []),
+  ];
 }

@@ -76,8 +76,12 @@ export function ownCauses(
   });
   if (!hasWorker) {
     const dueAt = isOver ? undefined : instance?.timerDueAt;
-    if (causes.length === 0 && dueAt && facts.readAt && dueAt < facts.readAt) return [noWorker];
-    return causes.map((cause) => (cause.status === "blocked" ? cause : noWorker));
+    const isDue = dueAt !== undefined && facts.readAt !== undefined && dueAt < facts.readAt;
+    if (causes.length === 0 && isDue) return [noWorker];
+    // A child that only waits gives its parent's worker nothing to do.
+    const isIdle = ({ status, links }: FoundCause): boolean =>
+      !isDue && status === "waiting" && links.length > 0;
+    return causes.map((cause) => (cause.status === "blocked" || isIdle(cause) ? cause : noWorker));
   }
   if (instance?.heldBecause === undefined) return causes;
   return [
