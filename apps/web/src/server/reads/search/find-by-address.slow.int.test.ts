@@ -137,7 +137,7 @@ it("lists a number that a field has found without other customers' instances of 
   const engine = await startTestEngine(database, projectOf(["customer", "email"]));
   const client = createClient({ databaseUrl: database.url });
   await client.start("order", "42", { customer: "Ilse Marr", email: "ilse@x.org" });
-  await client.start("rental", "42", { contact: "omar@x.org" });
+  await client.start("rental", "42", { contact: "Omar Marrow" });
   const where = { subject: "42" };
   await eventually(
     "both sagas",
@@ -147,13 +147,14 @@ it("lists a number that a field has found without other customers' instances of 
   await index();
   const hits = async (text: string) =>
     (await search(database.prisma, text)).groups.flatMap((group) => group.hits);
-  for (const text of ["ilse@x.org", "Marr"]) {
+  for (const text of ["ilse@x.org", "Ilse"]) {
     expect(await hits(text)).toMatchObject([
       { kind: "subject", href: "/subjects/42?machine=order", displayStatus: "active" },
       { kind: "instance", id: "order/42" },
     ]);
     expect(JSON.stringify(await hits(text))).not.toContain("rental");
   }
+  expect((await hits("Marr"))[0]?.subtitle).toMatch(/^(order|rental) /);
   expect((await hits("42")).map(({ id }) => id)).toEqual(
     expect.arrayContaining(["order/42", "rental/42"]),
   );

@@ -100,7 +100,7 @@ export async function findSubjects(
         match,
         urgency,
         exact: match < MATCH.beginning,
-        field,
+        field: isByField && hasRival(field, fields) ? undefined : field,
         machineId: isNarrowed && instances.length === 1 ? instances[0]?.machineId : undefined,
         instances,
         openLetters,
@@ -118,6 +118,16 @@ export async function findSubjects(
 
 function isMatched({ machineId, subject }: InstanceRow, fields: readonly FieldMatch[]): boolean {
   return fields.some((one) => one.machineId === machineId && one.subject === subject);
+}
+
+/** Whether another machine's instance of that number matches with another value, so that one value cannot label both. */
+function hasRival(
+  { machineId, subject, value }: FieldMatch,
+  fields: readonly FieldMatch[],
+): boolean {
+  return fields.some(
+    (one) => one.subject === subject && one.machineId !== machineId && one.value !== value,
+  );
 }
 
 function bestMatches(candidates: readonly Candidate[]): ReadonlyMap<string, Candidate> {
