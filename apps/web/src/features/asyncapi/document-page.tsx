@@ -2,6 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
@@ -187,14 +188,14 @@ function NoMessage(props: { readonly isSilent: boolean; readonly onClear: () => 
 function NoDocument({ name }: { readonly name: string }) {
   return (
     <Card>
-      <EmptyState
+      <NotFoundState
         title="Document not found."
-        because="filtered"
+        machineId={name}
         action={<ButtonLink href={paths.asyncapi()}>All documents</ButtonLink>}
       >
         Nothing is registered or imported as <span className="mono">{name}</span>, or not with this
         version.
-      </EmptyState>
+      </NotFoundState>
     </Card>
   );
 }

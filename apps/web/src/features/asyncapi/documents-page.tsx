@@ -142,14 +142,22 @@ function DocumentsTable(props: {
   return (
     <Table caption={props.title} className="table-fixed">
       <TableHead>
-        <Th className="w-1/4">Name</Th>
-        <Th>Project</Th>
-        <Th>Version</Th>
-        <Th end>Receives</Th>
-        <Th end>Sends</Th>
+        <Th className="narrow:w-1/4">Name</Th>
+        <Th className="max-narrow:hidden">Project</Th>
+        <Th className="max-narrow:hidden">Version</Th>
+        <Th end className="max-narrow:hidden">
+          Receives
+        </Th>
+        <Th end className="max-narrow:hidden">
+          Sends
+        </Th>
         <Th>Open dead letters</Th>
-        <Th end>Versions</Th>
-        <Th end>Since</Th>
+        <Th end className="max-narrow:hidden">
+          Versions
+        </Th>
+        <Th end className="max-narrow:hidden">
+          Since
+        </Th>
       </TableHead>
       <tbody>
         {props.rows.map((row) => (
@@ -162,17 +170,21 @@ function DocumentsTable(props: {
                 {row.name}
               </Link>
             </Td>
-            <Td className="text-ink-2">{row.project ?? "outside"}</Td>
-            <Td className="truncate">{row.version}</Td>
-            <Td end>{row.receives}</Td>
-            <Td end>{row.sends}</Td>
+            <Td className="text-ink-2 max-narrow:hidden">{row.project ?? "outside"}</Td>
+            <Td className="truncate max-narrow:hidden">{row.version}</Td>
+            <Td end className="max-narrow:hidden">
+              {row.receives}
+            </Td>
+            <Td end className="max-narrow:hidden">
+              {row.sends}
+            </Td>
             <Td className="text-red">
               {row.openLetters > 0 && formatPlural(row.openLetters, "dead letter")}
             </Td>
-            <Td end className="text-ink-2">
+            <Td end className="text-ink-2 max-narrow:hidden">
               {row.versions}
             </Td>
-            <Td end className="text-ink-2">
+            <Td end className="text-ink-2 max-narrow:hidden">
               <Time at={row.registeredAt} />
             </Td>
           </Tr>

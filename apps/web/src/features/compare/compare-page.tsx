@@ -2,6 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -64,7 +65,10 @@ function Versions(
         if (sides === undefined) {
           return (
             <Card>
-              <EmptyState title={`No version of ${machineId} is registered.`} because="filtered" />
+              <NotFoundState
+                title={`No version of ${machineId} is registered.`}
+                machineId={machineId}
+              />
             </Card>
           );
         }

@@ -1,8 +1,8 @@
 "use client";
 
 import type { UseQueryResult } from "@tanstack/react-query";
-
 import { type ReactNode, useMemo, useState } from "react";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { StoryCutNote } from "@/components/story-cut-note.tsx";
 import { formatCount } from "@/lib/format-number.ts";
 
@@ -12,7 +12,6 @@ import { useTRPC } from "@/trpc/react.tsx";
 import { useGeneratedTypes } from "@/trpc/use-generated-types.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
 import { Card } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { LoadingState } from "@/ui/loading-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ConversationTitle } from "./components/conversation-title.tsx";
@@ -84,9 +83,9 @@ export function ConversationPage({ correlationId, renderGraph }: ConversationPag
   if (isNotFound(query.error)) {
     return (
       <Card>
-        <EmptyState title={`No envelope of ${correlationId} is recorded.`} because="filtered">
+        <NotFoundState title={`No envelope of ${correlationId} is recorded.`}>
           It may have expired.
-        </EmptyState>
+        </NotFoundState>
       </Card>
     );
   }

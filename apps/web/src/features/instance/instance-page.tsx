@@ -3,6 +3,7 @@
 import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo, useState } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { type SagaViewName, ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { SubjectTabs } from "@/components/subject-tabs.tsx";
 import { chartIdAt } from "@/lib/chart-id-at.ts";
@@ -11,7 +12,6 @@ import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { type Steps, useSteps } from "@/trpc/story/use-steps.ts";
 import { useCharts } from "@/trpc/use-charts.ts";
 import { Card } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Answers } from "@/ui/page-title.tsx";
 import type { ActionPreview } from "./action-preview.ts";
@@ -281,9 +281,9 @@ function StepNotice({ revision, story }: { readonly revision: number; readonly s
 function NoInstance({ machineId, subject }: InstanceKey) {
   return (
     <Card>
-      <EmptyState title={`${machineId} has no instance for ${subject}.`} because="filtered">
+      <NotFoundState title={`${machineId} has no instance for ${subject}.`} machineId={machineId}>
         It appears with the first event that starts one.
-      </EmptyState>
+      </NotFoundState>
     </Card>
   );
 }

@@ -4,6 +4,7 @@ import { findStep, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { useRouter } from "next/navigation";
 import { type ReactNode, useMemo, useRef } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { SagaDiagram } from "@/components/saga/saga-diagram.tsx";
 import { ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -13,10 +14,9 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { type DrawnChart, useCharts } from "@/trpc/use-charts.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useHasPermission, useIsLimitedRole } from "@/trpc/use-me.ts";
+import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { Select } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
@@ -54,7 +54,6 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
   const trpc = useTRPC();
   const url = useUrlParams();
   const version = url.get("version");
-  const isLimited = useIsLimitedRole();
   const query = useLiveQuery(
     trpc.machines.get.queryOptions({ machineId, version }),
     { anyInstance: true, deadLetters: true },
@@ -103,13 +102,13 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
         {(machine) =>
           machine?.chartId === undefined ? (
             <Card>
-              <EmptyState
+              <NotFoundState
                 title={
                   machine
                     ? `${machineId} has no version ${version}.`
-                    : `No machine ${isLimited ? "that your role can see " : ""}is named ${machineId}.`
+                    : `No machine is named ${machineId}.`
                 }
-                because="filtered"
+                machineId={machineId}
               />
             </Card>
           ) : (

@@ -1,6 +1,7 @@
 import { labelsOf, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { type ReactNode, useMemo } from "react";
 import { ChartView } from "@/components/chart-view.tsx";
+import { NotFoundState } from "@/components/not-found-state.tsx";
 import { ViewSwitch } from "@/components/saga/view-switch.tsx";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { paths } from "@/lib/paths.ts";
@@ -8,7 +9,6 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { Button, ButtonLink, IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { formatInstanceName, type InstanceName } from "../compare-params.ts";
 import type { InstanceSide } from "../compare-slots.ts";
@@ -205,9 +205,9 @@ function describeDivergence(
 function Missing({ name }: { readonly name: InstanceName }) {
   return (
     <Card>
-      <EmptyState
+      <NotFoundState
         title={`${name.machineId} has no instance for ${name.subject}.`}
-        because="filtered"
+        machineId={name.machineId}
       />
     </Card>
   );

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { headlineOf, pathText } from "@/components/diagnosis/cause-words.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
@@ -14,6 +15,7 @@ import { Time } from "@/ui/time.tsx";
 export function OpenLettersCard(
   props: Pick<SubjectDiagnosis, "letters" | "diagnosis"> & { readonly subject: string },
 ) {
+  const visible = useIsLimitedRole() ? " that your role can see" : "";
   const inChildren = (props.diagnosis?.causes ?? []).filter(
     ({ letterId, links }) => letterId !== undefined && links[0]?.kind === "child",
   );
@@ -24,7 +26,7 @@ export function OpenLettersCard(
     <Card label="Open dead letters" className="overflow-hidden">
       <CardHeader title="Open dead letters" sub="oldest first" />
       {letters.length + inChildren.length === 0 && (
-        <EmptyState title="This subject has no open dead letters." />
+        <EmptyState title={`This subject has no open dead letters${visible}.`} />
       )}
       <ul>
         {letters.map(({ id, error, consumer, subject, eventType, attempts, lastSeenAt }) => (
