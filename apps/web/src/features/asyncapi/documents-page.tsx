@@ -151,7 +151,7 @@ function DocumentsTable(props: {
         <Th end className="max-narrow:hidden">
           Sends
         </Th>
-        <Th>Open dead letters</Th>
+        <Th className="w-32">Open dead letters</Th>
         <Th end className="max-narrow:hidden">
           Versions
         </Th>
