@@ -24,7 +24,7 @@ export function ErasureReport(props: {
   const { plan, finishedAt } = erasure;
   // A stored erasure no longer names what remains, but the answer to its confirmation does.
   const [applied, setApplied] = useState<Erasure>();
-  const { words } = (finishedAt && applied) || erasure;
+  const { words } = finishedAt && applied?.id === erasure.id ? applied : erasure;
   return (
     <Card label={plan ? "Dry run result" : "Erasure result"}>
       <CardHeader

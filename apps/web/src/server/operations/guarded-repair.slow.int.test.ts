@@ -148,6 +148,8 @@ it("a limited role is not told of a hidden child that its saga has not reached",
     expect(diagnosis?.summary, subject).toMatch(/pay/);
     expect(diagnosis?.summary, subject).not.toMatch(/parcel/);
   }
+  const healthy = await limited().subjects.diagnosis({ subject: "slow" });
+  expect(healthy.diagnosis?.hiddenMachines).toEqual(["parcel"]);
   finishPayment();
 });
 

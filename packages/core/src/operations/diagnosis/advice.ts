@@ -1,4 +1,4 @@
-import { isReservedEventName } from "../../envelope/event-names.ts";
+import { defaultEventName, isReservedEventName } from "../../envelope/event-names.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import type { InstanceRequest, LetterRequest } from "../commands/command-request.ts";
@@ -246,9 +246,8 @@ function letterActions(
     return at.ending === undefined
       ? [{ ...onInstance("skip", at, { kind: "skip", call: ref }), needsResult: true }]
       : [resolve];
-  const event = problem.work.replace(`xsm.${at.machineId}.`, "");
   // Only a person knows whether it applies to this run too, so a program that takes the first action does not deliver it.
-  if (problem.isFromEarlierRun && at.awaitedEvents?.includes(event))
+  if (problem.isFromEarlierRun && at.awaitedEvents?.includes(defaultEventName(problem.work)))
     return [resolve, onLetter("replay", letterId)];
   if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);

@@ -3,11 +3,17 @@ import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { isNamesake } from "../story/story-members.ts";
 import { initialStatesOf } from "./awaited-events.ts";
 import { deepestWaitFirst, onlyAborts } from "./deepest-wait.ts";
-import { type Diagnosis, type FoundCause, mostUrgent, toDiagnosis } from "./diagnosis.ts";
+import {
+  type Diagnosis,
+  type FamilyEffects,
+  type FoundCause,
+  mostUrgent,
+  toDiagnosis,
+} from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
 import type { Situation } from "./explanation.ts";
 import { followCauses, requestsOf } from "./follow-causes.ts";
-import { hiddenBelow } from "./hidden-children.ts";
+import { hasIdleChildren, hiddenBelow } from "./hidden-children.ts";
 import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
 import { letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
@@ -265,10 +271,7 @@ function blockedElsewhere(facts: SubjectFacts, causes: readonly FoundCause[]): I
   );
 }
 
-function effectsOf(
-  facts: SubjectFacts,
-  instances: readonly InstanceFacts[],
-): Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines"> {
+function effectsOf(facts: SubjectFacts, instances: readonly InstanceFacts[]): FamilyEffects {
   const below = (one: InstanceFacts) => childrenOf(facts, one).map(({ instance }) => instance);
   // A machine that is not a saga has no ledger, so the sagas that it has invoked list their own steps.
   const listing = instances.flatMap((one) => (sagaModelOf(one.chart) ? one : below(one)));
@@ -277,6 +280,7 @@ function effectsOf(
     inEffect: listing.flatMap(({ effects }) => effects?.listed ?? []),
     inEffectCount: listing.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
     ...(hiddenMachines.length > 0 && { hiddenMachines }),
+    areChildrenIdle: instances.every(hasIdleChildren),
   };
 }
 

@@ -77,6 +77,13 @@ export interface Diagnosis {
   readonly hiddenMachines?: readonly string[];
 }
 
+/** What a diagnosis says about the steps of a family. */
+export interface FamilyEffects
+  extends Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines"> {
+  /** Whether no child needs attention, so that the summary need not mention hidden ones. */
+  readonly areChildrenIdle: boolean;
+}
+
 /** Keep the most urgent causes, one per root. Failed sagas take precedence, then causes earlier in the list. */
 export function mostUrgent(found: readonly FoundCause[]): readonly FoundCause[] {
   const status = DIAGNOSIS_STATUSES.find((each) => found.some((cause) => cause.status === each));
@@ -91,14 +98,14 @@ export function mostUrgent(found: readonly FoundCause[]): readonly FoundCause[] 
 export function toDiagnosis(
   facts: SubjectFacts,
   found: readonly FoundCause[],
-  effects: Pick<Diagnosis, "inEffect" | "inEffectCount" | "hiddenMachines">,
+  { areChildrenIdle, ...effects }: FamilyEffects,
   lateEvents: readonly LateEvent[],
 ): Diagnosis {
   const causes = mostUrgent(found).map((cause, at, all) =>
     at === all.length - 1 && lateEvents.length > 0 ? { ...cause, lateEvents } : cause,
   );
   const [first] = causes;
-  const hidden = effects.hiddenMachines;
+  const hidden = areChildrenIdle ? undefined : effects.hiddenMachines;
   return {
     status: first?.status ?? "unknown",
     ...(first && { lead: leadOf(first, { now: facts.readAt }) }),

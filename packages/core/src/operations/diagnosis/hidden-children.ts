@@ -17,12 +17,14 @@ export function hiddenBelow(
   return hidden;
 }
 
-/** Only a saga in trouble has a ledger. For any other, only the children that it waits for matter. */
-function reachedChildrenOf({ chart, ledger, calls }: InstanceFacts): readonly string[] {
+/** Whether an instance is a saga in which nothing has gone wrong, and that waits for no child. */
+export function hasIdleChildren({ chart, ledger, calls }: InstanceFacts): boolean {
+  return sagaModelOf(chart) !== undefined && !ledger && !calls.some(({ child }) => child);
+}
+
+/** Only a ledger shows that a step's child has never started, and only a saga in trouble has one. */
+function reachedChildrenOf({ chart, ledger }: InstanceFacts): readonly string[] {
   const saga = sagaModelOf(chart);
-  if (saga === undefined) return childSagasOf(chart);
-  return [
-    ...calls.flatMap(({ child }) => child?.machineId ?? []),
-    ...(ledger ?? []).flatMap(({ step }) => saga.calls.get(step)?.child ?? []),
-  ];
+  if (saga === undefined || ledger === undefined) return childSagasOf(chart);
+  return ledger.flatMap(({ step }) => saga.calls.get(step)?.child ?? []);
 }
