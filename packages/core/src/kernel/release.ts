@@ -1,5 +1,5 @@
 /** This release of Sagascope: the `version` of its packages. A database may refuse a release that is too old. */
-export const RELEASE = "0.10.0";
+export const RELEASE = "0.11.0";
 
 /** Whether one release, such as `0.9.0`, precedes another, such as `0.10.0`. */
 export function isReleaseBefore(one: string, other: string): boolean {
