@@ -16,6 +16,8 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
     requireCount(`${field}.services.${name}.attemptsMax`, policy.attemptsMax);
     requireCount(`${field}.services.${name}.timeoutMs`, policy.timeoutMs);
     requireCount(`${field}.services.${name}.concurrency`, policy.concurrency);
+    if (typeof (policy.readOnly ?? false) !== "boolean")
+      throw new InvalidProjectError(`${field}.services.${name}.readOnly`, "must be true or false");
     requireOnePolicy(`${field}.services.${name}`, policy);
     requireLimits(`${field}.services.${name}`, policy);
   }

@@ -199,6 +199,8 @@ export interface ServicePolicy {
   readonly backoffMs?: number;
   /** A `RetryPolicy` that sets attempts, backoff and jitter, instead of `attemptsMax` and `backoffMs`. */
   readonly retry?: CallRetries;
+  /** Declares that a machine's service changes nothing, so that an abandoned call never needs an operator. Default false. */
+  readonly readOnly?: boolean;
   /** Maximum concurrent calls across all workers; further calls wait, oldest first. Default no limit. */
   readonly concurrency?: number;
   /** Maximum attempts started per time window, across all workers. Default no limit. */

@@ -51,6 +51,7 @@ const OF_SERVICE = fieldsOf<ServicePolicy>({
   attemptsMax: true,
   backoffMs: true,
   retry: true,
+  readOnly: true,
   concurrency: true,
   rate: true,
   perKey: true,
