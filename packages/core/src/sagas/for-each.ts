@@ -78,14 +78,17 @@ interface CommonOptions<Input, Results, Item, Result, ChildInput>
 interface UndoOptions<Input, Results, Item, Result, OnFailure> {
   /**
    * Called for each item that succeeded, with its `result`. It is registered as the service `compensate_<step>`.
-   * If an operator replays an unknown outcome, `result` is undefined despite its type. Default: none.
+   * If an operator replays an unknown outcome, `result` is undefined despite its type. `false` says that the items' effects
+   * may stay. Default: none, so a saga that fails after an item has succeeded has the status Effect remains.
    */
-  readonly compensate?: ItemCompensation<
-    Input,
-    Results,
-    Item,
-    ResultToUndo<NoInfer<Result>> | (true extends OnFailure ? undefined : never)
-  >;
+  readonly compensate?:
+    | false
+    | ItemCompensation<
+        Input,
+        Results,
+        Item,
+        ResultToUndo<NoInfer<Result>> | (true extends OnFailure ? undefined : never)
+      >;
   /**
    * Also compensate the items that failed. They have no `result`, so use `stepIdempotencyKey` to find what to undo.
    * Default: `false`.
@@ -139,7 +142,8 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
   }
   checkFunction(name, "items", items);
   checkFunction(name, "invoke", invoke);
-  if (compensate !== undefined) checkFunction(name, "compensate", compensate);
+  if (compensate !== undefined && compensate !== false)
+    checkFunction(name, "compensate", compensate);
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX) {
     throw new InvalidSagaError(
       `concurrency of step '${name}' must be an integer from 1 to ${CONCURRENCY_MAX}, got ${String(concurrency)}`,
@@ -159,7 +163,7 @@ export function declareForEach(name: string, options: AnyForEachOptions) {
     timeouts: timeoutMs === undefined ? {} : { [name]: timeoutMs },
     itemGroups: { [step.invoke]: group },
   };
-  if (compensate === undefined) return { step, logic };
+  if (!compensate) return { step: { ...step, compensate }, logic };
 
   const undoAll = groupSrcOf(undo);
   const compensation = { src: undo, isOnFailure: compensateOnFailure === true };

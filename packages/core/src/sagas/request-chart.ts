@@ -16,7 +16,7 @@ import { stepMeta } from "./step-facts.ts";
  */
 export function requestState(
   saga: SagaEvents,
-  { name: step, request, readOnly, pivot, pauseOn }: RequestStage,
+  { name: step, request, readOnly, mayRemain, pivot, pauseOn }: RequestStage,
   { succeeded, failed }: Targets,
 ): JsonObject {
   const canPause = failed === undefined || pivot || pauseOn !== undefined;
@@ -38,6 +38,7 @@ export function requestState(
   });
   const meta = stepMeta(readOnly, {
     isPivot: pivot,
+    mayRemain,
     canPause: canPause || undefined,
     ...(request.retry && { isRetried: true, timeoutMs: request.timeoutMs }),
   });

@@ -10,7 +10,8 @@ import {
   checkText,
   checkTimeout,
   declareCompensation,
-  declareReadOnly,
+  declareEffect,
+  isCompensation,
 } from "./saga-step.ts";
 import { optionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
@@ -29,6 +30,7 @@ export interface RequestStage {
   readonly name: string;
   readonly steps: readonly [];
   readonly readOnly?: true;
+  readonly mayRemain?: true;
   readonly pivot?: true;
   readonly pauseOn: RequestDeclaration["pauseOn"];
   readonly request: Request & { readonly success: string };
@@ -44,7 +46,7 @@ interface CommandDeclaration extends Omit<RequestTypes, "service"> {
 /** The options of `request`, without their generic type parameters. */
 export interface RequestDeclaration extends CommandDeclaration {
   readonly service: string;
-  readonly compensate?: CommandDeclaration | null;
+  readonly compensate?: CommandDeclaration | false | null;
   readonly compensateOnFailure?: boolean;
   readonly readOnly?: boolean;
   readonly pivot?: boolean;
@@ -68,10 +70,7 @@ export function requestStage(name: string, options: RequestDeclaration): Request
       `step '${name}' needs success, the type of its reply, and timeoutMs`,
     );
   const request = declareRequest(name, false, { ...options, timeoutMs });
-  const undo =
-    compensate === undefined || compensate === null
-      ? undefined
-      : declareUndo(name, compensate, request);
+  const undo = isCompensation(compensate) ? declareUndo(name, compensate, request) : undefined;
   const compensation = declareCompensation(name, {
     compensate: undo?.command,
     compensateOnFailure,
@@ -80,7 +79,7 @@ export function requestStage(name: string, options: RequestDeclaration): Request
     kind: "request",
     name,
     steps: [],
-    ...declareReadOnly(name, options),
+    ...declareEffect(name, options),
     ...(pivot && { pivot }),
     pauseOn,
     request: { ...request, success },

@@ -36,11 +36,14 @@ export interface RequestOptions<Input, Results, Name extends string, Success ext
   readonly success: Success;
   /** If no reply arrives within this many milliseconds, the step fails with an unknown outcome. Required. */
   readonly timeoutMs: number;
-  /** The command that undoes this step. In its context, the step's own result is absent if the reply never came. Default: none. */
-  readonly compensate?: CompensatingCommand<
-    Input,
-    Results & { readonly [Key in Name]?: Result }
-  > | null;
+  /**
+   * The command that undoes this step. In its context, the step's own result is absent if the reply never came. `false` says
+   * that the effect may stay. Default: none, so a saga that fails after the step has the status Effect remains.
+   */
+  readonly compensate?:
+    | CompensatingCommand<Input, Results & { readonly [Key in Name]?: Result }>
+    | false
+    | null;
   /** Compensate this step too when it fails or times out, instead of creating a dead letter for an unknown outcome. Default: `false`. */
   readonly compensateOnFailure?: boolean;
   /** Declares that the command changes nothing. A step with neither this nor `compensate` is irreversible. Default: `false`. */

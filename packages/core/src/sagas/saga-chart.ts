@@ -223,8 +223,9 @@ function callStates(saga: SagaDeclaration, step: SagaStep, place: StepPlace): Js
   };
 }
 
-function metaOf({ readOnly, pivot, child, tolerate }: SagaStep, more?: StepFacts): JsonObject {
-  const meta = stepMeta(readOnly, { isPivot: pivot, child, tolerate, ...more });
+function metaOf(step: SagaStep, more?: StepFacts): JsonObject {
+  const { readOnly, mayRemain, pivot, child, tolerate } = step;
+  const meta = stepMeta(readOnly, { isPivot: pivot, mayRemain, child, tolerate, ...more });
   return Object.keys(meta).length === 0 ? {} : { meta };
 }
 

@@ -11,8 +11,11 @@ import type { Tolerance } from "./tolerance.ts";
 export interface SagaStepOptions {
   /** Name of the service that performs the step. Required. */
   readonly invoke: string;
-  /** Name of the service that compensates this step when a later step fails permanently. Default: none. */
-  readonly compensate?: string | null;
+  /**
+   * Name of the service that compensates this step when a later step fails permanently, or `false` if its effect may
+   * stay. Default: none, so a saga that then fails has the status Effect remains.
+   */
+  readonly compensate?: string | false | null;
   /**
    * Declares that the step changes nothing, so that its outcome never needs an operator. A step with neither this nor
    * `compensate` is irreversible. Default: `false`.
@@ -68,6 +71,8 @@ export interface SagaStep {
   readonly retry?: RetryPolicy;
   readonly keyPerAttempt?: true;
   readonly readOnly?: true;
+  /** Set by `compensate: false`. */
+  readonly mayRemain?: true;
   readonly compensateRetry?: RetryPolicy;
   readonly compensateTimeoutMs?: number;
   readonly pivot?: true;
@@ -156,7 +161,7 @@ export function declareStep(
   checkFlag("keyPerAttempt", keyPerAttempt);
   const step = Object.freeze({
     ...declareCompensation(name, options),
-    ...declareReadOnly(name, options),
+    ...declareEffect(name, options),
     invoke,
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(retry === undefined ? {} : { retry }),
@@ -173,15 +178,26 @@ export function declareStep(
   return step;
 }
 
-/** @throws {InvalidSagaError} if `readOnly` is not a boolean, or the step also has a compensation */
-export function declareReadOnly(
+/**
+ * What a step declares in place of a compensation.
+ *
+ * @throws {InvalidSagaError} if `readOnly` is not a boolean, or the step also has a compensation
+ */
+export function declareEffect(
   name: string,
   { readOnly, compensate }: { readonly readOnly?: boolean; readonly compensate?: unknown },
-): Pick<SagaStep, "readOnly"> {
+): Pick<SagaStep, "readOnly" | "mayRemain"> {
   checkFlag("readOnly", readOnly);
-  if (!readOnly) return {};
-  if (compensate === undefined || compensate === null) return { readOnly };
+  if (!readOnly) return compensate === false ? { mayRemain: true } : {};
+  if (!isCompensation(compensate)) return { readOnly };
   throw new InvalidSagaError(`step '${name}' is readOnly, so it cannot have a compensate`);
+}
+
+/** Whether the option `compensate` gives a compensation. It has not been validated. */
+export function isCompensation<Given>(
+  compensate: Given,
+): compensate is Exclude<Given, false | null | undefined> {
+  return compensate !== undefined && compensate !== null && compensate !== false;
 }
 
 /** @throws {InvalidSagaError} if an option is invalid, or needs a `compensate` that is missing */
@@ -195,7 +211,7 @@ export function declareCompensation(name: string, options: CompensationOptions):
     ...(compensateTimeoutMs === undefined ? {} : { compensateTimeoutMs }),
     ...(compensateOnFailure ? { compensateOnFailure } : {}),
   };
-  if (compensate !== undefined && compensate !== null) {
+  if (isCompensation(compensate)) {
     checkText("compensate", compensate);
     return { name, compensate, ...settings };
   }

@@ -156,10 +156,12 @@ interface CallOptions<Input, Results, Result, ChildInput, Round>
 interface UndoOptions<Input, Results, Name extends string, Result, Round, OnFailure> {
   /**
    * The name of a service, or a function, which is registered as the service `compensate_<step>`. Read the step's own result
-   * from `result`: if an operator replays an unknown outcome, `context.results` lacks it despite its type. Default: none.
+   * from `result`: if an operator replays an unknown outcome, `context.results` lacks it despite its type. `false` says
+   * that the effect may stay. Default: none, so a saga that fails after the step has the status Effect remains.
    */
   readonly compensate?:
     | string
+    | false
     | null
     | ((
         call: CompensationCall<
@@ -180,7 +182,7 @@ interface UndoOptions<Input, Results, Name extends string, Result, Round, OnFail
 /** A `compensateOnFailure` that may be true needs a `compensate`. */
 export interface Compensated<OnFailure> {
   readonly compensateOnFailure: OnFailure;
-  readonly compensate: NonNullable<unknown>;
+  readonly compensate: string | object;
 }
 
 /** A step's own entry in the results that its compensation reads. A step that has failed has none. */

@@ -6,7 +6,7 @@ import type { Tolerance } from "./tolerance.ts";
 /**
  * The options of a step that its transitions do not show. Stored charts hold them in the state's `meta.sagaStep`.
  * `canPause` is set for the pivot, the calls and requests after it, and a step with `pauseOn`. `isRetried` is set if the
- * step has a `retry` but no retry state.
+ * step has a `retry` but no retry state. `mayRemain` is set by `compensate: false`.
  */
 export type StepFacts = {
   readonly [Name in FactName]?:

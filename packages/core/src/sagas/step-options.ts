@@ -45,7 +45,11 @@ const STEP_OPTIONS = {
     isDescribed: true,
   },
   keyPerAttempt: { kinds: ["step"] },
-  compensate: { kinds: [...UNDONE_BY_CALL, "request"], isCheckedWhenAdded: true },
+  compensate: {
+    kinds: [...UNDONE_BY_CALL, "request"],
+    fact: "mayRemain",
+    isCheckedWhenAdded: true,
+  },
   compensateRetry: { kinds: UNDONE_BY_CALL, defaultFor: "compensate" },
   compensateTimeoutMs: { kinds: UNDONE_BY_CALL, defaultFor: "compensate" },
   compensateOnFailure: { kinds: WITH_EFFECT, isCheckedWhenAdded: true, isCheckedWhenRemoved: true },

@@ -1,6 +1,7 @@
 import { policyOf } from "../effects/run-call.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { findStep } from "../sagas/saga-model.ts";
 import { type Defect, quoted } from "./findings.ts";
 import { isForEach } from "./for-each.ts";
 import type { Entry } from "./ledger.ts";
@@ -73,7 +74,7 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
         { ...base, severity, message, fix: leftFix(model, entry, severity === "silent") + hint },
       ];
     }
-    if (saga !== undefined && isReported) return [];
+    if (saga !== undefined && (isReported || findStep(saga, name)?.mayRemain)) return [];
     // A step often has no compensation, by design. So this counts as silent only if the effect is
     // confirmed and the instance was not cancelled; otherwise it is a warning.
     const unreported = isConfirmed && !isCancelled ? "silent" : "warning";
@@ -83,7 +84,7 @@ function leftInPlace(model: Model, node: Node): readonly Defect[] {
       : "the call's outcome is unknown, so it may have had no effect";
     const message = `'${name}' has no compensation, so its effect remains although ${end}${severity === "warning" ? `; a warning because ${reason}` : ""}`;
     const fix = saga
-      ? `give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart${pivotHint(saga, name)}; if it changes nothing, declare it 'readOnly'; if its effect may remain, accept the finding`
+      ? `give the step a 'compensate' and raise the saga's 'version', because running instances keep their chart${pivotHint(saga, name)}; if it changes nothing, declare it 'readOnly'; if its effect may remain, declare 'compensate: false'`
       : "compensate it on this path and declare that in 'verify.undoes'; if it cannot be undone, retry what fails after it, or end in a state tagged 'dead-letter'; if its effect may remain, accept the finding";
     return [{ ...base, severity, message, fix: fix + hint }];
   });

@@ -107,6 +107,7 @@ function kindWords(state: GraphState | undefined): string {
 
 const FACT_WORDS: Record<FactName, (facts: StepFacts) => string | 0 | undefined> = {
   isPivot: ({ isPivot }) => isPivot && PIVOT_LABEL,
+  mayRemain: ({ mayRemain }) => mayRemain && "its effect may remain",
   child: ({ child }) => child && `runs the saga ${child}`,
   tolerate: ({ tolerate }) => tolerate && `tolerates errors in ${toleranceText(tolerate)}`,
   canPause: ({ canPause }) => canPause && "can pause",
