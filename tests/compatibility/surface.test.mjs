@@ -1,4 +1,4 @@
-// surface.txt lists the released public names. Lines are added with a release and never removed.
+// surface.txt lists the released public names. A line is removed only together with an upgrade step in the changelog.
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";

@@ -1,9 +1,8 @@
 import type { LetterAction, ReplayJobView } from "@sagascope/core/internal";
 import { evidenceTexts } from "@sagascope/core/internal/reasons";
-import { parameterFields } from "@sagascope/core/internal/words";
+import { actionName, parameterFields } from "@sagascope/core/internal/words";
 import type { ListedApproval } from "./client/operator-client.ts";
 import { dryRunFields } from "./replay-job-text.ts";
-import { actionName } from "./report-text.ts";
 import { fieldsText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];

@@ -1,3 +1,4 @@
+import { ambiguousCancelText } from "@sagascope/core/internal/words";
 import type { Command } from "./command.ts";
 import { UsageError } from "./errors.ts";
 
@@ -22,6 +23,8 @@ export function findCommand(
       .find((each) => each.every((word, at) => argv[at] === word));
     if (words !== undefined) return { name, command, rest: argv.slice(words.length) };
   }
+  if (argv[0] === "instances" && argv[1] === "cancel")
+    throw new UsageError(ambiguousCancelText("instances "));
   const given = argv.filter((word) => !word.startsWith("-")).join(" ");
   const group = Object.keys(commands).filter((name) => name.startsWith(`${given} `));
   if (group.length > 0) throw new UsageError(`'${given}' needs a subcommand: ${group.join(", ")}`);

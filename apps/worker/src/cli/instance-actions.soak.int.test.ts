@@ -303,17 +303,15 @@ describe("operating on a saga from the CLI", () => {
     expect(ledger).toEqual(["mail", "unbook"]);
   });
 
-  it.each(["terminate", "cancel"])(
-    "'instances %s' ends the saga, and says that its steps are not compensated",
-    async (command) => {
-      await waiting(command);
-      expect((await run(command, command)).stdout).toMatch(/^terminate \(dry run\) /m);
-      expect((await run(command, command, ...REAL)).stdout).toContain(
-        "without compensation; to compensate, use 'sagascope instances compensate'",
-      );
-      expect([(await show(command)).status, ledger]).toEqual(["cancelled", ["mail"]]);
-    },
-  );
+  it("'instances terminate' ends the saga, and says that its steps are not compensated", async () => {
+    const command = "terminate";
+    await waiting(command);
+    expect((await run(command, command)).stdout).toMatch(/^terminate \(dry run\) /m);
+    expect((await run(command, command, ...REAL)).stdout).toContain(
+      "without compensation; to compensate, use 'sagascope instances compensate'",
+    );
+    expect([(await show(command)).status, ledger]).toEqual(["cancelled", ["mail"]]);
+  });
 
   it("'dlq show' prints the command for supplying a step's result when that result could not be stored", async () => {
     await start("Ann's trip", "map");

@@ -1,9 +1,9 @@
 import type { ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
 import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
-import { actionWords, replayActionOf } from "@sagascope/core/internal/words";
+import { actionName, actionWords, replayActionOf } from "@sagascope/core/internal/words";
 import type { LetterSelection } from "@sagascope/core/postgres";
 import { plural } from "../services/plural.ts";
-import { actionName, outcomeName, terminationFields } from "./report-text.ts";
+import { outcomeName, terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 
 type Field = readonly [name: string, value: string];

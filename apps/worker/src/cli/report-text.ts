@@ -2,7 +2,7 @@ import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
 import { type CheckCode, checkCodeOf, isLookupOutcome } from "@sagascope/core/internal/reasons";
 import { groupLabel, refusalCondition } from "@sagascope/core/internal/sagas";
-import { outcomeWords } from "@sagascope/core/internal/words";
+import { actionName, outcomeWords } from "@sagascope/core/internal/words";
 import { AWAITED_ACTIONS } from "./await-outcome.ts";
 import { STORED_NAMES, type StepNames } from "./step-names.ts";
 import { fieldsText, shortened } from "./table-text.ts";
@@ -30,11 +30,6 @@ function outcomeText(outcome: string, action: string, isDryRun: boolean): string
   if (isLookupOutcome(outcome) || outcome === "requested") return explanation;
   if (outcome === "refused") return outcome;
   return outcome === "pending" ? `pending: ${explanation}` : outcomeName(outcome, action, isDryRun);
-}
-
-/** The CLI's name for an action. A termination is stored as `cancel`. */
-export function actionName(kind: string): string {
-  return kind === "cancel" ? "terminate" : kind;
 }
 
 /** A note that the action `cancel` does not compensate, with the command that does; nothing for other actions. */

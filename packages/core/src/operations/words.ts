@@ -414,3 +414,17 @@ export function choicesText(
 export const EXPIRED_STORY_TEXT =
   "Retention has deleted the earliest events or transitions of this story, so parts of it may be missing.";
 export { shownCausesOf, withoutLateCauses } from "./diagnosis/late-events.ts";
+
+/** The name of an action's CLI command and procedure. A termination is stored as `cancel`. */
+export function actionName<Kind extends string>(kind: Kind): Exclude<Kind, "cancel"> | "terminate" {
+  return kind === "cancel" ? "terminate" : (kind as Exclude<Kind, "cancel">);
+}
+
+/**
+ * The error for an operator who asks to `cancel`, which could mean either of two actions.
+ *
+ * @param prefix - what precedes the action in the caller's command or procedure, such as `operations.`
+ */
+export function ambiguousCancelText(prefix: string): string {
+  return `'${prefix}cancel' does not exist: use '${prefix}compensate' to undo the completed steps, as client.cancel does, or '${prefix}terminate' to stop without undoing them`;
+}

@@ -1,5 +1,6 @@
 import type { Answer } from "@sagascope/core";
 import type { Seen } from "@sagascope/core/internal";
+import { actionName } from "@sagascope/core/internal/words";
 import type { RouterInputs, useTRPCClient } from "@/trpc/react.tsx";
 import type { ActionParams } from "./action-form.ts";
 import type { CommandAnswer } from "./report-format.ts";
@@ -55,7 +56,7 @@ export function sendOrder(
   if (isInstanceOrder(order)) {
     const { kind, ...input } = order;
     // `ActionParams` pairs each kind with its procedure's input, which TypeScript cannot follow through the index.
-    return operations[kind].mutate({ ...input, ...how, seen } as never);
+    return operations[actionName(kind)].mutate({ ...input, ...how, seen } as never);
   }
   const target = { id: order.id, seen };
   const { dryRun, reason = "" } = how;

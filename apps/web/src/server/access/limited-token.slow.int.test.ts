@@ -117,7 +117,7 @@ describe("a token that is limited to machines or topics", () => {
       expect(text).not.toContain("credit");
     }
     const other = { machineId: "credit", subject: "credit-1", reason: "test" };
-    expect((await mutate(token, "operations.cancel", other)).status).toBe(403);
+    expect((await mutate(token, "operations.terminate", other)).status).toBe(403);
     expect((await mutate(token, "tokens.create", { name: "wide", scopes: ["read"] })).status).toBe(
       403,
     );

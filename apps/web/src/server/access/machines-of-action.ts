@@ -93,6 +93,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.retry": ofInstance,
   "operations.skip": ofInstance,
   "operations.compensate": ofInstance,
+  "operations.terminate": ofInstance,
   "operations.cancel": ofInstance,
   "operations.restart": ofInstance,
   "operations.rewind": ofInstance,

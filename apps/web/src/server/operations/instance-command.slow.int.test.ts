@@ -116,7 +116,11 @@ describe("operator actions on an instance", () => {
       status: "refused",
       report: { refusals: [expect.stringContaining("no version '9'")] },
     });
-    expect(await caller().cancel(order)).toMatchObject({
+    await expect(caller().cancel(order as never)).rejects.toMatchObject({
+      code: "BAD_REQUEST",
+      message: expect.stringMatching(/use 'operations.compensate' .* or 'operations.terminate'/),
+    });
+    expect(await caller().terminate(order)).toMatchObject({
       status: "done",
       report: { after: { status: "cancelled" } },
     });
@@ -140,11 +144,11 @@ describe("operator actions on an instance", () => {
   it("are refused if the reason is missing, the instance is unknown, the input is malformed or the user is a viewer", async () => {
     await payment("o-6", "captured");
     const key = keyOf("o-6");
-    await expect(caller().cancel({ ...key, dryRun: false })).rejects.toMatchObject({
+    await expect(caller().terminate({ ...key, dryRun: false })).rejects.toMatchObject({
       code: "BAD_REQUEST",
       message: "cancel: a reason is required",
     });
-    await expect(caller().cancel({ ...key, subject: "nobody" })).rejects.toMatchObject({
+    await expect(caller().terminate({ ...key, subject: "nobody" })).rejects.toMatchObject({
       code: "NOT_FOUND",
     });
     await expect(caller().send({ ...key, event: " " })).rejects.toMatchObject({
@@ -155,7 +159,7 @@ describe("operator actions on an instance", () => {
     });
     await expect(caller().command({ id: "nothing" })).rejects.toMatchObject({ code: "NOT_FOUND" });
     const viewer = callerAs("viewer", database).operations;
-    await expect(viewer.cancel(key)).rejects.toMatchObject({ code: "FORBIDDEN" });
+    await expect(viewer.terminate(key)).rejects.toMatchObject({ code: "FORBIDDEN" });
     expect(
       await database.prisma.auditEntry.count({ where: { target: "instance payment/o-6" } }),
     ).toBe(0);

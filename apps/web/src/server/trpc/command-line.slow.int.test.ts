@@ -126,7 +126,7 @@ describe("the command line with a token", () => {
       token,
       "instances",
       "select",
-      "cancel",
+      "terminate",
       "--machine",
       "till",
       "--subjects",
@@ -206,9 +206,9 @@ describe("the command line with a token", () => {
     );
     const shown = JSON.parse((await cli(token, "instances", "show", "inst-1", "--json")).stdout);
     expect(shown).toMatchObject({ machine: "till", context: { coins: [7] } });
-    const cancel = ["instances", "cancel", "till/inst-1", "--json"];
-    expect(JSON.parse((await cli(token, ...cancel)).stdout)).toMatchObject({ dryRun: true });
-    expect(JSON.parse((await cli(token, ...cancel, ...REAL)).stdout)).toMatchObject({
+    const terminate = ["instances", "terminate", "till/inst-1", "--json"];
+    expect(JSON.parse((await cli(token, ...terminate)).stdout)).toMatchObject({ dryRun: true });
+    expect(JSON.parse((await cli(token, ...terminate, ...REAL)).stdout)).toMatchObject({
       dryRun: false,
       outcome: "processed",
     });

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { readShare } from "@sagascope/core/internal/share";
+import { actionName } from "@sagascope/core/internal/words";
 import type { CommandView, LetterSummary } from "@sagascope/core/postgres";
 import { getReport, isOpen } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
@@ -209,7 +210,7 @@ function requestAction(
 ): Promise<CommandReply<InstanceReport>> {
   const { kind, ...parameters } = action;
   // The cast is needed because TypeScript cannot tell that `parameters` matches the procedure selected by `kind`.
-  return api.operations[kind].mutate({ ...target, ...parameters } as never);
+  return api.operations[actionName(kind)].mutate({ ...target, ...parameters } as never);
 }
 
 async function requestLetterAct(

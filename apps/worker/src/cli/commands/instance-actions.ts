@@ -110,9 +110,6 @@ export const instancesCompensate = defineCommand({
 });
 
 export const instancesTerminate = defineCommand({
-  aliases: ["instances cancel"],
-  aliasWarning:
-    "it does not compensate. To cancel as client.cancel does, use 'instances compensate'",
   summary:
     "End an instance at once, without compensation. To compensate, use instances compensate.",
   usage: `KEY ${CONSENT}`,

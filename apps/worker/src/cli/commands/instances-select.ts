@@ -1,4 +1,5 @@
 import type { BulkAction, InstanceSelection, InstanceTargetFilter } from "@sagascope/core/internal";
+import { ambiguousCancelText } from "@sagascope/core/internal/words";
 import { oneOf, parseInstantOption } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
@@ -27,7 +28,6 @@ const ACTIONS = [
   "resume",
   "compensate",
   "terminate",
-  "cancel",
   "migrate",
   "restart",
   "retry",
@@ -82,12 +82,9 @@ export const instancesSelect = defineCommand({
 
 async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promise<BulkAction> {
   const { options, args } = invocation;
+  if (args.ACTION === "cancel") throw new UsageError(ambiguousCancelText("instances select "));
   const action = oneOf("ACTION", args.ACTION, ACTIONS);
   const kind = action === "terminate" ? "cancel" : action;
-  if (action === "cancel")
-    invocation.output.note(
-      "sagascope: warning: the action 'cancel' is now 'terminate': it does not compensate. To cancel as client.cancel does, use 'compensate'",
-    );
   const own = { ...CLIENT_OPTIONS, ...FILTER_OPTIONS, ...ACTION_OPTIONS[kind] };
   const [foreign] =
     Object.entries(options).find(

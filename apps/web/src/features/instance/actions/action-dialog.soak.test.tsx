@@ -79,7 +79,7 @@ function renderDialog(real: "done" | "waiting" = "done") {
   const ask = ({ dryRun }: { readonly dryRun: boolean }) => answer(dryRun, dryRun ? "done" : real);
   const { callsOf } = renderWithMockServer(<Acting />, {
     "operations.send": ask,
-    "operations.cancel": ask,
+    "operations.terminate": ask,
     "operations.command": () => answer(false, real),
     "asyncapi.get": () => ({ messages: [] }),
   });

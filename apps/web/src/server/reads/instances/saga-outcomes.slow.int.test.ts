@@ -112,7 +112,7 @@ it("the diagnosis of a cancelled saga lists the steps that remain, but not a cal
 it("the console shows a terminated saga as not compensated", async () => {
   await client.start("order", "quick", "quick");
   await reached("quick", "steps.payment");
-  await api().operations.cancel({ ...keyOf("quick"), ...REAL });
+  await api().operations.terminate({ ...keyOf("quick"), ...REAL });
   await eventually(
     "the end",
     async () => (await client.get("order", "quick"))?.status === "cancelled",

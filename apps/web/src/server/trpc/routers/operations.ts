@@ -1,3 +1,5 @@
+import { ambiguousCancelText } from "@sagascope/core/internal/words";
+import { TRPCError } from "@trpc/server";
 import { z } from "zod";
 import { EVENT_BYTES_MAX } from "../../ingest/check-envelopes.ts";
 import { getInstanceCommand, runInstanceCommand } from "../../operations/instance-command.ts";
@@ -119,11 +121,16 @@ export const operationsRouter = router({
     ),
 
   /** Terminate the instance in its current state, without compensation. */
-  cancel: protectedProcedure("operate")
+  terminate: protectedProcedure("operate")
     .input(orderInput)
     .mutation(({ ctx, input: { ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "cancel", ifRevision } }),
     ),
+
+  /** Always refused, with the choice between `compensate` and `terminate`. */
+  cancel: protectedProcedure("operate").mutation(() => {
+    throw new TRPCError({ code: "BAD_REQUEST", message: ambiguousCancelText("operations.") });
+  }),
 
   /** Restore the instance to the state that it had after an earlier step. */
   rewind: protectedProcedure("operate")
