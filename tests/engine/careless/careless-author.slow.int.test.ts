@@ -1,0 +1,63 @@
+import { afterEach, describe, expect, it } from "vitest";
+import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { HABITS, SLOW_CHARGE_MS } from "./authors.ts";
+import { type Company, DAY_MS, openCompany } from "./company.ts";
+import { authorsOf, HEALTHY_DAY, type Purchase, purchasesOf, TROUBLES } from "./purchases.ts";
+
+const FIRST_SEED = Number(process.env.SAGASCOPE_TEST_SEED ?? 1);
+const SEEDS = Array.from({ length: sized(1, 10) }, (_, at) => FIRST_SEED + at);
+/** Long enough for a step and then its compensation to exhaust their default retries. */
+const AN_HOUR = [SLOW_CHARGE_MS, SLOW_CHARGE_MS, 700_000, 700_000, 700_000, 700_000];
+
+let company: Company;
+afterEach(() => company.close());
+
+const secondOf = (first: Purchase): Purchase => ({ ...first, id: `${first.id} again` });
+
+describe.each(SEEDS)("a careless author, with seed %i", (seed) => {
+  it("keeps the books right over a weekend's outage, or is told why they are not", async () => {
+    const authors = authorsOf(seed);
+    company = await openCompany(authors, DAY_MS);
+    const accepted = authors.filter((author) => !company.refusals.has(author));
+    const firsts = purchasesOf(`weekend ${seed}`, accepted, TROUBLES, sized(0.2, 1));
+    const again = (when: string) =>
+      firsts.filter(({ trouble }) => trouble.startsAgain === when).map(secondOf);
+    const [atOnce, later] = [again("at once"), again("later")];
+    const purchases = [...firsts, ...atOnce, ...later];
+
+    await Promise.all(firsts.map(company.start));
+    await Promise.all(atOnce.map(company.start));
+    await company.pass(0);
+    await Promise.all(firsts.filter(({ trouble }) => trouble.cancels).map(company.cancel));
+    await company.pass(0, ...AN_HOUR);
+    await Promise.all(later.map(company.start));
+    await company.pass(0, 3 * DAY_MS);
+    const overTheWeekend = await company.violationsOf(purchases);
+
+    company.repairBank();
+    await company.pressEveryButton();
+    await company.pass(0, ...AN_HOUR);
+    const onMonday = await company.violationsOf(purchases);
+
+    expect({ overTheWeekend, onMonday }).toEqual({ overTheWeekend: [], onMonday: [] });
+    expect([...company.refusals].map(([{ habit }, reason]) => `${habit}: ${reason}`)).toEqual(
+      Array(2).fill(expect.stringMatching(/^misspells compensate: .*'compensat'.*'compensate'/)),
+    );
+  });
+
+  it("gets no dead letter from ordinary declines, also when order numbers are used again", async () => {
+    const authors = authorsOf(seed).filter(
+      ({ form, habit }) => form !== "XState" && HABITS[habit]?.isSound,
+    );
+    company = await openCompany(authors, 30 * DAY_MS);
+    for (const day of ["Monday", "Wednesday"]) {
+      const purchases = purchasesOf(`${day} ${seed}`, authors, HEALTHY_DAY, 1);
+      await Promise.all(purchases.map(company.start));
+      await company.pass(0, ...AN_HOUR);
+      expect(await company.violationsOf(purchases), day).toEqual([]);
+      expect(await company.openLetters(), day).toEqual([]);
+      await company.pass(2 * DAY_MS);
+      await company.deleteFinishedOrders();
+    }
+  });
+});
