@@ -9,7 +9,7 @@ import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-e
 import { failing, sagaBench, startOf } from "./sagas/saga-project.ts";
 
 const fulfil = () =>
-  sagaBuilder("fulfil", { startEvent: "START" })
+  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release" })
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });

@@ -125,7 +125,6 @@ export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
-export { describeUnguardedSagas } from "./operations/deploy/unguarded-sagas.ts";
 export type { WorkerRelease } from "./operations/deploy/worker-releases.ts";
 export {
   type SuggestedAction,

@@ -20,7 +20,7 @@ async function setUp({ step = {}, service = {}, failing = "", callMs = 7_000 } =
       if (failing === name && attempt === 1) throw new Error("declined");
       await clock.sleep(callMs);
     };
-  const order = sagaBuilder("order")
+  const order = sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
     .step("charge", {
       invoke: send("charge"),
       timeoutMs: 10_000,

@@ -20,7 +20,7 @@ const HOUR_MS = 3_600_000;
 
 /** A saga whose second step fails, so that the first must be compensated. */
 const undoing = () =>
-  sagaBuilder("fulfil", { startEvent: "START" })
+  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
     .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
     .step("charge", { invoke: "chargeCard" });
 

@@ -10,14 +10,14 @@ import { createBank, type Faults, startFamily } from "./family-shop.ts";
 const input = () => ({});
 const EVERYTHING = ["charge", "duties", "file", "pack", "send"];
 
-/** order › shipment › customs. Only the order distrusts unrecognised errors, unless `options` says otherwise. */
+/** order › shipment › customs. The order overrides the assumption of `customs` about unrecognised errors, unless `options` leaves that to the default. */
 async function start(
   faults: Faults,
   options: object = { unrecognizedErrors: "unknown" },
   ship = {},
 ) {
   const bank = createBank(faults);
-  const customs = sagaBuilder("customs")
+  const customs = sagaBuilder("customs", { unrecognizedErrors: "assume-no-effect" })
     .step("duties", bank.step("duties"))
     .step("file", bank.step("file"))
     .machine();
@@ -379,7 +379,9 @@ describe("an order that is paused at a failed child", () => {
 describe("a forEach of children", () => {
   async function startParcels(faults: Faults) {
     const bank = createBank(faults);
-    const parcel = sagaBuilder<{ name: string }>("parcel")
+    const parcel = sagaBuilder<{ name: string }>("parcel", {
+      unrecognizedErrors: "assume-no-effect",
+    })
       .step("label", {
         invoke: (call) => bank.perform(call.context.input.name, call),
         compensate: (call) => bank.step(call.context.input.name).compensate(call),
@@ -450,7 +452,9 @@ it.each(["kept", "undone"] as const)(
 it("resuming an XState machine runs its failed child again, with the child's keys", async () => {
   const bank = createBank();
   bank.faults.set("charge", "hidden");
-  const payment = sagaBuilder("payment").step("charge", bank.step("charge")).machine();
+  const payment = sagaBuilder("payment", { unrecognizedErrors: "assume-no-effect" })
+    .step("charge", bank.step("charge"))
+    .machine();
   const machine = setup({ actors: { pay: fromSaga(payment) } }).createMachine({
     id: "order",
     initial: "paying",

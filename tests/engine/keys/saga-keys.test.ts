@@ -104,7 +104,9 @@ describe("a restart", () => {
     ["replaces the key of a step that was refused", "refuse", 2],
   ] as const)("%s", async (_, answer, keyCount) => {
     const bank = fakeService(answer);
-    const bench = await start(sagaBuilder("order").step("charge", bank.step));
+    const bench = await start(
+      sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" }).step("charge", bank.step),
+    );
     await bench.act(RESTART);
     expect(await bench.client.result("order", "o-1")).toEqual({ charge: null });
     expect([new Set(bank.keys).size, bank.held.size]).toEqual([keyCount, 1]);
@@ -112,7 +114,9 @@ describe("a restart", () => {
 
   it("reuses the key of a saga that failed under a release that recorded no calls in the snapshot", async () => {
     const bank = fakeService("garbled");
-    const bench = await start(sagaBuilder("order").step("charge", bank.step));
+    const bench = await start(
+      sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" }).step("charge", bank.step),
+    );
     rewriteSnapshot(bench, { run: undefined, stepCalls: undefined });
     await bench.act(RESTART);
     expect([bank.keys.length, bank.held.size]).toEqual([2, 1]);
@@ -121,7 +125,7 @@ describe("a restart", () => {
   it("keeps a key through a run that does not reach its step, and replaces it once it is undone", async () => {
     const bank = fakeService("garbled");
     const bench = await start(
-      sagaBuilder("order")
+      sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
         .step("reserve", fakeService("ok", "refuse").step)
         .step("charge", bank.step)
         .step("ship", fakeService("refuse").step),
@@ -169,7 +173,7 @@ describe("a restart", () => {
     const bank = fakeService("ok", "garbled");
     const lists = ["a b c", second];
     const bench = await start(
-      sagaBuilder("order")
+      sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
         .step("load", { invoke: async () => lists.shift()?.split(" ") ?? [], readOnly: true })
         .forEach("pay", { ...bank.step, items: ({ context }) => context.results.load }),
     );
@@ -181,7 +185,7 @@ describe("a restart", () => {
   it("compensates an item under its reused key, and then replaces that key", async () => {
     const bank = fakeService("ok", "garbled");
     const bench = await start(
-      sagaBuilder("order")
+      sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
         .forEach("pay", { ...bank.step, items: () => [1, 2, 3] })
         .step("ship", fakeService("refuse").step),
     );

@@ -61,7 +61,10 @@ export type Bank = ReturnType<typeof createBank>;
 /** A saga that pays each payee, then reports their names in the order of the payment results. */
 export function payroll(bank: Bank, options: PayrollOptions = {}) {
   const { concurrency = 2, retry, timeoutMs, compensateOnFailure, services, ...saga } = options;
-  const machine = sagaBuilder<{ readonly payees: readonly Payee[] }>("payroll", saga)
+  const machine = sagaBuilder<{ readonly payees: readonly Payee[] }>("payroll", {
+    unrecognizedErrors: "assume-no-effect",
+    ...saga,
+  })
     .forEach("pay", {
       items: ({ context }) => context.input.payees,
       concurrency,

@@ -51,7 +51,10 @@ describe("the engine's heap usage", () => {
   it("does not grow over 10,000 saga runs, a third of which fail and are compensated [SAG-27]", {
     timeout: TEST_TIMEOUT_MS,
   }, async () => {
-    const saga = sagaBuilder("fulfil", { startEvent: "START" })
+    const saga = sagaBuilder("fulfil", {
+      unrecognizedErrors: "assume-no-effect",
+      startEvent: "START",
+    })
       .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
       .step("ship", { invoke: "ship", timeoutMs: 5_000 });
     const bench = sagaBench(saga, {

@@ -295,7 +295,10 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     it("runs when a sibling has failed, which remains the cause", async () => {
       const { bank, charge, refund } = createSlowBank();
       const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
-      const pack = { invoke: async () => Promise.reject(new Error("jammed")), retry };
+      const pack = {
+        invoke: async () => Promise.reject(Object.assign(new Error("jammed"), { status: 429 })),
+        retry,
+      };
       const order = reserved().parallel("both", { charge: { ...charge, ...refund }, pack });
       const shop = await openShop(await openBackend(), order.machine());
       await shop.start();

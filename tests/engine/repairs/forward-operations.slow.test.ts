@@ -194,7 +194,7 @@ describe("an operator of a parent and its child", () => {
   async function start(error?: Error, options: { pauseOn?: "any-error"; pivot?: true } = {}) {
     const shop = createProviders();
     if (error) shop.errors.set("label", error);
-    const shipment = sagaBuilder("shipment")
+    const shipment = sagaBuilder("shipment", { unrecognizedErrors: "assume-no-effect" })
       .sleep("collect", { durationMs: 1_000 })
       .step("label", shop.undoable("label"))
       .machine();

@@ -10,7 +10,10 @@ const MAX = 4;
 
 /** A saga that must compensate a reservation, with the given retry policy. */
 function undoing(retry: RetryPolicy, release: FakeService) {
-  const saga = sagaBuilder("fulfil", { startEvent: "START" })
+  const saga = sagaBuilder("fulfil", {
+    unrecognizedErrors: "assume-no-effect",
+    startEvent: "START",
+  })
     .step("reserve", {
       invoke: "reserveStock",
       compensate: "releaseStock",

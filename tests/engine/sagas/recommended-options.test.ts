@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { describeUnguardedSagas } from "../../../packages/core/src/operations/deploy/unguarded-sagas.ts";
-import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import type { SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
 import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
-import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createProviders, refusal, startOrder } from "./forward-shop.ts";
 
@@ -72,34 +68,6 @@ describe("a bug in a descendant", () => {
     const { after } = await startOrder(machines);
     expect(await after()).toMatchObject({ state: "failed" });
     expect(shop.books()).toEqual([]);
-  });
-});
-
-describe("project check", () => {
-  const invoke = async () => null;
-  const saga = (name: string, options: SagaOptions = {}, step: object = { compensate: invoke }) =>
-    sagaBuilder(name, options)
-      .step("charge", { invoke, ...step })
-      .machine();
-  const noteOf = (...machines: MachineDefinition[]) =>
-    describeUnguardedSagas(defineProject({ name: "shop", machines }));
-
-  it("names the sagas that compensate and set none of the options, in one note", () => {
-    expect(noteOf(saga("a"), saga("b", recommendedOptions), saga("c"))).toMatch(
-      /^sagas 'a', 'c' compensate .*defineSaga/,
-    );
-  });
-
-  it("says nothing of a saga that has made a choice, or does not compensate", () => {
-    const retry = new RetryPolicy();
-    const sagas = [
-      saga("a", { unrecognizedErrors: "assume-no-effect" }),
-      saga("b", { pauseOn: "programming-error" }),
-      saga("c", { defaults: { compensateRetry: retry } }),
-      saga("d", {}, { compensate: invoke, retry }),
-      saga("e", {}, {}),
-    ];
-    expect(noteOf(...sagas)).toBeUndefined();
   });
 });
 

@@ -1,6 +1,7 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { jsonLogger } from "../../../packages/core/src/kernel/logger.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -105,7 +106,7 @@ describe("a step result that cannot be stored", () => {
     const bench = sagaBench(() =>
       sagaBuilder("order")
         .step("charge", { invoke: async () => 1, compensate: post("refund") })
-        .step("ship", { invoke: () => Promise.reject(new Error("no courier")) })
+        .step("ship", { invoke: () => Promise.reject(new NonRetryableError("no courier")) })
         .onFailure("notify")
         .machine({ actions: { notify: post("notify") } }),
     );

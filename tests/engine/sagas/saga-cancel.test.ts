@@ -25,6 +25,7 @@ async function startOrder({
     };
     const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 10_000, jitter: "none" });
     return sagaBuilder<unknown, { type: "PAID"; id: string } | { type: "DECLINED" }>("order", {
+      unrecognizedErrors: "assume-no-effect",
       startEvent,
     })
       .step("reserve", { invoke: call("reserve"), compensate: call("release"), retry })

@@ -48,7 +48,9 @@ const countCompensated = (bench: SagaBench): number =>
 
 describe("the option unrecognizedErrors", () => {
   it.each([
-    [undefined, "assumed", fail, 0],
+    ["assume-no-effect", "assumed", fail, 0],
+    [undefined, "unknown", fail, 1],
+    [undefined, "refused", refuse, 0],
     ["unknown", "unknown", fail, 1],
     ["unknown", "refused", refuse, 0],
   ] as const)(

@@ -6,6 +6,7 @@ import { createEnvelope } from "../../../packages/core/src/envelope/create-envel
 import type { Envelope } from "../../../packages/core/src/envelope/envelope.ts";
 import { readEnvelope } from "../../../packages/core/src/envelope/read-envelope.ts";
 import type { JsonObject } from "../../../packages/core/src/kernel/json.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
@@ -42,7 +43,7 @@ function saga(options: object = {}, name = "order") {
     })
     .step("ship", {
       invoke: async ({ context }) =>
-        context.input.ships ?? Promise.reject(new Error("out of stock")),
+        context.input.ships ?? Promise.reject(new NonRetryableError("out of stock")),
     });
 }
 
@@ -328,8 +329,11 @@ describe("a request that times out", () => {
 });
 
 describe("a failed compensation", () => {
-  const failing = { items: () => [1, 2], invoke: () => Promise.reject(new Error("out of stock")) };
-  const refuse = () => Promise.reject(new Error("release refused"));
+  const failing = {
+    items: () => [1, 2],
+    invoke: () => Promise.reject(new NonRetryableError("out of stock")),
+  };
+  const refuse = () => Promise.reject(new NonRetryableError("release refused"));
 
   it.each([
     ["a call", sagaBuilder("order").step("hold", { invoke: async () => 1, compensate: refuse })],

@@ -18,7 +18,7 @@ import { failing, sagaBench, startOf } from "./saga-project.ts";
 const HOUR_MS = 3_600_000;
 
 const fulfil = () =>
-  sagaBuilder("fulfil", { startEvent: "START" })
+  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
     .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
     .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
     .step("ship", { invoke: "ship" });
@@ -133,7 +133,7 @@ describe("a saga run by the engine", () => {
   });
 
   const retrying = (max: number) =>
-    sagaBuilder("fulfil", { startEvent: "START" })
+    sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
       .step("charge", {
         invoke: "chargeCard",

@@ -121,7 +121,7 @@ export function buildMachine(
     ? defineSaga(saga.name, { ...options, defaults: { retry, compensateRetry: retry } })
     : sagaBuilder(saga.name, {
         ...options,
-        ...(saga.distrustsErrors ? { unrecognizedErrors: "unknown" } : {}),
+        unrecognizedErrors: saga.distrustsErrors ? "unknown" : "assume-no-effect",
         ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
       });
   const stages = saga.layouts?.[own] ?? saga.stages;

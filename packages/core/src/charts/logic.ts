@@ -188,8 +188,8 @@ export interface MachineLogic {
   readonly keyPerAttempt?: readonly string[];
   /** Set by `sagaBuilder`: whether the error of a step's last attempt pauses the saga instead of failing it. */
   readonly pauseOn?: (error: unknown) => boolean;
-  /** Set by `sagaBuilder`: a call's error has an unknown outcome unless it shows that the call had no effect. */
-  readonly unrecognizedErrors?: "unknown" | undefined;
+  /** Set by `sagaBuilder`: the option as it was declared. Only a declared `unknown` is passed on to child sagas. */
+  readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
   /** Set by `defineSaga`: a saga that must compensate ends its dead-lettered calls without sending them again. */
   readonly endsDeadCalls?: true;
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */

@@ -56,11 +56,13 @@ function outcomeOfCall(
   const outcome = error instanceof UnstorableResultError ? "unknown" : outcomeOfError(error);
   const lookup = versionOf(machines, effect);
   if (outcome !== "assumed" || lookup.kind === "missing") return outcome;
+  const { saga, compiled } = lookup.runtime;
   // Compensating after a pivot that took effect would refund what was delivered, so nothing is assumed about it.
-  if (lookup.runtime.saga?.pivot?.name === effect.ref) return "unknown";
-  return effect.call.distrustsErrors
-    ? "unknown"
-    : (lookup.runtime.compiled.logic.unrecognizedErrors ?? outcome);
+  if (saga?.pivot?.name === effect.ref || effect.call.distrustsErrors) return "unknown";
+  const declared = compiled.logic.unrecognizedErrors;
+  if (declared !== undefined) return declared === "unknown" ? declared : outcome;
+  // The default does not overrule what a child saga has assumed by its own option.
+  return saga === undefined || childReportOf(error)?.isAssumed ? outcome : "unknown";
 }
 
 export function isUnstorable(error: unknown): boolean {

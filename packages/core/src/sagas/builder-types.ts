@@ -51,8 +51,8 @@ export interface SagaOptions<Input = never> {
   readonly pauseOn?: "programming-error" | ((error: unknown) => boolean);
   /**
    * What an error means if it shows neither a refusal nor a lost response, such as a plain `Error`. With `unknown`, the
-   * call may have taken effect, so throw `NonRetryableError` for refusals. Default: `unknown` with `defineSaga`, and
-   * `assume-no-effect` with `sagaBuilder`.
+   * call may have taken effect, so throw `NonRetryableError` for refusals. A parent from `defineSaga`, or one that declares
+   * `unknown`, overrides its child's `assume-no-effect`. Default: `unknown`.
    */
   readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
   /**

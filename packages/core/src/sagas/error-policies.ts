@@ -55,9 +55,7 @@ export function pauseTestOf(option: string, pauseOn: PauseOn | undefined): Machi
 /** Convert a saga's `unrecognizedErrors` option to logic. Like `pauseOn`, it also applies to running instances. */
 export function unrecognizedErrorLogic(option: unknown): Pick<MachineLogic, "unrecognizedErrors"> {
   if (option === undefined) return {};
-  // The key shows `project check` that the author has chosen.
-  if (option === "assume-no-effect") return { unrecognizedErrors: undefined };
-  if (option === "unknown") return { unrecognizedErrors: option };
+  if (option === "unknown" || option === "assume-no-effect") return { unrecognizedErrors: option };
   throw new InvalidSagaError(
     `unrecognizedErrors must be 'unknown' or 'assume-no-effect', got ${JSON.stringify(option)}`,
   );

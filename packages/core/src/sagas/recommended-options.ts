@@ -7,7 +7,7 @@ import type { SagaStage } from "./saga-stage.ts";
  * Safer options for `sagaBuilder`: pass them, or spread them before your own. For a new saga, use `defineSaga`, which
  * also survives an outage.
  *
- * An unfamiliar error counts as an unknown outcome, and a bug pauses the saga. A call gets 5 attempts within about 8
+ * A bug pauses the saga, and child sagas cannot assume that an unfamiliar error had no effect. A call gets 5 attempts within about 8
  * seconds, and a compensation 10 within about 3 minutes. Your own `defaults` replace these retries, unless you spread
  * `recommendedOptions.defaults` into them.
  */

@@ -19,7 +19,6 @@ export const projectCheck = defineCommand({
     const file = locateProject({ named: options.project ?? env.project, cwd });
     const {
       checkDeploy,
-      describeUnguardedSagas,
       listOpenImports,
       listSubscriptions,
       listTopicUses,
@@ -36,8 +35,6 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const unguarded = describeUnguardedSagas(project);
-    if (unguarded !== undefined) output.note(`sagascope: note: ${unguarded}`);
     const { inUse, ended, deployed, topicUses, imports, releases, preview } = await withDatabase(
       invocation,
       async (sql) => ({

@@ -118,7 +118,7 @@ describe("restarting a failed saga", () => {
   });
 
   it("is refused until a failed compensation has been resumed", async () => {
-    const world = shop({}, { invoke: async () => Promise.reject(new Error("no van")) });
+    const world = shop({}, { invoke: async () => Promise.reject(new NonRetryableError("no van")) });
     const undo = world.bank.held.delete.bind(world.bank.held);
     const { bank, bench, restart } = await failed(({ bank }) => {
       bank.held.delete = () => {

@@ -15,7 +15,7 @@ const CALL_MS = 20_000;
 
 describe("resuming a saga whose compensation failed", () => {
   const saga = () =>
-    sagaBuilder("fulfil", { startEvent: "START" })
+    sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
       .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
       .step("ship", { invoke: "ship" });

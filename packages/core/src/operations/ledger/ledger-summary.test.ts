@@ -8,6 +8,7 @@ import {
 } from "../../../../../tests/engine/large-sagas/payroll.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
@@ -135,7 +136,7 @@ describe("the summary of a failed forEach", () => {
 
 it("the summary of a restarted saga ignores the items of its earlier run", async () => {
   let isOpen = true;
-  const refuse = () => Promise.reject(new Error("declined"));
+  const refuse = () => Promise.reject(new NonRetryableError("declined"));
   const machine = sagaBuilder("order")
     .step("open", { invoke: async () => isOpen || refuse(), compensate: async () => {} })
     .forEach("pay", {

@@ -8,7 +8,7 @@ import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 const NO_LEASE_MS = 14_000;
 
 const fulfil = () =>
-  sagaBuilder("fulfil", { startEvent: "START" })
+  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release" })
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });
