@@ -10,7 +10,10 @@ import { fromRoot } from "../steps/paths.mjs";
 
 const HOUR_MS = 3_600_000;
 const refusal = new NonRetryableError("declined");
-const outage = Object.assign(new Error("no connection"), { code: "ECONNREFUSED" });
+const outage = Object.assign(new Error("no connection"), {
+  code: "ECONNREFUSED",
+  isAxiosError: true,
+});
 const lost = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
 
 const blockOf = (page, start) =>

@@ -54,7 +54,7 @@ export function createProviders(company: Company, ids: Ids): Providers {
       if (!hasFailed) return null;
       const message = `the provider cannot serve order number ${order.index}`;
       throw fault.kind === "retried"
-        ? Object.assign(new Error(message), { code: "ECONNREFUSED" })
+        ? Object.assign(new Error(message), { code: "ECONNREFUSED", isAxiosError: true })
         : new NonRetryableError(message);
     },
   };

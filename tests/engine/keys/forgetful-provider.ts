@@ -45,7 +45,10 @@ export function createForgetfulProvider(clock: SimulatedClock, ...faults: readon
       provider.log.push("send");
       const fault = provider.faults.shift();
       if (fault === "turn away")
-        throw Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" });
+        throw Object.assign(new Error("connect ECONNREFUSED"), {
+          code: "ECONNREFUSED",
+          isAxiosError: true,
+        });
       if (accepted.has(key)) return { id: 0 };
       if (fault === "lose acceptance") {
         accepted.add(key);

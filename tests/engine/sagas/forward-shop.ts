@@ -10,7 +10,10 @@ import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memor
 export const HOUR_MS = 3_600_000;
 export const refusal = new NonRetryableError("declined");
 export const lostAnswer = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
-export const outage = Object.assign(new Error("no connection"), { code: "ECONNREFUSED" });
+export const outage = Object.assign(new Error("no connection"), {
+  code: "ECONNREFUSED",
+  isAxiosError: true,
+});
 
 type Call = { readonly idempotencyKey: string; readonly stepIdempotencyKey?: string };
 

@@ -29,7 +29,7 @@ function fakeBank(...answers: ("ok" | "refuse" | "late" | "silent" | "reset")[])
       const { idempotencyKey, attempt } = call;
       const answer = answers[requests.length] ?? answers.at(-1);
       requests.push({ idempotencyKey, attempt });
-      if (answer === "refuse") throw failure({ code: "ECONNREFUSED" });
+      if (answer === "refuse") throw failure({ code: "ECONNREFUSED", isAxiosError: true });
       if (answer === "late") await clock.sleep(3_000);
       charges.add(idempotencyKey);
       if (answer === "reset")

@@ -7,6 +7,8 @@ class ProviderConnectionError extends Error {}
 
 const RESET = { code: "ECONNRESET" };
 const KEY_USED = { type: "StripeIdempotencyError", rawType: "idempotency_error", statusCode: 400 };
+const NOT_CONNECTED = { code: "ECONNREFUSED", syscall: "connect" };
+const fetchFailed = (cause: object) => new TypeError("fetch failed", { cause });
 const final = (cause: object) => new NonRetryableError("do not retry", { cause });
 const cyclic = new Error("cyclic");
 cyclic.cause = cyclic;
@@ -50,7 +52,15 @@ it.each([
   [{ status: 403, headers: { "retry-after": "60" } }, "inconclusive"],
   [{ status: 521 }, "inconclusive"],
   [{ name: "ThrottlingException", $metadata: { httpStatusCode: 400 } }, "inconclusive"],
-  [{ code: "DEPTH_ZERO_SELF_SIGNED_CERT" }, "inconclusive"],
+  [fetchFailed({ code: "DEPTH_ZERO_SELF_SIGNED_CERT" }), "inconclusive"],
+  [new Error("the charge failed", { cause: fetchFailed(NOT_CONNECTED) }), "inconclusive"],
+  [fetchFailed(Object.assign(new AggregateError([NOT_CONNECTED]), NOT_CONNECTED)), "inconclusive"],
+  [{ name: "FetchError", code: "ECONNREFUSED" }, "inconclusive"],
+  [{ name: "RequestError", timings: {}, cause: NOT_CONNECTED }, "inconclusive"],
+  [{ ...NOT_CONNECTED, $metadata: { attempts: 1 } }, "inconclusive"],
+  [NOT_CONNECTED, "assumed"],
+  [new Error("the query failed", { cause: NOT_CONNECTED }), "assumed"],
+  [final(NOT_CONNECTED), "inconclusive"],
   [{ status: 400, cause: { code: "ECONNREFUSED" } }, "inconclusive"],
   [{ status: 429, outcomeUnknown: false }, "inconclusive"],
   [final({ status: 402 }), "refused"],
@@ -69,7 +79,10 @@ it.each([
   ],
   [{ status: 400, code: "idempotency_key_missing" }, "refused"],
   [{ statusCode: 400, code: "charge_already_captured" }, "assumed"],
-  [{ severity: "ERROR", code: "40001" }, "inconclusive"],
+  [{ severity: "ERROR", code: "40001" }, "assumed"],
+  [{ severity: "ERROR", code: "23514" }, "assumed"],
+  [final({ severity: "ERROR", code: "23514" }), "refused"],
+  [final({ severity: "ERROR", code: "23505" }), "inconclusive"],
   [{ severity: "ERROR", code: "40003" }, "unknown"],
   [{ severity: "PANIC", code: "53100" }, "unknown"],
   [{ code: "PROTOCOL_CONNECTION_LOST", fatal: true }, "unknown"],
@@ -81,7 +94,7 @@ it.each([
   [niceGrpc(8, "RESOURCE_EXHAUSTED", "Received message larger than max (9 vs 4)"), "unknown"],
   [niceGrpc(9, "FAILED_PRECONDITION", "card declined"), "refused"],
   [final(niceGrpc(6, "ALREADY_EXISTS", "charged")), "inconclusive"],
-  [new NotDurableError("returned a Response with status 500"), "assumed"],
+  [new NotDurableError("the result holds a Map"), "assumed"],
   [new AggregateError([{ status: 402 }, RESET]), "unknown"],
   [new AggregateError([{ status: 402 }]), "assumed"],
   [new TypeError("x is undefined"), "unknown"],

@@ -8,7 +8,7 @@ import {
 } from "./outcomes/failure.ts";
 import { withProviderCode } from "./outcomes/provider-code.ts";
 import { outcomeOfStatus } from "./outcomes/reply-status.ts";
-import { outcomeOfTransport } from "./outcomes/transport.ts";
+import { isFromRequestClient, outcomeOfTransport } from "./outcomes/transport.ts";
 import { isNonRetryable } from "./retry-errors.ts";
 
 /**
@@ -25,10 +25,12 @@ const INDEFINITE: readonly (Signal | undefined)[] = ["inconclusive", "doubtful",
  * a refusal, unless the error has `outcomeUnknown: false`.
  *
  * A restart repeats a refused step under a new idempotency key, so only a decision of the service is "refused".
+ *
+ * @param isOfRequest - whether the code that threw made only one request, so that any failure to connect is that request's
  */
-export function outcomeOfError(error: unknown): ErrorOutcome {
+export function outcomeOfError(error: unknown, isOfRequest = false): ErrorOutcome {
   try {
-    const signal = judge(error, new Set());
+    const signal = judge(error, new Set(), isOfRequest);
     if (signal === "key-used") return "unknown";
     return signal === "doubtful" ? "assumed" : signal;
   } catch {
@@ -36,9 +38,9 @@ export function outcomeOfError(error: unknown): ErrorOutcome {
   }
 }
 
-/** Whether an error is evidence that the request which failed had no effect. */
+/** Whether the error of a single request, such as a send to a broker, is evidence that it had no effect. */
 export function isRejection(error: unknown): boolean {
-  const outcome = outcomeOfError(error);
+  const outcome = outcomeOfError(error, true);
   return outcome === "refused" || outcome === "inconclusive";
 }
 
@@ -61,13 +63,14 @@ export function isProgrammingError(error: unknown): boolean {
 }
 
 /** @param seen - the errors judged so far, because causes may form a cycle */
-function judge(error: unknown, seen: Set<unknown>): Signal {
+function judge(error: unknown, seen: Set<unknown>, isCauseOfRequest: boolean): Signal {
   if (typeof error !== "object" || error === null || seen.has(error)) return "assumed";
   seen.add(error);
   const failure = error as Failure;
   if (failure.outcomeUnknown === true) return "unknown";
-  const own = ownSignal(failure);
-  const causes = causesOf(failure).map((cause) => judge(cause, seen));
+  const isOfRequest = isCauseOfRequest || isFromRequestClient(failure);
+  const own = ownSignal(failure, isOfRequest);
+  const causes = causesOf(failure).map((cause) => judge(cause, seen, isOfRequest));
   const signals = [own, ...causes];
   const isIndefinite = signals.some((signal) => INDEFINITE.includes(signal));
   // The step's code cannot see its client's resends either, so its word does not make a 429 definite.
@@ -84,10 +87,12 @@ function judge(error: unknown, seen: Set<unknown>): Signal {
   return signal === "refused" ? declared : signal;
 }
 
-function ownSignal(failure: Failure): Signal | undefined {
+function ownSignal(failure: Failure, isOfRequest: boolean): Signal | undefined {
   const isBug = failure.cause === undefined && isProgrammingError(failure);
   const signal =
-    outcomeOfStatus(failure) ?? outcomeOfTransport(failure) ?? (isBug ? "unknown" : undefined);
+    outcomeOfStatus(failure) ??
+    outcomeOfTransport(failure, isOfRequest) ??
+    (isBug ? "unknown" : undefined);
   return failure instanceof SagascopeError ? signal : withProviderCode(failure, signal);
 }
 

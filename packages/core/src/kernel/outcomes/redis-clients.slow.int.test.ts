@@ -88,7 +88,7 @@ describe.skipIf(!(await hasProgram("redis-server")))("Redis clients (needs redis
     expect(await credit()).toBe("1");
   });
 
-  it("a closed port is an inconclusive refusal", async () => {
-    await expectOutcome(nodeRedis(await freePort()), "inconclusive");
+  it("a closed port is unrecognised", async () => {
+    await expectOutcome(nodeRedis(await freePort()), "assumed");
   });
 });

@@ -27,12 +27,8 @@ const GRPC_UNREADABLE =
 
 /** The connection or the server failed, possibly after the commit. */
 const SQLSTATE_UNDECIDED = /^(08...|57P0[12]|40003|58...|XX...)$/;
-/** The row or object exists, and may be this step's own. */
-const SQLSTATE_DUPLICATE = /^(23505|23P01|42(P0[467]|701|710|723))$/;
-/** Rolled back for now: a standby, a refused login, a conflict, a lack of resources, a lock or a statement timeout. */
-const SQLSTATE_TRANSIENT = /^((25|28|40|53|55)...|57014|57P03)$/;
-/** Rolled back for what it asked: bad data, a violated constraint, an invalid or forbidden statement, or a `RAISE`. */
-const SQLSTATE_REFUSED = /^(0A|2[0-37BF]|3[DF]|4[24]|54|P0)...$/;
+/** A duplicate, which may be this step's own row, or a passing condition such as a deadlock, a timeout or a refused login. */
+const SQLSTATE_DOUBTFUL = /^(23505|23P01|42(P0[467]|701|710|723)|(25|28|40|53|55)...|57014|57P03)$/;
 
 /** The outcome according to the HTTP, gRPC, PostgreSQL or SMTP status that an error carries, if any. */
 export function outcomeOfStatus(failure: Failure): Signal | undefined {
@@ -92,13 +88,13 @@ function grpcOutcome(failure: Failure): Signal | undefined {
     : "doubtful";
 }
 
+/** A rollback is never a refusal, because a step often writes to its database after the request that had the effect. */
 function sqlOutcome({ code, severity, kind, originalCode }: Failure): Signal | undefined {
   // pg and postgres.js set `severity`, and Prisma's driver adapter sets `kind`.
   if (severity === undefined && kind === undefined) return undefined;
   const state = originalCode ?? code;
   if (matches(state, SQLSTATE_UNDECIDED) || severity === "PANIC") return "unknown";
-  if (matches(state, SQLSTATE_DUPLICATE, SQLSTATE_TRANSIENT)) return "inconclusive";
-  return matches(state, SQLSTATE_REFUSED) ? "refused" : undefined;
+  return matches(state, SQLSTATE_DOUBTFUL) ? "doubtful" : undefined;
 }
 
 /** Nodemailer's errors. A 421 or a reply to `CONN` announces a shutdown, and says nothing about the message. */

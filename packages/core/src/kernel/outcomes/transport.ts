@@ -1,4 +1,4 @@
-import { type ErrorOutcome, type Failure, isNamed, matches } from "./failure.ts";
+import { type Failure, isNamed, matches, type Signal } from "./failure.ts";
 
 const LOST_CODES: readonly RegExp[] = [
   /^(CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/, // the engine
@@ -41,9 +41,14 @@ const NOT_SENT_CODES: readonly RegExp[] = [
   /^(CERT_HAS_EXPIRED|ERR_TLS_CERT_ALTNAME_INVALID|UNABLE_TO_VERIFY_LEAF_SIGNATURE|\w*SELF_SIGNED_CERT\w*)$/,
 ];
 
-/** The outcome of an error without a status: unknown if the response was lost or unreadable, inconclusive if this request was not sent. */
-export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
-  if (wasNotSent(failure)) return "inconclusive";
+/**
+ * The outcome of an error without a status: unknown if the response was lost or unreadable, inconclusive if this request was not sent.
+ *
+ * @param isOfRequest - whether the error is known to concern the call's request. Otherwise a failure to connect may be
+ * that of the step's database, after the request.
+ */
+export function outcomeOfTransport(failure: Failure, isOfRequest: boolean): Signal | undefined {
+  if (wasNotSent(failure)) return isOfRequest ? "inconclusive" : "doubtful";
   const isLost =
     matches(failure.code, ...LOST_CODES) ||
     isNamed(failure, ...LOST_NAMES) ||
@@ -55,6 +60,19 @@ export function outcomeOfTransport(failure: Failure): ErrorOutcome | undefined {
     (failure.code === "ERR_HTTP2_STREAM_CANCEL" && failure.cause === undefined) ||
     isValidationError(failure);
   return isLost ? "unknown" : undefined;
+}
+
+/** Whether an HTTP or SMTP client made this error. gRPC has a status instead, and `node:http` passes on the socket's own error. */
+export function isFromRequestClient(failure: Failure): boolean {
+  return (
+    (failure.name === "TypeError" && failure.message === "fetch failed") ||
+    isNamed(failure, /^(Fetch|Gaxios)Error$/) || // node-fetch, ofetch and Google's SDKs
+    failure.isAxiosError === true ||
+    (failure.name === "RequestError" && "timings" in failure) || // got
+    failure.$metadata !== undefined || // the AWS SDK
+    matches(failure.code, /^(UND_ERR|ERR_HTTP2)_/) ||
+    failure.command === "CONN" // Nodemailer
+  );
 }
 
 function wasNotSent({ code, syscall, kind, message }: Failure): boolean {

@@ -34,5 +34,7 @@ function rebuild({ causes = [], fields, ...error }: ErrorRecord): object {
     (next, one) => ({ ...one, cause: next }),
     undefined,
   );
-  return { ...outermost, ...fields, cause, nonRetryable: error.name === "NonRetryableError" };
+  // That release took a PostgreSQL error, which has a `severity`, for a refusal.
+  const nonRetryable = error.name === "NonRetryableError" || fields?.severity !== undefined;
+  return { ...outermost, ...fields, cause, nonRetryable };
 }

@@ -15,7 +15,8 @@ const [FAILED, COMPLETED] = ["xsm.order.transition.failed", "xsm.order.transitio
 const RESTART = { kind: "restart" } as const;
 const KEY = { machineId: "order", subject: "o-1" };
 const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" });
-const withCode = (code: string) => Object.assign(new Error("request failed"), { code });
+const withCode = (code: string) =>
+  Object.assign(new Error("request failed"), { code, isAxiosError: true });
 
 type Call = Pick<ServiceCall, "idempotencyKey" | "stepIdempotencyKey">;
 
