@@ -2,7 +2,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { retryAfterMsOf } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
-import { LookupRefusedError, withBug } from "../planner/errors.ts";
+import { hasReturned, LookupRefusedError, withBug } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { Found, KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -37,7 +37,6 @@ export async function askProvider(
 ): Promise<Reply> {
   let found: Found | undefined;
   let data: unknown;
-  const request = control.forRequest();
   const code = async (call: never): Promise<unknown> => {
     const answer: Partial<Record<"found" | "result" | "data", unknown>> = Object(
       await lookup(call),
@@ -52,17 +51,16 @@ export async function askProvider(
       effect.call.stepIdempotencyKey === undefined
     )
       log.foundNoResult(effect);
-    return answer.result;
+    return found === "applied" ? answer.result : undefined;
   };
   const calling = { machines: env.machines, timers, log, firstSentAtMs, code, onLate: () => {} };
   const outcome = await inSpan(
     () => ({ ...spanOf(effect), name: `lookup ${effect.src}` }),
-    () => callService(calling, effect, timeoutMs, request),
+    () => callService(calling, effect, timeoutMs, control.forRequest()),
     errorOf,
   );
-  // `found` may have been set after the timeout.
-  const isAnswered = found !== undefined && (outcome.kind === "answered" || !request.reason);
-  if (!isAnswered) {
+  // `found` may have been set after the timeout, or beside a result that is a failure.
+  if (!hasReturned(outcome)) {
     const error = errorOf(outcome);
     const retryAfterMs = retryAfterMsOf(error, env.clock.now());
     const failure = withBug(new LookupFailedError(effect.src, error, retryAfterMs), error);

@@ -16,7 +16,6 @@ export interface CallLog {
   failed(effect: EffectRecord, error: ErrorRecord): void;
   /** A refusal is retried, or pauses its saga. Logged only once per service. */
   unmarkedRefusal(effect: EffectRecord): void;
-  returnedResponse(effect: EffectRecord): void;
   readonly lostValue: LossLog;
   foundNoResult(effect: EffectRecord): void;
   /** A part of the code of a pending call has failed. The call stays pending, so the error is stored nowhere else. */
@@ -57,12 +56,6 @@ export function createCallLog(logger: Logger, nowMs: () => number): CallLog {
     },
     stillPending: (effect, part, { name, message, code, causes, stack }) =>
       warn(effect, PENDING_PROBLEMS[part], part, { error: { name, message, code, causes, stack } }),
-    returnedResponse: (effect) =>
-      warn(
-        effect,
-        "a service returned a fetch Response, whose body is not stored; return its data",
-        "response",
-      ),
     lostValue: createLossLog(logger),
     foundNoResult: (effect) =>
       warn(

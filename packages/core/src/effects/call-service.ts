@@ -1,11 +1,11 @@
 import type { Timers } from "../kernel/clock.ts";
 import { findNonJson } from "../kernel/find-non-json.ts";
-import { isJsonObject, MAX_JSON_DEPTH } from "../kernel/json.ts";
+import { isJsonObject } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
-import { type LossLog, loggingLosses, toStoredJson } from "../kernel/lost-values.ts";
+import { type LossLog, loggingLosses, toStoredResult } from "../kernel/lost-values.ts";
+import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
 import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
-import { NotDurableError } from "../kernel/stored-value.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { ownerOfCall } from "../ledger/entries/ledger-of.ts";
@@ -16,7 +16,6 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { limitKeyOf } from "../projects/service-limits.ts";
-import { callLabel } from "../sagas/call-labels.ts";
 import { stepOfCompensation } from "../sagas/saga-names.ts";
 import { roundOf, type SagaRound } from "../sagas/saga-round.ts";
 import { findLimit } from "./call-admission.ts";
@@ -86,7 +85,7 @@ async function invokeService(
   control: CallControl,
 ): Promise<EffectOutcome> {
   await undefined; // yield, so that the runner registers the call before any user code runs
-  const { machines, host, log } = deps;
+  const { machines, host } = deps;
   try {
     const service = deps.code ?? findService(machines, effect);
     const limit = findLimit(machines, effect);
@@ -96,22 +95,11 @@ async function invokeService(
       effect.call.params,
       host as OpenHost,
     );
-    if (!(output instanceof Response)) return answerOf(deps, effect, output);
-    if (output.ok && !isResultUnused(machines, effect)) log.returnedResponse(effect);
-    return responseAnswerOf(effect, output);
+    throwReturnedFailure(output);
+    return answerOf(deps, effect, output);
   } catch (error) {
     return { kind: "failed", error };
   }
-}
-
-/**
- * Convert a `Response` that a service returned to an outcome. This needs special handling because `fetch` resolves for
- * any status and a `Response` serialises to `{}`, so an error response would otherwise be stored as a success.
- */
-function responseAnswerOf({ src }: EffectRecord, { ok, status }: Response): EffectOutcome {
-  if (ok) return { kind: "answered", output: { ok, status } };
-  const message = `service '${callLabel(src)}' returned a fetch Response with status ${status}; throw if it is not ok, and otherwise return its data`;
-  return { kind: "failed", error: new NotDurableError(message) };
 }
 
 function answerOf(
@@ -124,17 +112,16 @@ function answerOf(
       log.lostValue({ machineId, step: groupRefOf(effect.ref) }, place, className);
   };
   try {
-    // Two levels fewer, because a saga's context holds the result without checking it again.
-    const result = loggingLosses(onLoss, effect, () =>
-      toStoredJson(output, "result", MAX_JSON_DEPTH - 2),
-    );
+    const result = loggingLosses(onLoss, effect, () => toStoredResult(output));
     // Cache the text of a long result, which its commit and later steps need, unless that would double a pile of results.
     if (!isShortOfMemory?.()) resultText(result);
     return { kind: "answered", output: result };
   } catch {
     if (isResultUnused(machines, effect)) return { kind: "answered", output: null };
-    const error = new UnstorableResultError(effect.src, findNonJson(output, "result"));
-    return { kind: "failed", error };
+    const problem = loggingLosses(undefined, effect, () =>
+      findNonJson(output, "result", toStoredResult),
+    );
+    return { kind: "failed", error: new UnstorableResultError(effect.src, problem) };
   }
 }
 

@@ -4,6 +4,7 @@ import type { PendingPolicy } from "../charts/logic.ts";
 import { errorChainText } from "../dead-letters/error-chain.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
 import { concluded, resolved } from "../planner/conclude-call.ts";
 import { effectError } from "../planner/effect-error.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
@@ -58,7 +59,7 @@ export async function abortIfDue(
   const isOverdue = (effect.pending?.ageMs ?? 0) >= abortAfterMs;
   if (!isOverdue && !(await whenAvailable(control.signal, () => isUnwanted(deps, effect)))) return;
   const { env, log, timers = systemTimers } = deps;
-  const code = async (call: never): Promise<void> => void (await abort(call));
+  const code = async (call: never): Promise<void> => throwReturnedFailure(await abort(call));
   const calling = { machines: env.machines, timers, log, firstSentAtMs, code, onLate: () => {} };
   const outcome = await callService(calling, effect, timeoutMs, control.forRequest());
   if (outcome.kind === "failed" && control.reason === undefined)

@@ -1,7 +1,8 @@
-// Warns of class instances whose data JSON does not keep. They are not refused, because a saga may never read them.
+// Warns of class instances whose data JSON does not keep. Only a call's result that would lose all of its data is refused.
 
+import { InvalidJsonError } from "./errors.ts";
 import { type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
-import { isPlainPrototype } from "./realm.ts";
+import { isPlainPrototype, isStream } from "./realm.ts";
 import { copySafely } from "./to-json-value.ts";
 
 /** The `code` field of the warning's log line. */
@@ -79,8 +80,31 @@ export function toStoredJson(
   return copySafely(value, maxDepth, (instance) => warnIfLossy(instance, place)) ?? null;
 }
 
+/**
+ * {@link toStoredJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`.
+ *
+ * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private
+ */
+export function toStoredResult(result: unknown): JsonValue {
+  // Two levels fewer, because a saga's context holds the result without checking it again.
+  return copySafely(result, MAX_JSON_DEPTH - 2, storedPartOf) ?? null;
+}
+
+function storedPartOf(instance: object): object | undefined {
+  const { [Symbol.toStringTag]: tag } = instance as { [Symbol.toStringTag]?: string };
+  if (tag === "Response")
+    return { ok: (instance as Response).ok, status: (instance as Response).status };
+  if (isStream(instance)) throw new InvalidJsonError("value", "a stream cannot be written as JSON");
+  const isAllPrivate =
+    (tag !== undefined || hidesData(Object.getPrototypeOf(instance))) &&
+    Object.values(instance).every((field) => typeof field === "function");
+  if (!isAllPrivate) return warnIfLossy(instance, "result");
+  const name = instance.constructor?.name || tag;
+  throw new InvalidJsonError("value", `an instance of ${name} has no public fields`);
+}
+
 /** Warn if an object has data besides its own properties. Only its class is inspected, so no getter runs. */
-export function warnIfLossy(value: object, place: string): void {
+export function warnIfLossy(value: object, place: string): undefined {
   const { log, owner } = current;
   const prototype: object | null = Object.getPrototypeOf(value);
   if (log !== undefined && hidesData(prototype))

@@ -50,6 +50,12 @@ export function isPromise(value: unknown): value is Promise<unknown> {
   return value instanceof Promise || hasTag(value, "Promise");
 }
 
+/** Whether a value is a Node.js stream, also of the `readable-stream` package. */
+export function isStream(value: unknown): boolean {
+  const { pipe, on } = Object(value);
+  return typeof pipe === "function" && typeof on === "function";
+}
+
 /**
  * Whether a value from another realm has the given `Object.prototype.toString` tag. Always false for values from this
  * realm, for which `instanceof` decides, whatever their tag.

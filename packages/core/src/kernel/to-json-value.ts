@@ -26,8 +26,8 @@ export function isPlain(value: unknown): value is object {
 /** V8 removes this check from a `for…in` loop, which then allocates no list of keys. It does not do so for `Object.hasOwn`. */
 const hasOwn = Object.prototype.hasOwnProperty;
 
-/** Receives each class instance of which only the own properties are copied. */
-type OnInstance = (instance: object) => void;
+/** Receives each class instance of which only the own properties are copied. It may return an object to copy instead. */
+type OnInstance = (instance: object) => object | undefined;
 
 /** {@link toJsonValue}, but undefined for a value that JSON omits. */
 export function copySafely(
@@ -105,8 +105,7 @@ function copyObject(
       [...value].map((part) => copyPart(part, depthLeft - 1, onInstance) ?? null),
     );
   }
-  onInstance?.(value);
-  return copyProperties(value, depthLeft, onInstance);
+  return copyProperties(onInstance?.(value) ?? value, depthLeft, onInstance);
 }
 
 function copyProperties(value: object, depthLeft: number, onInstance?: OnInstance): JsonObject {

@@ -1,6 +1,7 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
 import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
 import type {
   BuilderOfSchema,
@@ -218,7 +219,8 @@ function createBuilder(
     const { notify, event = [], timeoutMs, onTimeout } = betweenOf(step, kind, options);
     const names = betweenStepsOf(step);
     // No step reads its result, which therefore need not be storable.
-    const invoke = async (call: unknown): Promise<void> => void (await notify?.(call as never));
+    const invoke = async (call: unknown): Promise<void> =>
+      throwReturnedFailure(await notify?.(call as never));
     const notifying = { invoke, continueOn: "any-error" } as AnyStepOptions;
     if (notify) add("step", names.notify, { [names.notify]: notifying }, { betweenRoundsOf: step });
     if (typeof event === "string" || timeoutMs !== undefined)

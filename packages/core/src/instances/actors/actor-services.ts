@@ -7,6 +7,7 @@ import {
   type PlainAction,
 } from "../../charts/xstate/loaded-machine.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { throwReturnedFailure } from "../../kernel/outcomes/returned-failure.ts";
 import { NotDurableError, reviveValue } from "../../kernel/stored-value.ts";
 import { withSignal } from "../../kernel/with-signal.ts";
 import { childLogic } from "../../sagas/child-saga.ts";
@@ -69,6 +70,7 @@ function promiseTask(source: ActorSource): Task {
     const findWrite = watchWrites({ input: args.input });
     const output = await (isPlain ? create(args) : runWrappedPromise(source, scope, args));
     warnOfWrite(scope, findWrite());
+    throwReturnedFailure(output);
     return packOutput(output, source.name, { classes: scope.classes, serialOf: remoteSerialOf });
   };
 }
@@ -139,7 +141,7 @@ function actionTask(name: string, { run, inline }: PlainAction): Task {
       ...referencesOf(scope),
     };
     const findWrite = watchWrites({ event, params });
-    await meant(args, params);
+    throwReturnedFailure(await meant(args, params));
     const path = findContextWrite?.();
     if (path === undefined) warnOfWrite(scope, findWrite());
     else

@@ -1,0 +1,166 @@
+// Finds the failures that a call resolves with instead of throwing. Libraries are recognised by their values' fields.
+
+import { restoredClassOf } from "../class-facts.ts";
+import { MAX_JSON_DEPTH } from "../json.ts";
+import { isError, isMap, isPlainPrototype, isPromise, isSet, isStream } from "../realm.ts";
+import { NotDurableError, pathText } from "../stored-value.ts";
+import { describeThrown } from "../thrown.ts";
+import type { Failure } from "./failure.ts";
+
+/** The fields of Resend's and Supabase's results. With any other, `{ data, error }` may be a table's row. */
+const WRAPPER_FIELD =
+  /^(data|error|success|count|status|statusText|headers|rateLimiting|request|response)$/;
+
+/** A call returned a failed response, a promise, or a list with an error. Part of its work may be done or still running, so it is not retried. */
+export class ReturnedFailureError extends NotDurableError {
+  readonly outcomeUnknown = true;
+}
+
+interface ReturnedFailure {
+  /** What the call is taken to have thrown. */
+  readonly error: unknown;
+  /** The promises that the call did not await. */
+  readonly promises: readonly Promise<unknown>[];
+}
+
+interface Walk {
+  readonly path: (string | number)[];
+  readonly promises: Promise<unknown>[];
+  /** The objects that contain others, because a result that nobody reads may be cyclic. */
+  seen?: Set<object>;
+  unawaited?: string;
+  failedResponse?: string;
+}
+
+/** Throw the failure in a call's result, if there is one. The rejection of a promise in it will not end the process. */
+export function throwReturnedFailure(result: unknown): void {
+  const failure = findReturnedFailure(result);
+  if (failure === undefined) return;
+  void Promise.allSettled(failure.promises);
+  throw failure.error;
+}
+
+/**
+ * The failure that a call's result shows. The first rule that applies decides:
+ * 1. A promise at any depth leaves the outcome unknown.
+ * 2. An `Error`, or the error of `{ data: null, error }`, counts as thrown.
+ * 3. A failed HTTP response at any depth leaves the outcome unknown.
+ * 4. So does an error in a list, whose other requests may have succeeded. A deeper error is data.
+ */
+export function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
+  if (!isObject(result)) return undefined;
+  const walk: Walk = { path: ["result"], promises: [] };
+  visit(result, walk);
+  const { promises, unawaited, failedResponse } = walk;
+  const unknown = (problem: string, options?: ErrorOptions): ReturnedFailure => ({
+    error: new ReturnedFailureError(`the call returned ${problem}`, options),
+    promises,
+  });
+  if (unawaited) return unknown(`${unawaited}; await it, with Promise.all for a list`);
+  const error = errorIn(result);
+  if (error) return { error, promises };
+  if (failedResponse)
+    return unknown(`${failedResponse}; throw if it is not ok, and otherwise return its data`);
+  const cause = Array.isArray(result) && errorIn(result.find(errorIn));
+  if (!cause) return undefined;
+  const { message } = describeThrown(cause);
+  return unknown(`a list with an error (${message}); throw it, or use forEach`, { cause });
+}
+
+/** The error that a value is, or wraps as its only content. */
+function errorIn(value: unknown): unknown {
+  try {
+    if (!isFresh(value)) return undefined;
+    if (isError(value)) return value;
+    if (!("data" in value && "error" in value && value.error)) return undefined;
+    const { data, error } = value;
+    // Supabase Auth fails with `data: { user: null }` or `data: { users: [] }`.
+    const isEmpty =
+      isError(error) && isObject(data) ? Object.values(data).every(isNone) : isNone(data);
+    return isEmpty && Object.keys(value).every((key) => WRAPPER_FIELD.test(key))
+      ? error
+      : undefined;
+  } catch {
+    return undefined; // A getter threw, so the result cannot be stored.
+  }
+}
+
+function isNone(value: unknown): boolean {
+  return value === null || value === undefined || (Array.isArray(value) && value.length === 0);
+}
+
+function visit(value: Failure, walk: Walk): void {
+  if (walk.path.length > MAX_JSON_DEPTH || walk.seen?.has(value)) return;
+  try {
+    if (Array.isArray(value)) {
+      for (let at = 0; at < value.length; at += 1) visitPart(value, at, value[at], walk);
+    } else if (isFresh(value)) visitObject(value, walk);
+  } catch {
+    // A getter threw, so the result cannot be stored.
+  }
+}
+
+function visitObject(value: Failure, walk: Walk): void {
+  if (typeof value.then === "function") {
+    walk.unawaited ??= `a promise${placeOf(walk)}`;
+    // Any other thenable, such as a query builder, would start its work if it were awaited.
+    if (isPromise(value)) walk.promises.push(value);
+    return;
+  }
+  const status = httpStatusOf(value);
+  if (status !== undefined) {
+    if (status < 200 || status > 299)
+      walk.failedResponse ??= `an HTTP Response with status ${status}${placeOf(walk)}`;
+  } else if (!isInstance(value)) {
+    for (const key in value) visitPart(value, key, value[key], walk);
+  } else {
+    for (const [key, part] of publicPartsOf(value)) visitPart(value, key, part, walk);
+  }
+}
+
+function visitPart(parent: object, key: string | number, part: unknown, walk: Walk): void {
+  if (!isObject(part)) return;
+  walk.seen ??= new Set();
+  walk.seen.add(parent);
+  walk.path.push(key);
+  visit(part, walk);
+  walk.path.pop();
+}
+
+/** Leaves out a library's internals, which may hold promises of their own, such as that of a connection. */
+function publicPartsOf(instance: Failure): Iterable<readonly [string | number, unknown]> {
+  if (isMap(instance) || isSet(instance)) return [...instance.values()].entries();
+  const isOpaque =
+    "toJSON" in instance || "emit" in instance || isError(instance) || ArrayBuffer.isView(instance);
+  return isOpaque ? [] : Object.entries(instance).filter(([key]) => !/^[_$]/.test(key));
+}
+
+/** The status of an HTTP client's response. Unlike data with the same fields, it is or holds a live object. */
+function httpStatusOf(value: Failure): number | undefined {
+  if (!("headers" in value)) return undefined;
+  const status = value.status ?? value.statusCode;
+  if (typeof status !== "number") return undefined;
+  const isResponse =
+    (isInstance(value) && typeof value.ok === "boolean") || // any fetch, ky, got and SuperAgent
+    isStream(value) || // node:http
+    isStream(value.body) || // undici's request
+    ("config" in value && [value.headers, value.request].some(isInstance)); // axios
+  return isResponse ? status : undefined;
+}
+
+function placeOf({ path }: Walk): string {
+  return path.length === 1 ? "" : ` as ${pathText(path)}`;
+}
+
+function isObject(value: unknown): value is Failure {
+  return typeof value === "object" && value !== null;
+}
+
+/** Whether a value is an object that the call made. One that was restored from an XState machine's context is data. */
+function isFresh(value: unknown): value is Failure {
+  return isObject(value) && restoredClassOf(value) === undefined;
+}
+
+function isInstance(value: unknown): boolean {
+  return isObject(value) && !isPlainPrototype(Object.getPrototypeOf(value));
+}
