@@ -31,6 +31,8 @@ const GUIDANCE = {
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:
     "If the instance should not have ended, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
+  start_conflict:
+    "A replay starts nothing. If the starts differ only in a field such as a timestamp, see [second starts](../how-to/use-the-client.md#second-starts).",
   too_late:
     "See [the point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return).",
   unused_event:

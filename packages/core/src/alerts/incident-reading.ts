@@ -1,5 +1,5 @@
+import { UNUSED_REASONS } from "../dead-letters/reasons.ts";
 import type { Incident, Part } from "../operations/incidents/incident.ts";
-import { UNUSED_REASONS } from "../operations/incidents/merge-findings.ts";
 import type { AlertSignal } from "./alert-rule.ts";
 import type { EngineProblem } from "./engine-problems.ts";
 import { HARM_WORDS, type HarmCounts, harmsOf, impactOf } from "./harm-words.ts";

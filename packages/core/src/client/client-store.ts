@@ -3,6 +3,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { Share } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import type { FirstStart } from "../ports/first-start.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
@@ -90,6 +91,11 @@ export interface ClientStore {
   requireMachine(machineId: string): Promise<Share | undefined>;
   /** Whether the instance exists or a start is pending. */
   isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
+  /**
+   * The instance's first start or, if there is no instance yet, a client's start at the head of its lane. Undefined if there is
+   * neither, or if the machine ignores second starts.
+   */
+  findFirstStart(key: InstanceKey, transaction?: object): Promise<FirstStart | undefined>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
   /**

@@ -26,6 +26,18 @@ export class ErasedStartError extends SagascopeError {
   }
 }
 
+/** The subject has an instance, or a pending start, with another input. */
+export class StartConflictError extends SagascopeError {
+  readonly code = "START_CONFLICT";
+  readonly fault = "caller";
+
+  constructor(machineId: string) {
+    super(
+      `machine '${machineId}' was already started for this subject with another input; for a new request, use another subject`,
+    );
+  }
+}
+
 /**
  * Why an instance has no result.
  *

@@ -16,6 +16,7 @@ import {
   ErasedStartError,
   type NoResult,
   NoResultError,
+  StartConflictError,
   UnknownMachineError,
 } from "./errors.ts";
 import { parseAnswer } from "./http-answer.ts";
@@ -270,6 +271,7 @@ function errorOf(
   const held = code === "FOREIGN_SUBJECT" ? readShare(share) : undefined;
   if (held !== undefined) return new ForeignSubjectError(subject, held);
   if (code === "START_ERASED") return new ErasedStartError(machineId);
+  if (code === "START_CONFLICT") return new StartConflictError(machineId);
   if (code === "UNKNOWN_MACHINE") return new UnknownMachineError(machineId);
   return new ClientRequestError(
     `the console answered ${status}${message ? `: ${message}` : ""}`,

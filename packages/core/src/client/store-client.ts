@@ -1,17 +1,21 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
+import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { readEnvelope } from "../envelope/read-envelope.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
 import { findActiveTraceparent } from "../kernel/caller-trace.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import { isOtherInput } from "../ports/first-start.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, ResultOptions, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
+import { StartConflictError } from "./errors.ts";
 import { reportOf, stateOf } from "./instance-outcome.ts";
 import {
   cancelJson,
@@ -85,19 +89,31 @@ export function createStoreClient(
     await store.publish(key.machineId, envelope, options?.transaction);
   };
 
+  /** @returns whether the subject was known before */
+  const publishStart = async (
+    key: InstanceKey,
+    envelope: Envelope,
+    transaction: object | undefined,
+  ): Promise<boolean> => {
+    const { publishStart: inOneTrip } = store;
+    if (transaction === undefined && inOneTrip !== undefined)
+      return inTurn(key, undefined, () => inOneTrip(key, envelope));
+    const isKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
+    await store.publish(key.machineId, envelope, transaction);
+    return isKnown;
+  };
+
   return {
     async start(machine, subject, ...[input, options]) {
       const event = { type: START_EVENT, data: startInputJson(machine, input) };
       const key = await keyOf(machine, subject);
       const envelope = envelopeOf(key, event, options);
       const transaction = options?.transaction;
-      const { publishStart } = store;
-      if (transaction === undefined && publishStart !== undefined) {
-        const alreadyKnown = await inTurn(key, undefined, () => publishStart(key, envelope));
-        return { alreadyKnown } as never;
-      }
-      const alreadyKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
-      await store.publish(key.machineId, envelope, transaction);
+      const alreadyKnown = await publishStart(key, envelope, transaction);
+      const first = alreadyKnown && (await store.findFirstStart(key, transaction));
+      // Read as the worker reads it, which keeps the digits of long numbers.
+      if (first && isOtherInput(first, readEnvelope(encodeEnvelope(envelope)).data))
+        throw new StartConflictError(key.machineId);
       return { alreadyKnown } as never;
     },
 

@@ -11,6 +11,7 @@ export type DeadLetterReason =
   | "no_instance"
   | "foreign_subject"
   | "idempotency_mismatch"
+  | "start_conflict"
   | "dead_letter_state"
   | "causation_depth"
   | "missing_machine"

@@ -37,6 +37,16 @@ export const REASON_TEXTS = {
     },
   },
   idempotency_mismatch: { ...RETRIED, label: "the id was already used for different content" },
+  start_conflict: {
+    ...RETRIED,
+    label: "the subject was already started with another input",
+    isFailure: false,
+    advice: {
+      situation: "this start was not run, and the existing instance is not affected",
+      action:
+        "if it is a new request, send it again under another subject. Then resolve this dead letter",
+    },
+  },
   causation_depth: { ...RETRIED, label: "the causation chain is too long" },
   missing_machine: { ...RETRIED, label: "the machine is not registered" },
   imported: { ...RETRIED, label: "another service dead-lettered it" },
@@ -114,6 +124,14 @@ export const REASON_TEXTS = {
     },
   },
 } as const satisfies Record<DeadLetterReason, ReasonTexts>;
+
+/** The reasons of an event that its instance can no longer take. No instance waits for it, and a replay does not help. */
+export const UNUSED_REASONS: readonly (string | undefined)[] = [
+  "instance_done",
+  "start_conflict",
+  "too_late",
+  "unused_event",
+] satisfies DeadLetterReason[];
 
 /** A reason that only a newer release knows is labelled with its code. */
 export function reasonTextsOf(reason: string): ReasonTexts {

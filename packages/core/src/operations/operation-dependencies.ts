@@ -32,7 +32,10 @@ export interface OperationDependencies {
  */
 export interface Planning extends Omit<OperationDependencies, "lanes" | "commands"> {
   readonly facts: RepairFacts;
-  readonly lanes: Pick<LaneStore, "load" | "findLedger" | "findPastLetters" | "findKeyCalls">;
+  readonly lanes: Pick<
+    LaneStore,
+    "load" | "findLedger" | "findPastLetters" | "findKeyCalls" | "findFirstStart"
+  >;
   readonly commands: Omit<CommandStore, "findWork" | "findPast">;
 }
 

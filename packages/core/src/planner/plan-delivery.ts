@@ -43,6 +43,7 @@ import {
   planUndeclaredReply,
   withAwaitedReply,
 } from "./saga/plan-reply.ts";
+import { planSecondStart } from "./second-start.ts";
 import { takeStep } from "./take-step.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 import {
@@ -123,7 +124,7 @@ function planResolved(handling: ResolvedHandling): Plan {
   const answered = command && planUnneededCommand(handling, command);
   if (answered !== undefined) return answered;
   if (type === START_EVENT && work.instance !== undefined && command === undefined) {
-    return settledPlan("duplicate", work, settlements);
+    return planSecondStart(handling, mapped.event) ?? settledPlan("duplicate", work, settlements);
   }
   // Ignore an actor's event once the instance is no longer active, as XState ignores events from a stopped actor.
   if (address !== undefined && work.instance?.status !== "active") {
@@ -155,6 +156,10 @@ function planResolved(handling: ResolvedHandling): Plan {
     refuseStart(env, work, envelope, runtime) ??
     (isUnobserved ? refuseCancellation(work, runtime, undoesChild) : undefined) ??
     (isFromParent ? undefined : refuseEvent(env, work, envelope, runtime));
+  const isStartAfterEnd =
+    refusal?.reason === "instance_done" && type === runtime.definition.logic.startEvent;
+  const conflict = isStartAfterEnd ? planSecondStart(handling, mapped.event) : undefined;
+  if (conflict !== undefined) return conflict;
   const ignoresEnded = runtime.definition.afterEnd === "ignore" && type !== CANCEL_EVENT;
   if (refusal?.reason === "instance_done" && ignoresEnded)
     return settledPlan("ignored", work, settlements);
@@ -256,13 +261,20 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
   const keepsCause = event.envelopeId !== undefined && runtime.saga === undefined;
   const taken = keepsCause ? { ...parsed, correlationId } : parsed;
   const step = takeStep(runtime.compiled, instance, taken, delivery.subject);
-  if (event.type === CANCEL_EVENT && isIgnoredCancel(runtime, step)) {
+  // A saga ignores a cancellation only when it is already compensating, or is about to.
+  if (event.type === CANCEL_EVENT && runtime.saga === undefined && isIgnored(step, CANCEL_EVENT)) {
     const where = step.states.join("', '");
     const error = new Error(
       `machine '${runtime.machineId}' has no transition on '${CANCEL_EVENT}' in '${where}', so it was not cancelled`,
     );
     return refusedPlan(handling, { reason: "unknown_event", error });
   }
+  const isSecondStart =
+    instance !== undefined &&
+    event.type === runtime.definition.logic.startEvent &&
+    isIgnored(step, event.type);
+  const conflict = isSecondStart ? planSecondStart(handling, event) : undefined;
+  if (conflict !== undefined) return conflict;
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -290,13 +302,9 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
   return withAwaitedReply({ outcome: "processed", step, commit }, handling, event);
 }
 
-/**
- * Whether a cancellation had no effect and was not deferred. Always false for a saga, which ignores a cancellation only
- * when it is already compensating, or is about to.
- */
-function isIgnoredCancel({ saga }: MachineRuntime, step: StepResult): boolean {
-  if (step.transitions.length > 0 || saga !== undefined) return false;
-  return deferredEventsOf(step.snapshot).at(-1)?.type !== CANCEL_EVENT;
+/** Whether an event had no effect and was not deferred. */
+function isIgnored(step: StepResult, type: string): boolean {
+  return step.transitions.length === 0 && deferredEventsOf(step.snapshot).at(-1)?.type !== type;
 }
 
 function receiptOf(

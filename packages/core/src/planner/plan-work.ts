@@ -145,6 +145,7 @@ function deliveryWork(
     delivery,
     instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
+    firstStart: instance && loaded.firstStart?.(instance),
     ledger: instance && loaded.ledger?.(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
     pastLetters: instance && loaded.pastLetters?.(instance),

@@ -31,4 +31,6 @@ export interface Plan {
    * dropped from memory for a while.
    */
   readonly isElsewhere?: true;
+  /** Set if the work is held only until it is planned with `LoadedWork.firstStart`. */
+  readonly needsFirstStart?: true;
 }

@@ -6,6 +6,7 @@ import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
 import type { DeferredCall, PermitReport, QueuedCall } from "./call-limits.ts";
 import type { DueCalls } from "./due-calls.ts";
+import type { FirstStart } from "./first-start.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -48,6 +49,8 @@ export interface LoadedWork {
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
   /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
   isLeftOut?(key: InstanceKey): boolean;
+  /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
+  firstStart?(key: InstanceKey): FirstStart | "unread" | undefined;
   /** Loaded only for a saga that has received a reply which it does not wait for. */
   ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
   /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
@@ -164,6 +167,9 @@ export interface LaneStore {
    * is returned if several still match. Without `use`, the first envelope is returned.
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
+
+  /** The event that gave an existing instance its input. Without this method, every second start is a duplicate. */
+  findFirstStart?(key: InstanceKey, startEvent: string | undefined): Promise<FirstStart>;
 
   /** A saga's ledger; undefined for any other instance. Without this method, a replay publishes no `.compensated`. */
   findLedger?(key: InstanceKey): Promise<readonly LedgerEntry[] | undefined>;

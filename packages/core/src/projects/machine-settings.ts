@@ -23,10 +23,11 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
   }
   if (typeof includeSnapshot !== "boolean")
     throw new InvalidProjectError(`${field}.includeSnapshot`, "must be true or false");
-  const { afterEnd = "dead_letter" } = settings;
-  if (afterEnd !== "dead_letter" && afterEnd !== "ignore") {
-    const problem = `must be 'dead_letter' or 'ignore', got '${String(afterEnd)}'`;
-    throw new InvalidProjectError(`${field}.afterEnd`, problem);
+  for (const name of ["afterEnd", "secondStart"] as const) {
+    const { [name]: value = "dead_letter" } = settings;
+    if (value === "dead_letter" || value === "ignore") continue;
+    const problem = `must be 'dead_letter' or 'ignore', got '${String(value)}'`;
+    throw new InvalidProjectError(`${field}.${name}`, problem);
   }
   requireRedaction(`${field}.redaction`, redaction);
 }

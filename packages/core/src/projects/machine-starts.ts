@@ -21,6 +21,8 @@ export interface MachineStart {
   readonly schema?: JsonObject;
   /** A route that starts an instance with the same data. */
   readonly route?: { readonly topic: string; readonly type: string };
+  /** Set if the machine has `secondStart: "ignore"`, so that a client does not throw for another input. */
+  readonly ignoresSecond?: true;
 }
 
 /** The ways to start a machine, the usual one first. There is always at least one. */
@@ -31,6 +33,7 @@ export function machineStartsOf(project: Project, machine: MachineDefinition): M
   const routes = project.routes
     .filter((route) => route.machine === chart.id && route.starts !== false)
     .map(({ topic, type, event }) => ({ topic, type, event: event ?? defaultEventName(type) }));
+  const ofSecond = machine.secondStart === "ignore" && ({ ignoresSecond: true } as const);
   const startBy = (takes: MachineStart["takes"], event: string | undefined): MachineStart => {
     const route = routes.find((each) => each.event === (event ?? START_EVENT));
     const names = [route?.type, event ?? START_EVENT].filter((name) => name !== undefined);
@@ -40,6 +43,7 @@ export function machineStartsOf(project: Project, machine: MachineDefinition): M
       ...(event !== undefined && { event }),
       ...(declared && { schema: declared }),
       ...(route && { route: { topic: route.topic, type: route.type } }),
+      ...ofSecond,
     };
   };
   if (startEvent !== undefined) return [startBy("input", startEvent)];
@@ -51,7 +55,7 @@ export function machineStartsOf(project: Project, machine: MachineDefinition): M
     .map((event) => startBy("event", event));
   if (xstate !== undefined || "input" in initialContext(chart, machine.logic, undefined))
     return [startBy("input", undefined), ...byEvent];
-  return [...byEvent, { takes: "nothing" }];
+  return [...byEvent, { takes: "nothing", ...ofSecond }];
 }
 
 /**

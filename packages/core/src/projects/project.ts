@@ -168,6 +168,11 @@ export interface MachineDefinition {
    * if the chart merely follows other services. They are still recorded, and a late cancellation is still a dead letter.
    */
   readonly afterEnd?: "dead_letter" | "ignore";
+  /**
+   * What happens to a start whose subject was already started with another input. By default it becomes a dead letter,
+   * and `client.start` throws if it can tell. Ignore such starts only if they all mean the same request.
+   */
+  readonly secondStart?: "dead_letter" | "ignore";
   /** Key names whose values are masked besides the built-in ones. */
   readonly redactKeys?: readonly string[];
   /** What is masked in this machine's dead letters, reports and announcements; default the project's. */

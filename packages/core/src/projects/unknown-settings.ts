@@ -36,6 +36,7 @@ export const MACHINE_SETTINGS = fieldsOf<Omit<MachineDefinition, "chart" | "logi
   receiptTtlMs: true,
   attemptsMax: true,
   afterEnd: true,
+  secondStart: true,
   redactKeys: true,
   redaction: true,
   includeSnapshot: true,

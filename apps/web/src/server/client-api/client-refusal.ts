@@ -29,7 +29,7 @@ export function refusalOf(error: unknown): JsonAnswer {
   }
   if (error instanceof AccessRefusedError) return refuse(403, "FORBIDDEN", error.message);
   if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
-  if (error instanceof SagascopeError && error.code === "START_ERASED")
+  if (error instanceof SagascopeError && ["START_CONFLICT", "START_ERASED"].includes(error.code))
     return refuse(409, error.code, error.message);
   if (error instanceof ForeignSubjectError) {
     const { code, message, owner, share } = error;

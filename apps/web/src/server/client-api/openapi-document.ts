@@ -93,7 +93,7 @@ function write(
       ...refusals({
         ...(operationId === "startInstance"
           ? {
-              409: `\`START_ERASED\`: a start with this subject and input was recently erased. ${SHARE_REFUSALS}`,
+              409: `\`START_CONFLICT\`: the subject was started with another input. \`START_ERASED\`: a start with this subject and input was recently erased. ${SHARE_REFUSALS}`,
             }
           : ({} as Readonly<Record<number, string>>)),
         413: "The body is larger than 1 MiB.",

@@ -227,6 +227,13 @@ it("the HTTP client starts an instance, reads it, sends it an event and awaits i
   expect(await result).toEqual({ type: "APPROVE", token: "***" });
 });
 
+it("the HTTP client throws for a second start with another input", async () => {
+  await client.start(booking, "twice", { nights: 2 });
+  await expect(client.start(booking, "twice", { nights: 3 })).rejects.toMatchObject({
+    code: "START_CONFLICT",
+  });
+});
+
 it("the HTTP client cancels an instance and passes the reason to it", async () => {
   await client.start(booking, "called-off");
   await client.cancel(booking, "called-off", { reason: "ill", id: "c-1", correlationId: "trip" });

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { JsonValue } from "@sagascope/core";
-import { InvalidConfigError } from "@sagascope/core/errors";
+import { InvalidConfigError, SagascopeError } from "@sagascope/core/errors";
 import {
   appendAudit,
   clientOn,
@@ -87,7 +87,8 @@ export async function startInstance(
       ]);
     });
   } catch (error) {
-    if (!(error instanceof AlreadyKnown)) throw error;
+    const isConflict = error instanceof SagascopeError && error.code === "START_CONFLICT";
+    if (!(error instanceof AlreadyKnown || isConflict)) throw error;
     const problem = `${machineId} already has an instance, or a pending start, for this subject`;
     return { outcome: "invalid", field: "subject", problem };
   }

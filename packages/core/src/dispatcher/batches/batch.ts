@@ -2,7 +2,6 @@ import { estimateLength } from "../../kernel/estimate-bytes.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import { resultText } from "../../kernel/result-texts.ts";
 import type { Plan } from "../../planner/plan.ts";
-import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "../../planner/plan-work.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
@@ -26,7 +25,6 @@ export interface BatchOutcome {
 }
 
 export interface BatchDependencies extends LoadDependencies {
-  readonly env: PlanEnvironment;
   readonly store: LaneStore;
   readonly cache: InstanceCache;
   readonly redeliveries: RedeliveryWatch;
@@ -132,6 +130,7 @@ async function commit(
 /**
  * Replan, on fresh data, each outcome that writes no instance and that relied on a cached instance or skipped the
  * inbox. Only a step's commit checks revisions and receipts, so stale data would go undetected for those outcomes.
+ * A second start is replanned too, because only a fresh read includes the first.
  */
 async function replanUnverified(
   deps: BatchDependencies,
@@ -141,7 +140,8 @@ async function replanUnverified(
   const isDoubtful = ({ item, plan }: PlannedWork) =>
     plan.commit?.instance === undefined &&
     item.work.kind !== "relay-result" &&
-    (fromCache.has(laneKey(laneOf(item.work))) ||
+    (plan.needsFirstStart ||
+      fromCache.has(laneKey(laneOf(item.work))) ||
       (!askedInbox && receiptKeysOf(item.dedup).length > 0));
   const doubtful = planned.filter(isDoubtful).map(({ item }) => item);
   if (doubtful.length === 0) return planned;

@@ -1,6 +1,5 @@
 import { jsonTextOf } from "../../instances/actors/tree-text.ts";
 import type { Plan } from "../../planner/plan.ts";
-import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { type PreparedWork, planWork } from "../../planner/plan-work.ts";
 import { laneOf } from "../../planner/work/work.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
@@ -54,7 +53,6 @@ export interface Followers {
 }
 
 interface RunDependencies extends LoadDependencies {
-  readonly env: PlanEnvironment;
   readonly store: LoadDependencies["store"] & Parameters<typeof prepareAll>[0]["store"];
   readonly cache: Pick<InstanceCache, "find">;
   /** The work queued behind `work` in its lane, in order. */

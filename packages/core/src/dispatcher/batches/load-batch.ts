@@ -1,3 +1,4 @@
+import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { PreparedWork } from "../../planner/plan-work.ts";
 import { mayBeContradicted } from "../../planner/saga/contradicted-step.ts";
 import { isItem } from "../../planner/saga/item-groups.ts";
@@ -5,18 +6,21 @@ import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
+import type { FirstStart } from "../../ports/first-start.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter, ReadMember } from "../../ports/records.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
+import { readFirstStart } from "./read-first-start.ts";
 import { readLine } from "./read-line.ts";
 import { isUndoneAbove } from "./undone-above.ts";
 
 export interface LoadDependencies {
+  readonly env: PlanEnvironment;
   readonly store: Pick<
     LaneStore,
-    "load" | "findLedger" | "findLetter" | "findPastLetters" | "findMembers"
+    "load" | "findLedger" | "findLetter" | "findPastLetters" | "findMembers" | "findFirstStart"
   >;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
@@ -59,7 +63,11 @@ export async function loadUnknown(
     const instance = known.get(laneKey(key)) ?? stored.instance(key);
     return instance === "none" ? undefined : instance;
   };
-  const work: LoadedWork = { instance: instanceOf, receipt: stored.receipt };
+  const work: LoadedWork = {
+    instance: instanceOf,
+    receipt: stored.receipt,
+    firstStart: () => "unread",
+  };
   await prepareChartsOf(deps, lanes, work);
   const late = lanesWithLedgers(prepared, work);
   const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
@@ -79,7 +87,15 @@ export async function load(
   const lanes = lanesOf(prepared);
   const work = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
   await prepareChartsOf(deps, lanes, work);
-  return withLedgers(deps, lanesWithLedgers(prepared, work), work);
+  const starts = new Map<string, FirstStart | undefined>();
+  for (const { work: item, decoded } of prepared) {
+    if (item.kind !== "delivery") continue;
+    const lane = laneOf(item);
+    const received = { instance: work.instance(lane), decoded, event: item.delivery.event };
+    starts.set(laneKey(lane), await readFirstStart(deps.env, deps.store, received));
+  }
+  const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work);
+  return { ...whole, firstStart: (key) => starts.get(laneKey(key)) };
 }
 
 /** Instances whose ledger the planner needs, to judge a late reply or to stop a request after a contradicted step. */
@@ -118,6 +134,7 @@ async function withLedgers(
   return {
     instance: (key) => loaded.instance(key),
     receipt: (key) => loaded.receipt(key),
+    firstStart: loaded.firstStart,
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
     line: (key) => lines.get(laneKey(key)),

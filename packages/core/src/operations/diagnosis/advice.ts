@@ -1,3 +1,4 @@
+import { UNUSED_REASONS } from "../../dead-letters/reasons.ts";
 import { defaultEventName, isReservedEventName } from "../../envelope/event-names.ts";
 import { ANSWERS, type Answer } from "../../ports/ledger-entry.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
@@ -231,9 +232,6 @@ function unknownOutcomeActions(
   return isUndoFirst ? [replay, resolve] : [resolve, replay];
 }
 
-/** The reasons of an event that its instance can no longer take. */
-const UNREPLAYABLE: readonly unknown[] = ["instance_done", "too_late", "unused_event"];
-
 function letterActions(
   at: Explanation["at"],
   problem: ProblemOf<"dead-letter">,
@@ -249,7 +247,7 @@ function letterActions(
   // Only a person knows whether it applies to this run too, so a program that takes the first action does not deliver it.
   if (problem.isFromEarlierRun && at.awaitedEvents?.includes(defaultEventName(problem.work)))
     return [resolve, onLetter("replay", letterId)];
-  if (UNREPLAYABLE.includes(reason) || problem.hasMovedOn) return [resolve];
+  if (UNUSED_REASONS.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const resume = onInstance("resume", at, { kind: "resume", letterId });
   return isRetryRefused ? [resolve, resume] : [resume];

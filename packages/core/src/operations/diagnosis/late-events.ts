@@ -12,7 +12,7 @@ export function isLate(
 ): boolean {
   const instance = instances.find((one) => isAt(one)(letter));
   if (instance === undefined) return false;
-  if (letter.reason === "too_late") return true;
+  if (letter.reason === "too_late" || letter.reason === "start_conflict") return true;
   return (
     ["instance_done", "unused_event"].includes(letter.reason ?? "") && instance.status !== "active"
   );

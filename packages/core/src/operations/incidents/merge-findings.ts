@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { EVIDENCES } from "../../dead-letters/evidence.ts";
+import { UNUSED_REASONS } from "../../dead-letters/reasons.ts";
 import { groupBy } from "../../kernel/group-by.ts";
 import type { Finding, Incident, Part } from "./incident.ts";
 import { patternsOf, titleOf } from "./incident-title.ts";
@@ -7,8 +8,6 @@ import { patternsOf, titleOf } from "./incident-title.ts";
 /** An incident counts as growing for this long after its latest failure. */
 const GROWING_MS = 60_000;
 const HOUR_MS = 3_600_000;
-/** The reasons for an event that its instance no longer needed. No instance waits for such a dead letter. */
-export const UNUSED_REASONS: readonly string[] = ["unused_event", "instance_done", "too_late"];
 
 /** Lower is worse. */
 const RANKS = { harmful: 0, stopped: 1, compensated: 2, retrying: 3, unused: 4 } as const;

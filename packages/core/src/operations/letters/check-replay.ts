@@ -101,6 +101,10 @@ function checkInstance({ instance, letter }: ReplayCheckInput): Finding {
   }
   if (instance === undefined)
     return finding("Instance", "fine", `'${letter.subject}' would be started`);
+  if (letter.reason === "start_conflict") {
+    const why = `'${letter.subject}' is started already, so a replay starts nothing: use another subject for a new request, then resolve the dead letter`;
+    return finding("Instance", "warning", why);
+  }
   return instance.status === "active"
     ? finding("Instance", "fine", "the instance has not finished")
     : finding("Instance", "warning", `${statusText(instance.status)}: it accepts no more events`);

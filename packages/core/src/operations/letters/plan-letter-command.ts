@@ -1,3 +1,4 @@
+import { readFirstStart } from "../../dispatcher/batches/read-first-start.ts";
 import { mayBeContradicted, withContradiction } from "../../planner/saga/contradicted-step.ts";
 import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
 import { type Dedup, decodeForPlan } from "../../planner/work/delivery-work.ts";
@@ -189,7 +190,10 @@ export async function planStoredReplay(
   const dedup = dedupFor(deps.env.machines, versioned, instance);
   const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
   const { keys } = deps;
-  const replay = { command, letter, original, decoded, target, instance, receipt, dedup, keys };
+  const event = target.kind === "machine" ? target.event : undefined;
+  const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
+  const stored = { instance, receipt, firstStart };
+  const replay = { command, letter, original, decoded, target, ...stored, dedup, keys };
   const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger?.(key));
   const letters = ledger ? await deps.lanes.findPastLetters?.(key) : undefined;
   const env = withContradiction(deps.env, instance, ledger || undefined, letters);

@@ -7,6 +7,7 @@ import type { Plan } from "../../planner/plan.ts";
 import { planDelivery } from "../../planner/plan-delivery.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { DecodedEnvelope, Dedup } from "../../planner/work/delivery-work.ts";
+import type { FirstStart } from "../../ports/first-start.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../../ports/records.ts";
 import type { Settlement, StepCommit } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
@@ -40,6 +41,7 @@ export interface EnvelopeReplay {
   readonly target: ReplayTarget;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: { readonly fingerprint: string } | undefined;
+  readonly firstStart?: FirstStart | undefined;
   readonly dedup: Dedup;
   /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
@@ -105,6 +107,7 @@ function prepareStep(
       },
       instance: replay.instance,
       receipt: replay.receipt,
+      firstStart: replay.firstStart,
       dedup: replay.dedup,
       attemptsMax: 1,
     },

@@ -2,6 +2,7 @@ import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import type { ReceiptKey } from "../../ports/engine-store.ts";
+import type { FirstStart } from "../../ports/first-start.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { DeliveryRecord, InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
@@ -32,6 +33,8 @@ export interface DeliveryWork {
   readonly receipt: { readonly fingerprint: string } | undefined;
   /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
+  /** See `LoadedWork.firstStart`. Without it, a second start is not compared with the first. */
+  readonly firstStart?: FirstStart | "unread" | undefined;
   /** See `LoadedWork.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `LoadedWork.isUndoneAbove`. */

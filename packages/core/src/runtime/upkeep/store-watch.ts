@@ -88,6 +88,7 @@ export function watchStore(
       findLetter: async (letterId) => lanes.findLetter?.(letterId),
       findPastLetters: lanes.findPastLetters?.bind(lanes),
       findMembers: lanes.findMembers?.bind(lanes),
+      findFirstStart: lanes.findFirstStart?.bind(lanes),
       findKeyCalls: lanes.findKeyCalls?.bind(lanes),
     } satisfies LaneStore & Record<keyof LaneStore, unknown>,
     isUnavailable: () => failing.size > 0,

@@ -42,6 +42,8 @@ export interface MachineRow {
   readonly project: string;
   readonly chartId: number;
   readonly keys?: DeclaredKeys | undefined;
+  readonly startEvent?: string | undefined;
+  readonly ignoresSecondStart?: boolean;
 }
 
 export interface EventRow {

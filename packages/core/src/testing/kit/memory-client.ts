@@ -19,6 +19,7 @@ import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
 import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
+import { findFirstStart } from "../../stores/memory/lanes/first-start.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
 import { descendantsOf, readState } from "../../stores/memory/lanes/read-state.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
@@ -147,6 +148,13 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
           ({ sink, subject, type }) =>
             sink === key.machineId && subject === key.subject && type === START_EVENT,
         ) || (await instanceOf(key)) !== undefined,
+    async findFirstStart(key) {
+      const machine = db.machines.get(key.machineId);
+      if (machine?.ignoresSecondStart) return undefined;
+      if (await instanceOf(key)) return findFirstStart(db, key, machine?.startEvent);
+      const [head] = deliveriesOf(key);
+      return head?.type === START_EVENT ? { envelope: head.envelope, isStart: true } : undefined;
+    },
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),

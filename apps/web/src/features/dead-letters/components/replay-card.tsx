@@ -58,7 +58,8 @@ export function ReplayCard({
   const [chosen, setAction] = useState<OperatorAction>();
   // An undo may refund a charge that never happened.
   const mustChoose = isUnadvised || main === "undo";
-  const usual = reason === "too_late" && may("resolve") ? "resolve" : main;
+  const usual =
+    ["too_late", "start_conflict"].includes(reason) && may("resolve") ? "resolve" : main;
   const action = chosen ?? (mustChoose ? undefined : usual);
   const [force, setForce] = useState(false);
   const [found, setFound] = useState<Answer>();

@@ -1,4 +1,4 @@
-import { EVIDENCE_TEXTS, REASON_TEXTS } from "@sagascope/core/internal/reasons";
+import { EVIDENCE_TEXTS, REASON_TEXTS, UNUSED_REASONS } from "@sagascope/core/internal/reasons";
 import { ANSWERS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -14,9 +14,6 @@ export interface Choice extends Worded {
   /** Whether a wrong choice cannot be corrected by choosing again, so that a smaller count has to be typed. */
   readonly isFinal?: boolean;
 }
-
-/** The reasons of an event that its instance can no longer take. */
-const UNREPLAYABLE: readonly string[] = ["instance_done", "too_late", "unused_event"];
 
 /**
  * What a part's sagas or messages are, and the list of exactly those.
@@ -81,7 +78,7 @@ function failsUnchanged(part: Part): boolean {
     "foreign_subject",
     "paused",
     "unknown_outcome",
-    ...UNREPLAYABLE,
+    ...UNUSED_REASONS,
   ].includes(reason);
   return (
     reason === "corrupt" || (["envelope", "timer", "intake"].includes(source) && !dependsOnOthers)
@@ -94,7 +91,7 @@ export function adviceOf(part: Part): string | undefined {
     return "The provider may have finished these calls. Fix the lookup or its credentials. Each saga then goes on at its next lookup, within an hour.";
   if (part.kind !== "letters") return undefined;
   const { work, filter, isInDoubt, lookup } = part;
-  if (UNREPLAYABLE.includes(work.reason))
+  if (UNUSED_REASONS.includes(work.reason))
     return "Their instances can no longer take these events. Handle them another way first.";
   if (work.reason === "foreign_subject") {
     const { situation, action } = REASON_TEXTS.foreign_subject.advice;
@@ -129,7 +126,7 @@ export function choicesOf(part: Part): readonly Choice[] {
   const { work, lookup } = part;
   const { reason, source, step, name } = work;
   if (reason === "unstorable_result") return [];
-  if (UNREPLAYABLE.includes(reason)) return [choice("resolve")];
+  if (UNUSED_REASONS.includes(reason)) return [choice("resolve")];
   if (failsUnchanged(part))
     return [
       choice("resolve", { isFinal: true }),

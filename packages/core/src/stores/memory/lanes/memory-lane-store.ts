@@ -9,6 +9,7 @@ import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
 import { findMember } from "./find-members.ts";
+import { findFirstStart } from "./first-start.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries, readEnvelopes } from "./read-deliveries.ts";
 import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
@@ -37,6 +38,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
       db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, heldAfter)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
+    findFirstStart: async (key, startEvent) => findFirstStart(db, key, startEvent),
     findLedger: async (key) => readLedger(db, key)?.ledger,
     findPastLetters: async (key) => findPastLetters(db, key),
     findKeyCalls: async (key, idempotencyKeys) => findKeyCalls(db, key, idempotencyKeys),

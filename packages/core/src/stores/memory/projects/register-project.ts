@@ -71,6 +71,8 @@ function registerMachine(
     project,
     chartId: chart.id,
     keys: declaredKeysOf(machine),
+    startEvent: logic.startEvent,
+    ignoresSecondStart: machine.secondStart === "ignore",
   });
   return chart;
 }

@@ -169,7 +169,7 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       return found;
     },
 
-    isKnown: knownSubjects(sql),
+    ...knownSubjects(sql),
 
     async publish(machineId, envelope, transaction) {
       const on = transaction === undefined ? sql : joinTransaction(transaction);

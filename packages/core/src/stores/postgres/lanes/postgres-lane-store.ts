@@ -3,6 +3,7 @@ import { commitSteps } from "../commit/commit-steps.ts";
 import type { Committer } from "../commit/plan-statements.ts";
 import { findLetters } from "../dead-letters/find-letter.ts";
 import { createDueFloor } from "../growth/due-floor.ts";
+import { findFirstStart } from "../instances/first-start.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import { findMembers } from "../operations/find-members.ts";
 import { findKeyCalls, findPastLetters } from "../operations/find-past.ts";
@@ -55,6 +56,7 @@ export function postgresLaneStore(
       dueTimers(relaxed, committer, shards, limit, after, timerFloor.current(), heldAfter),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
+    findFirstStart: (key, startEvent) => findFirstStart(sql, key, startEvent),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,
     findPastLetters: (key) => findPastLetters(sql, key),
     findKeyCalls: (key, idempotencyKeys) => findKeyCalls(sql, key, idempotencyKeys),
