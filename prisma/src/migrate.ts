@@ -3,8 +3,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import {
   checkRelease,
   type DatabasePassword,
+  KEY_TAG_RELEASE,
   openPool,
-  REFERENCES_RELEASE,
   sqlStateOf,
 } from "@sagascope/core/internal/migrations";
 import type pg from "pg";
@@ -32,7 +32,7 @@ export { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrat
  * because all other statements queue behind it.
  */
 const SETTINGS = { statement_timeout: "0", lock_timeout: "5s" };
-const REFERENCES_MIGRATION = "20261231020000_result_references";
+const KEY_TAG_MIGRATION = "20270107010000_key_tags";
 const RETRY_MS = 1_000;
 /**
  * A migration that holds one table and waits for another can deadlock with an application's statement, which PostgreSQL
@@ -104,7 +104,7 @@ export interface MigrateOptions {
  *
  * A database that a newer release has migrated is left as it is, and `sagascope.oldest_release` decides whether this one may use it.
  *
- * A database that this call creates has no older processes, so it requires the first release that reads references.
+ * A database that this call creates has no older processes, so it requires the first release that tags its keys.
  *
  * If the role is a member of the schema's owner, Sagascope's objects that it owns or creates are given to that owner.
  *
@@ -150,16 +150,15 @@ async function applyAll(
     if (isApplied) applied.push(file.name);
   }
   await checkRelease(client);
-  const isNew =
-    applied[0] === files[0]?.name && files.some(({ name }) => name === REFERENCES_MIGRATION);
-  const release = options.require ?? (isNew ? REFERENCES_RELEASE : undefined);
-  if (release === undefined) return applied;
-  try {
-    await underLock(client, `require ${release}`, options, () => requireRelease(client, release));
-  } catch (error) {
-    // An older worker may have started on the new database at the same time.
-    if (options.require !== undefined || !(error instanceof OlderWorkersError)) throw error;
+  const raiseTo = (release: string) =>
+    underLock(client, `require ${release}`, options, () => requireRelease(client, release));
+  if (applied[0] === files[0]?.name && files.some(({ name }) => name === KEY_TAG_MIGRATION)) {
+    await raiseTo(KEY_TAG_RELEASE).catch((error: unknown) => {
+      // An older worker may have started on the new database at the same time.
+      if (!(error instanceof OlderWorkersError)) throw error;
+    });
   }
+  if (options.require !== undefined) await raiseTo(options.require);
   return applied;
 }
 

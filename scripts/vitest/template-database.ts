@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import pg from "pg";
+import { INSTALLATION_SETTING } from "../../packages/core/src/stores/postgres/instances/key-tags.ts";
 import { REFERENCES_SETTING } from "../../packages/core/src/stores/postgres/results/reference-switch.ts";
 import { writeSetting } from "../../packages/core/src/stores/postgres/settings.ts";
 import { fromPg } from "../../packages/core/src/stores/postgres/sql.ts";
@@ -22,10 +23,13 @@ export async function ensureTemplate(adminUrl: string): Promise<string> {
     await client.query(`DROP DATABASE IF EXISTS ${draft}`);
     await client.query(`CREATE DATABASE ${draft} TEMPLATE template0`);
     await migrate(urlOf(adminUrl, draft));
-    // Every result becomes a reference, so that a reader which does not restore them fails its own tests.
-    await asAdmin(urlOf(adminUrl, draft), (own) =>
-      writeSetting(fromPg(own as pg.PoolClient), REFERENCES_SETTING, 0),
-    );
+    await asAdmin(urlOf(adminUrl, draft), async (own) => {
+      const sql = fromPg(own as pg.PoolClient);
+      // Every result becomes a reference, so that a reader which does not restore them fails its own tests.
+      await writeSetting(sql, REFERENCES_SETTING, 0);
+      // No key gets a tag, so that a test can assert the same keys in memory and here.
+      await writeSetting(sql, INSTALLATION_SETTING, "");
+    });
     await client.query(`ALTER DATABASE ${draft} RENAME TO ${name}`);
   });
   return name;

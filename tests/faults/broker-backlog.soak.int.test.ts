@@ -26,7 +26,7 @@ const LOST = ordersOf("lost", 5);
 
 /** Kill both workers, deliver the punctual orders meanwhile, and wait until every deadline has passed. */
 async function afterOutage({ expect, onTestFinished }: TestContext, url: string) {
-  const database = await createTestDatabase();
+  const database = await createTestDatabase({ upgraded: true });
   const from = `parcels-${randomUUID().slice(0, 8)}`;
   const broker = (url.startsWith("amqp") ? rabbitMqBroker : redisStreamsBroker)({ url, shards: 2 });
   const settings = {

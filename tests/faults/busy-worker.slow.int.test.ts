@@ -42,7 +42,7 @@ it.for(TAKEOVERS.slice(0, sized(2, 3)))(
     });
     await once(server.listen(0, "127.0.0.1"), "listening");
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const database = await createTestDatabase();
+    const database = await createTestDatabase({ upgraded: true });
     const client = createClient({ databaseUrl: database.url });
     const old = before === after ? undefined : await installRelease("0.7.0");
     old?.dropMigrations();

@@ -12,7 +12,7 @@ it("a worker of 0.8.0 runs a chart with overdue states, but ignores afterEnd and
   timeout: 900_000,
 }, async () => {
   const old = await installRelease("0.8.0");
-  const database = await createTestDatabase();
+  const database = await createTestDatabase({ upgraded: true });
   let worker = old.startWorker(database.url, "", PROJECT);
   onTestFinished(async () => {
     await worker.kill();

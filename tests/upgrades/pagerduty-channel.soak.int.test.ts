@@ -26,7 +26,7 @@ const SETTINGS = {
 
 it("a worker of 0.7.0 sends to Slack, and leaves PagerDuty to a newer process", async () => {
   const previous = await installRelease("0.7.0");
-  const database = await createTestDatabase();
+  const database = await createTestDatabase({ upgraded: true });
   const received: unknown[] = [];
   const receiver = createServer((request, response) => {
     received.push(request.url);

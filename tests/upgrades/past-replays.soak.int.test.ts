@@ -24,7 +24,7 @@ it.skipIf(await isServerMissing(TEST_NATS_URL))(
     const [, query = ""] =
       /## Replays made before 0\.9\.0.*?```sql(.*?)```/s.exec(readFileSync(PAGE, "utf8")) ?? [];
     const previous = await installRelease("0.8.0");
-    const database = await createTestDatabase();
+    const database = await createTestDatabase({ upgraded: true });
     const received: string[] = [];
     const handle = async (consumer: string, body: unknown) => {
       const text = JSON.stringify(body);

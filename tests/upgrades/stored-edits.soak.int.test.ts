@@ -23,7 +23,7 @@ it.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
   "edits survive an upgrade from 0.8.0, a rollback and its key rotation, and are erased by it",
   async () => {
     const previous = await installRelease("0.8.0");
-    const database = await createTestDatabase();
+    const database = await createTestDatabase({ upgraded: true });
     const rabbit = await startRabbitService();
     const bank = mkdtempSync(path.join(os.tmpdir(), "sagascope-bank-"));
     const [oldKey, newKey] = ["k1", "k2"].map((id) => `${id}:${generateSealKey()}`);

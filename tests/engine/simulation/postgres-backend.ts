@@ -23,7 +23,7 @@ export interface PostgresBackend extends Backend {
 }
 
 export async function openPostgresBackend(): Promise<PostgresBackend> {
-  const { url, pool, openPool, drop } = await createTestDatabase();
+  const { url, pool, openPool, drop } = await createTestDatabase({ tagged: true });
   const pools = openEnginePools(url, () => undefined);
   const clock = manualClock();
   const setTime = await stopDatabaseClock(pool, clock.now());

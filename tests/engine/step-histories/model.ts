@@ -235,7 +235,7 @@ function replays(world: World, { decide }: Rules): readonly Move[] {
   const call = { machineId: "order", subject: "o-1", idempotencyKey: KEY, call: {} };
   const earlier = { ...call, hasSucceededLate } as unknown as EarlierCall;
   const history = historyOf(world);
-  const undo = replayUndoOf(earlier, "compensate_charge", history, calls);
+  const undo = replayUndoOf(earlier, undefined, "compensate_charge", history, calls);
   const { isAfterSuccess, lateResponseCount, isOvertaken } = undo;
   const isRuleRemoved =
     history.undos.some(({ key }) => key === undo.key) && !decide(history).repeats;

@@ -200,7 +200,7 @@ it("doctor and a dry run warn of a live worker of 0.5, until it stops", async ()
   await run(`INSERT INTO sagascope.worker (id, project, host, pid, version, machines, heartbeat_at)
     VALUES ('old', 'shop', 'h', 1, '0.5.0', '[]', now() + interval '1 hour'), ('own', 'mail', 'h', 2, '7.1.0', '[]', now() + interval '1 hour')`);
   const warning = expect.stringMatching(
-    /^project 'shop' has 1 worker of Sagascope 0.5.0, .* answer, a key's lifetime, a lookup/,
+    /^project 'shop' has 1 worker of Sagascope 0.5.0, but no release before 0.10.0 may run/,
   );
   expect(await readWarnings()).toEqual([warning]);
   expect(await readDoctor()).toEqual([
@@ -215,4 +215,9 @@ it("doctor and a dry run warn of a live worker of 0.5, until it stops", async ()
   await run("UPDATE sagascope.worker SET stopped_at = now() WHERE release IS NULL");
   expect(await readWarnings()).toEqual([]);
   expect(await readDoctor()).toEqual([["ok", `${RELEASE} (1 worker of 'shop')`]]);
+
+  await run("UPDATE sagascope.worker SET stopped_at = NULL, release = '0.9.0' WHERE id = 'old'");
+  expect(await readWarnings()).toEqual([expect.stringContaining("1 worker of Sagascope 0.9.0")]);
+  await run("UPDATE sagascope.worker SET release = '0.10.0' WHERE id = 'old'");
+  expect(await readWarnings()).toEqual([]);
 });

@@ -2,6 +2,7 @@ import { createTestDatabase } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { migrate } from "../index.ts";
 import { checkDatabaseState } from "../services/doctor/check-database-state.ts";
+import { requireKeyTags } from "../services/up/require-key-tags.ts";
 import { runHere } from "./testing/run-here.ts";
 
 async function setUp(options: Parameters<typeof createTestDatabase>[0]) {
@@ -20,16 +21,31 @@ async function setUp(options: Parameters<typeof createTestDatabase>[0]) {
   };
 }
 
-it("a new database requires 0.7.0, also if two processes create it at once", async () => {
+it("a new database requires 0.11.0, also if two processes create it at once", async () => {
   const { databaseUrl, oldest, advice } = await setUp({ migrated: false });
   await Promise.all([migrate({ databaseUrl }), migrate({ databaseUrl })]);
-  expect([await oldest(), await advice()]).toEqual(["0.7.0", undefined]);
+  expect([await oldest(), await advice()]).toEqual(["0.11.0", undefined]);
+});
+
+it("a new database requires 0.11.0, also if a deploy script asks for less", async () => {
+  const { databaseUrl, oldest } = await setUp({ migrated: false });
+  await migrate({ databaseUrl, require: "0.7.0" });
+  expect(await oldest()).toBe("0.11.0");
+});
+
+it("an embedded database requires 0.11.0, once its killed worker has missed its heartbeats", async () => {
+  const { databaseUrl, run, oldest, register } = await setUp({ upgraded: true });
+  await register("a", "'0.10.0'");
+  await requireKeyTags(databaseUrl, () =>
+    run("UPDATE sagascope.worker SET heartbeat_at = 'epoch'"),
+  );
+  expect(await oldest()).toBe("0.11.0");
 });
 
 it.each([
-  ["0.8.0", "0.7.0"],
-  ["0.10.0", "0.9.0"],
-])("%s can be required once no worker of %s is alive", async (require, older) => {
+  ["0.10.0", "0.9.0", true],
+  ["0.11.0", "0.10.0", false],
+])("%s can be required once no worker of %s is alive", async (require, older, isAdvised) => {
   const { databaseUrl, run, oldest, advice, register } = await setUp({ upgraded: true });
   await register("a", `'${older}'`);
   await expect(migrate({ databaseUrl, require })).rejects.toMatchObject({
@@ -38,7 +54,7 @@ it.each([
   await run("UPDATE sagascope.worker SET stopped_at = now()");
   await migrate({ databaseUrl, require });
   await migrate({ databaseUrl, require: older });
-  expect([await oldest(), await advice()]).toEqual([require, undefined]);
+  expect([await oldest(), (await advice()) !== undefined]).toEqual([require, isAdvised]);
   await expect(run(`SELECT sagascope.require_release('${older}')`)).rejects.toThrow(
     `${require} or newer`,
   );
@@ -47,7 +63,7 @@ it.each([
 it("an upgraded database requires a release only when asked, once no older worker is alive, and never a lower one again", async () => {
   const { databaseUrl, run, oldest, advice, register } = await setUp({ upgraded: true });
   await migrate({ databaseUrl });
-  expect(JSON.stringify(await advice())).toContain("sagascope migrate --require 0.7.0");
+  expect(JSON.stringify(await advice())).toContain("sagascope migrate --require 0.11.0");
   await Promise.all([register("a", "NULL"), register("b", "'0.6.0'"), register("c", "'0.10.0'")]);
   await expect(migrate({ databaseUrl, require: "0.7.0" })).rejects.toMatchObject({
     code: "OLDER_WORKERS",
@@ -63,9 +79,12 @@ it("an upgraded database requires a release only when asked, once no older worke
     "--require",
     "0.7.0",
   ]);
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/cannot be undone.*0\.5 or older/s)]);
+  expect([code, stdout]).toEqual([
+    0,
+    expect.stringMatching(/cannot be undone.*new backup.*0\.5 or older/s),
+  ]);
   await migrate({ databaseUrl, require: "0.6.0" });
-  expect([await oldest(), await advice()]).toEqual(["0.7.0", undefined]);
+  expect(await oldest()).toBe("0.7.0");
 
   const refused = "the database requires Sagascope 0.7.0 or newer";
   await expect(register("d", "NULL")).rejects.toThrow(refused);

@@ -297,6 +297,7 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
       // A reply that is repeated after a restart already has a receipt.
       receipt: work.receipt ? undefined : receiptOf(handling, fingerprint, step.states),
       parent,
+      keyTag: work.keyTag,
     },
   );
   return withAwaitedReply({ outcome: "processed", step, commit }, handling, event);

@@ -137,7 +137,8 @@ function deliveryWork(
   loaded: LoadedWork,
 ): DeliveryWork {
   const decoded = prepared.decoded ?? { kind: "corrupt", error: new Error("not decoded") };
-  const instance = loaded.instance({ machineId: delivery.sink, subject: delivery.subject });
+  const lane = { machineId: delivery.sink, subject: delivery.subject };
+  const instance = loaded.instance(lane);
   const dedup = dedupFor(machines, prepared.dedup ?? { kind: "never" }, instance);
   return {
     decoded,
@@ -146,6 +147,7 @@ function deliveryWork(
     instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     firstStart: instance && loaded.firstStart?.(instance),
+    keyTag: instance ? undefined : loaded.keyTag?.(lane),
     ledger: instance && loaded.ledger?.(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
     pastLetters: instance && loaded.pastLetters?.(instance),

@@ -47,6 +47,8 @@ export interface ReceiptKey {
 export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
+  /** For an instance that does not exist: the tag that its keys would get. The commit that creates it checks the tag. */
+  keyTag?(key: InstanceKey): string | undefined;
   /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
   isLeftOut?(key: InstanceKey): boolean;
   /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
@@ -126,6 +128,9 @@ export interface LaneStore {
     receipts: readonly ReceiptKey[],
     bytesMax?: number,
   ): Promise<LoadedWork>;
+
+  /** The {@link LoadedWork.keyTag} of a subject that has never had an instance, as of the last heartbeat. */
+  firstKeyTag?(): string | undefined;
 
   /**
    * Write commits in one transaction and lease the effects they create to this worker. If several commits belong to one

@@ -81,7 +81,7 @@ export type SagaRun = {
    * renumbering it, and that snapshot's keys may have been undone.
    */
   readonly revision: number;
-  /** The id of what started the saga. It keeps request ids apart from those of a deleted instance with this subject. */
+  /** The id of what started the saga. Without a key tag, it keeps request ids apart from those of a deleted instance. */
   readonly origin?: string;
   /** The keys of the steps that have not been called since the restart. */
   readonly reused?: ReusedKeys;

@@ -1,9 +1,9 @@
-import { isReleaseBefore, listWorkerReleases, REFERENCES_RELEASE } from "@sagascope/core/internal";
+import { isReleaseBefore, KEY_TAG_RELEASE, listWorkerReleases } from "@sagascope/core/internal";
 import type { Sql } from "@sagascope/core/postgres";
 import { plural } from "../plural.ts";
 import { type Finding, ok, warning } from "./finding.ts";
 
-/** List the releases of the live workers, and warn of those that ignore newer features. */
+/** List the releases of the live workers, and warn of those that may not run beside this one. */
 export async function checkReleases(sql: Sql): Promise<readonly Finding[]> {
   const releases = await listWorkerReleases(sql);
   if (releases.length === 0) return [];
@@ -21,18 +21,18 @@ export async function checkReleases(sql: Sql): Promise<readonly Finding[]> {
   ];
 }
 
-/** Suggest the switch that stores each result once, if an upgraded database has not made it. */
+/** Suggest the switch that tags new idempotency keys, if an upgraded database has not made it. */
 export async function checkOldestRelease(sql: Sql): Promise<readonly Finding[]> {
   const [oldest] = await sql.query<{ release: string }>(
     "read the oldest release",
     "SELECT release FROM sagascope.oldest_release",
   );
-  if (oldest === undefined || !isReleaseBefore(oldest.release, REFERENCES_RELEASE)) return [];
+  if (oldest === undefined || !isReleaseBefore(oldest.release, KEY_TAG_RELEASE)) return [];
   return [
     warning(
       "oldest release",
-      `the database still allows releases before ${REFERENCES_RELEASE}, so each step of a saga copies all earlier results`,
-      `once every worker, console and client is upgraded, run 'sagascope migrate --require ${REFERENCES_RELEASE}'; it cannot be undone`,
+      `the database still allows releases before ${KEY_TAG_RELEASE}, so idempotency keys have no tag: another database, or a subject that is used again, can send the same key`,
+      `once every worker, console and client is upgraded, run 'sagascope migrate --require ${KEY_TAG_RELEASE}', and then take a new backup; it cannot be undone`,
     ),
   ];
 }

@@ -14,6 +14,7 @@ import { CannotStartError } from "./errors.ts";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
 import { ensureIngestToken } from "./ingest-token.ts";
 import type { Programs } from "./programs.ts";
+import { requireKeyTags } from "./require-key-tags.ts";
 import { writeRunningStack } from "./running-stack.ts";
 import { createSealKeys, warnOfUnusableKeys } from "./seal-keys.ts";
 import {
@@ -103,6 +104,7 @@ async function openDatabase(
   const applied = await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, {
     onWait: control.note,
   });
+  if (!settings.databaseUrl) await requireKeyTags(databaseUrl, control.note);
   if (applied.length > 0) control.note(`migrated the database to ${applied.at(-1)}`);
   return databaseUrl;
 }

@@ -20,7 +20,13 @@ export interface LoadDependencies {
   readonly env: PlanEnvironment;
   readonly store: Pick<
     LaneStore,
-    "load" | "findLedger" | "findLetter" | "findPastLetters" | "findMembers" | "findFirstStart"
+    | "load"
+    | "firstKeyTag"
+    | "findLedger"
+    | "findLetter"
+    | "findPastLetters"
+    | "findMembers"
+    | "findFirstStart"
   >;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
@@ -40,7 +46,10 @@ export interface Loaded {
   readonly leftOut: readonly PreparedWork[];
 }
 
-/** Read only uncached instances, and receipts only while redeliveries are expected. */
+/**
+ * Read only uncached instances, and receipts only while redeliveries are expected. An instance that is cached as missing is
+ * assumed to be its subject's first. If it is not, its commit fails as that of a redelivery does, and has the same effect here.
+ */
 export async function loadUnknown(
   deps: LoadDependencies,
   prepared: readonly PreparedWork[],
@@ -48,12 +57,12 @@ export async function loadUnknown(
   const lanes = lanesOf(prepared);
   const known = new Map<string, KnownInstance>();
   const unknown: InstanceKey[] = [];
+  const askedInbox = deps.redeliveries.areExpected();
   for (const lane of lanes) {
     const instance = deps.cache.find(lane);
-    if (instance === undefined) unknown.push(lane);
+    if (instance === undefined || (instance === "none" && askedInbox)) unknown.push(lane);
     else known.set(laneKey(lane), instance);
   }
-  const askedInbox = deps.redeliveries.areExpected();
   const receipts = askedInbox ? prepared.flatMap(receiptKeyOf) : [];
   const isKnown = unknown.length + receipts.length === 0;
   const stored = isKnown
@@ -67,6 +76,7 @@ export async function loadUnknown(
     instance: instanceOf,
     receipt: stored.receipt,
     firstStart: () => "unread",
+    keyTag: (key) => (known.has(laneKey(key)) ? deps.store.firstKeyTag?.() : stored.keyTag?.(key)),
   };
   await prepareChartsOf(deps, lanes, work);
   const late = lanesWithLedgers(prepared, work);
@@ -135,6 +145,7 @@ async function withLedgers(
     instance: (key) => loaded.instance(key),
     receipt: (key) => loaded.receipt(key),
     firstStart: loaded.firstStart,
+    keyTag: (key) => loaded.keyTag?.(key),
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
     line: (key) => lines.get(laneKey(key)),

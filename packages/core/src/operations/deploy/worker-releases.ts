@@ -1,9 +1,11 @@
+import { isReleaseBefore, PREVIOUS_RELEASE, RELEASE } from "../../kernel/release.ts";
+
 /** The live workers of one project that run one release of Sagascope. */
 export interface WorkerRelease {
   readonly project: string;
   readonly release: string;
   readonly workers: number;
-  /** What these workers would ignore, and what to do about it; absent if they ignore nothing. */
+  /** Set if these workers are too old to run beside this release. */
   readonly warning?: string;
 }
 
@@ -35,13 +37,13 @@ export function countReleases(workers: readonly ReportedRelease[]): readonly Wor
       project: first.project,
       release: releaseOf(first),
       workers: count,
-      ...(first.release === null && { warning: warningAbout(first, count) }),
+      ...(isReleaseBefore(releaseOf(first), PREVIOUS_RELEASE) && {
+        warning: warningAbout(first, count),
+      }),
     }));
 }
 
 function warningAbout(worker: ReportedRelease, count: number): string {
-  const release = releaseOf(worker);
-  const answers = /^0\.5\.\d/.test(release) ? "a bulk resolution's answer" : "an answer";
   const [who, them] = count === 1 ? ["1 worker", "it"] : [`${count} workers`, "them"];
-  return `project '${worker.project}' has ${who} of Sagascope ${release}, which would ignore ${answers}, a key's lifetime, a lookup and --if-state: replace ${them} before you rely on these`;
+  return `project '${worker.project}' has ${who} of Sagascope ${releaseOf(worker)}, but no release before ${PREVIOUS_RELEASE} may run beside ${RELEASE}: stop ${them}`;
 }

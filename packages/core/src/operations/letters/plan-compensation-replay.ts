@@ -55,7 +55,8 @@ export async function planCompensationReplay(
   const found = findLetterEntry(deps.facts, letter, target.call.idempotencyKey);
   const history = found && stepHistoryOf(found, found.entry);
   const past = found?.records.calls ?? [];
-  const replayKey = replayUndoOf(target.call, target.compensation.ref, history, past);
+  const snapshot = deps.facts.member(key)?.instance?.snapshot;
+  const replayKey = replayUndoOf(target.call, snapshot, target.compensation.ref, history, past);
   const call = await withTimelyResult(deps, target.call, found);
   const undoing = { ...target, call: withResultToUndo(call, replayKey, found) };
   const twice = undoFindings(found);

@@ -43,6 +43,8 @@ export interface EnvelopeReplay {
   readonly receipt: { readonly fingerprint: string } | undefined;
   readonly firstStart?: FirstStart | undefined;
   readonly dedup: Dedup;
+  /** See `LoadedWork.keyTag`. */
+  readonly keyTag?: string | undefined;
   /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
   readonly keys: SealKeyRing | undefined;
@@ -109,6 +111,7 @@ function prepareStep(
       receipt: replay.receipt,
       firstStart: replay.firstStart,
       dedup: replay.dedup,
+      keyTag: replay.keyTag,
       attemptsMax: 1,
     },
     { done: [], retry: () => [] },

@@ -1,3 +1,4 @@
+import type { JsonValue } from "../../kernel/json.ts";
 import { countLateResponses } from "../../ledger/step-history/call-undos.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { idempotencyKeyOf, numberOfKey } from "../../planner/idempotency-key.ts";
@@ -18,11 +19,13 @@ export interface ReplayUndo {
 /**
  * Name the key that `decideStep` asks for. A new one is named as in earlier releases, so that a worker of any of them finds it.
  *
+ * @param snapshot - of the saga
  * @param ref - of the compensation
  * @param calls - of the saga
  */
 export function replayUndoOf(
   call: EarlierCall,
+  snapshot: JsonValue | undefined,
   ref: string,
   history: StepHistory | undefined,
   calls: readonly PastCall[],
@@ -31,7 +34,11 @@ export function replayUndoOf(
   const { forEach, child } = call.call;
   const ofStep = forEach ? (forEach.groupKey ?? groupKeyOf(idempotencyKey)) : idempotencyKey;
   const keyFor = (purpose: string): string =>
-    idempotencyKeyOf(machineId, subject, `${ref}/${purpose}`, numberOfKey(ofStep) ?? revision);
+    idempotencyKeyOf(
+      { machineId, subject, snapshot },
+      `${ref}/${purpose}`,
+      numberOfKey(ofStep) ?? revision,
+    );
   const isAfterSuccess = call.hasSucceededLate === true;
   const first = keyFor(isAfterSuccess ? "late" : "unconfirmed");
   // Every attempt reads the result of the same child, so a further one has no effect.

@@ -27,6 +27,7 @@ import type { MachineRuntime } from "../machines/machine-runtime.ts";
 export interface CallFacts {
   readonly revision: number;
   readonly run: SagaRun | undefined;
+  readonly keyTag: string | undefined;
   readonly causeEventId: string;
   /** The failed call that led to the step, if it may have taken effect. */
   readonly unconfirmed?: {
@@ -57,11 +58,11 @@ const TIMED_OUT = "no answer came before the step's timeout";
 
 /** The idempotency key of a step's latest call; undefined if the snapshot records none. */
 export function keyOfStepCall(
-  { machineId, subject, snapshot }: InstanceKey & { readonly snapshot: JsonValue },
+  instance: InstanceKey & { readonly snapshot: JsonValue },
   step: string,
 ): string | undefined {
-  const call = findStepCall(snapshot, step);
-  return call && (call.key ?? idempotencyKeyOf(machineId, subject, step, call.revision));
+  const call = findStepCall(instance.snapshot, step);
+  return call && (call.key ?? idempotencyKeyOf(instance, step, call.revision));
 }
 
 /** The record of a call with a new key, or with the `key` that a restart carried over. */
@@ -300,7 +301,7 @@ export function lineageOf(
   { revision, run }: CallFacts,
 ): CallLineage {
   const instance = { machineId, subject, snapshot };
-  const keyOf = (number = revision): string => idempotencyKeyOf(machineId, subject, ref, number);
+  const keyOf = (number = revision): string => idempotencyKeyOf(instance, ref, number);
   const declared = saga?.calls.get(ref);
   const reliance = reliesOnOperator(run) && ({ reliesOnOperator: true } as const);
   if (declared !== undefined) {

@@ -70,10 +70,11 @@ export function trackRequests(
   const recordRequest = (name: string): string => {
     const { run } = facts;
     const call = newStepCall(facts, findStepCall(tracked, name));
+    const life = run && (facts.keyTag ?? run.origin);
     const unique =
-      run?.origin === undefined
+      life === undefined
         ? env.newId()
-        : derivedUuid([machineId, subject, name, run.origin, call.revision]);
+        : derivedUuid([machineId, subject, name, life, call.revision]);
     const requestId = reusedKeysOf(run, name)?.[0] ?? buildRequestId(machineId, name, unique);
     calls[name] = { ...call, requestId };
     return requestId;

@@ -35,6 +35,8 @@ export interface DeliveryWork {
   readonly dedup: Dedup;
   /** See `LoadedWork.firstStart`. Without it, a second start is not compared with the first. */
   readonly firstStart?: FirstStart | "unread" | undefined;
+  /** See `LoadedWork.keyTag`. */
+  readonly keyTag?: string | undefined;
   /** See `LoadedWork.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `LoadedWork.isUndoneAbove`. */

@@ -80,6 +80,7 @@ export function watchStore(
       readDeliveries: (request) => track("read", lanes.readDeliveries(request)),
       holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
       load: (...request) => track("load", lanes.load(...request)),
+      firstKeyTag: () => lanes.firstKeyTag?.(),
       commit: (commits) => track("commit", lanes.commit(commits)),
       dueTimers: (...request) => track("timers", lanes.dueTimers(...request)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),

@@ -1,9 +1,8 @@
 /** What the migrations need of the engine. Every run of the integration tests loads them, and the whole engine loads slowly. */
-export { isReleaseBefore, RELEASE } from "../../kernel/release.ts";
+export { isReleaseBefore, KEY_TAG_RELEASE, RELEASE } from "../../kernel/release.ts";
 export type { DatabasePassword } from "../../ports/database-password.ts";
 export { openPool } from "./connections/open-pool.ts";
 export { checkRelease } from "./connections/release-check.ts";
 export { sqlStateOf } from "./pg-errors.ts";
-export { REFERENCES_RELEASE } from "./results/reference-switch.ts";
 export { fromPg } from "./sql.ts";
 export { listWorkerReleases } from "./workers/list-worker-releases.ts";

@@ -21,7 +21,7 @@ import { updateSetting } from "./update-setting.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
 import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
-import { postgresWorkerStore } from "./workers/postgres-worker-store.ts";
+import { postgresWorkerStore, type ReleaseSwitches } from "./workers/postgres-worker-store.ts";
 
 export interface PostgresEngineSettings {
   readonly pools: Pick<EnginePools, "work" | "relaxed">;
@@ -45,14 +45,20 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
   const { project, workerId, effectLeaseMs } = settings;
   const sql = fromPgPool(settings.pools.work, { prepared: true });
   const relaxed = fromPgPool(settings.pools.relaxed, { prepared: true });
-  let lengthMin: number | undefined;
-  const owner = { project, workerId, effectLeaseMs, referenceLengthMin: () => lengthMin };
+  let switches: ReleaseSwitches | undefined;
+  const owner = {
+    project,
+    workerId,
+    effectLeaseMs,
+    referenceLengthMin: () => switches?.lengthMin ?? undefined,
+    firstKeyTag: () => switches?.firstKeyTag ?? undefined,
+  };
   const announcer = createAnnouncer(relaxed);
   let hasCommitted = false;
   const workers = postgresWorkerStore(sql, {
     ...settings,
-    onReferenceLength(length) {
-      lengthMin = length;
+    onSwitches(read) {
+      switches = read;
     },
     hasProgressed() {
       const answer = hasCommitted;

@@ -8,6 +8,7 @@ const TABLES = SEALED_COLUMNS.map(({ table }) => table);
 
 /** Binary columns that are not encrypted. */
 const PLAIN = [
+  "deleted_instance.digest",
   "erased_message.digest",
   "instance_address.digest",
   "outbox_dead_letter.payload",

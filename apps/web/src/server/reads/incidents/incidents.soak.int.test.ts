@@ -5,6 +5,7 @@ import {
   RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
+import { RELEASE } from "@sagascope/core/internal";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -161,9 +162,9 @@ describe("incidents", () => {
       await database.pool.query("ALTER TABLE sagascope.worker DISABLE TRIGGER worker_release");
       await database.pool.query("UPDATE sagascope.worker SET release = NULL");
       const { calls, warnings } = await api().replayJobs.summary(dryRun);
-      await database.pool.query("UPDATE sagascope.worker SET release = '0.6.0'");
+      await database.pool.query("UPDATE sagascope.worker SET release = $1", [RELEASE]);
       expect(calls).toEqual([{ name: "charge", count: 3 }]);
-      expect(warnings[0]).toEqual({ text: expect.stringContaining("would ignore"), count: 3 });
+      expect(warnings[0]).toEqual({ text: expect.stringContaining("may run beside"), count: 3 });
       return ended(
         await api().replayJobs.start({ selectionId, hash, canary, reason: "the bank is back" }),
       );

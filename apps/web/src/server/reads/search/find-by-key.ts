@@ -7,8 +7,8 @@ import { describeInstances, rowSelect } from "../instances/describe-instances.ts
 import { getSagaModels, type SagaKey } from "../sagas/read-saga.ts";
 import type { SearchHit } from "./search-hit.ts";
 
-/** A key is `<machine>/<subject>/<call>/<number>`. An item adds its index, and the id of a call may contain a slash. */
-const SEGMENTS_AFTER_SUBJECT = [2, 3, 4, 5];
+/** A key is `<machine>/<subject>/<tag>/<call>/<number>`. The tag may be missing, an item adds its index, and the id of a call may contain a slash. */
+const SEGMENTS_AFTER_SUBJECT = [2, 3, 4, 5, 6];
 const HASHED_KEY = /^sha256-[0-9a-f]{64}(\/\d+)?$/;
 const ENDS_IN_UUID = /:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 

@@ -1,6 +1,7 @@
 import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import { isNextStep, type Settlement, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
+import { checkKeyTags } from "../instances/key-tags.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import { hasReferences } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
@@ -78,7 +79,7 @@ export function holdInstances(
   return [{ operation: "check instances", text: HOLD_INSTANCES, values }];
 }
 
-/** The statement that creates instances. It fails if an instance was created concurrently. */
+/** The statements that create instances. They fail if an instance was created concurrently, or has an outdated key tag. */
 export function createInstances(
   project: string,
   texts: SharedTexts,
@@ -87,7 +88,7 @@ export function createInstances(
   const created = withInstance(commits).filter((commit) => commit.instance.expectedRevision === 0);
   if (created.length === 0) return [];
   const rows = created.map((commit) => [...rowOf(texts, commit), commit.instance.correlationId]);
-  return [insertInstances(rows, project)];
+  return [insertInstances(rows, project), checkKeyTags(created)];
 }
 
 /**

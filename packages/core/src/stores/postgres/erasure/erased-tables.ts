@@ -266,6 +266,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   saga_failure: "deleted with its instance",
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
+  deleted_instance: "salted digests that expire",
   alert_channel: "configuration",
   alert_rule: "configuration",
   alert_watch: "a lease",

@@ -26,7 +26,7 @@ export function postgresLaneStore(
   sql: SqlPool,
   relaxed: SqlSession,
   announcer: Announcer,
-  committer: Committer,
+  committer: Committer & Pick<LaneStore, "firstKeyTag">,
   onCommit?: () => void,
 ): LaneStore {
   const reader = { sql, relaxed, floor: createDeliveryFloor(), ...committer };
@@ -35,7 +35,9 @@ export function postgresLaneStore(
     readDeliveries: (request) => readDeliveries(reader, request),
     readEnvelopes: (ids, bytesMax) => readEnvelopes(sql, ids, bytesMax),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
-    load: (instances, receipts, bytesMax) => loadWork(sql, instances, receipts, bytesMax),
+    load: (instances, receipts, bytesMax) =>
+      loadWork(sql, instances, receipts, { bytesMax, withKeyTags: true }),
+    firstKeyTag: () => committer.firstKeyTag?.(),
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);
       onCommit?.();

@@ -1,5 +1,5 @@
 /** The first release that reads references. Workers write them once the database refuses all earlier ones. */
-export const REFERENCES_RELEASE = "0.7.0";
+const REFERENCES_RELEASE = "0.7.0";
 
 /** The key of a setting with which tests replace {@link LENGTH_MIN}. */
 export const REFERENCES_SETTING = "references.lengthMin";

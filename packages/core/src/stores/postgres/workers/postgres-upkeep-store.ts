@@ -4,6 +4,7 @@ import { deleteExpiredCounts, foldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { recordDatabaseSize } from "../growth/database-size.ts";
+import { expireDeletionCounts } from "../instances/key-tags.ts";
 import { NOW } from "../now.ts";
 import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
@@ -49,6 +50,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     forgetExpiredReceipts: async () => {
       await expireErasures(sql);
       await expireApprovals(sql);
+      await expireDeletionCounts(sql);
       let deleted = 0;
       for (;;) {
         const [row] = await sql.query<{ count: number }>(

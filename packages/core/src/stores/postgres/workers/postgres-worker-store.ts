@@ -2,6 +2,7 @@ import type { Logger } from "../../../kernel/logger.ts";
 import { RELEASE } from "../../../kernel/release.ts";
 import type { WorkerRegistration, WorkerStore } from "../../../ports/engine-store.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
+import { FIRST_KEY_TAG } from "../instances/key-tags.ts";
 import { REFERENCE_LENGTH_MIN } from "../results/reference-switch.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { WORKERS_CHANNEL } from "./channels.ts";
@@ -20,7 +21,7 @@ const REGISTER = `
 const HEARTBEAT = `
   UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL, stalled_on = NULL,
     progressed_at = CASE WHEN $2 THEN clock_timestamp() ELSE progressed_at END
-  WHERE id = $1 RETURNING ${REFERENCE_LENGTH_MIN} AS "lengthMin"`;
+  WHERE id = $1 RETURNING ${REFERENCE_LENGTH_MIN} AS "lengthMin", ${FIRST_KEY_TAG} AS "firstKeyTag"`;
 
 const RELEASE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL
@@ -67,6 +68,13 @@ export const LEAVE = `
 /** Wakes the other workers, because shards may have become free or must be rebalanced for a new worker. */
 const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
 
+/** What the database's oldest release permits. Each is null until that release can read it. */
+export interface ReleaseSwitches {
+  /** The length of results from which the database takes references. */
+  readonly lengthMin: number | null;
+  readonly firstKeyTag: string | null;
+}
+
 export interface WorkerStoreSettings {
   readonly project: string;
   readonly workerId: string;
@@ -76,8 +84,8 @@ export interface WorkerStoreSettings {
   readonly logger?: Logger;
   /** Whether the worker has committed work since this was last called. */
   readonly hasProgressed?: () => boolean;
-  /** Called at each heartbeat, with the length of results from which the database takes references, if it does. */
-  readonly onReferenceLength?: (lengthMin: number | undefined) => void;
+  /** Called at each heartbeat. */
+  readonly onSwitches?: (switches: ReleaseSwitches | undefined) => void;
 }
 
 /** {@link WorkerStore} for one worker, on PostgreSQL. */
@@ -88,11 +96,11 @@ export function postgresWorkerStore(sql: SqlPool, settings: WorkerStoreSettings)
 
     balance: ({ release }) =>
       sql.transaction("balance shards", async (tx) => {
-        const [beat] = await tx.query<{ lengthMin: number | null }>("record heartbeat", HEARTBEAT, [
+        const [beat] = await tx.query<ReleaseSwitches>("record heartbeat", HEARTBEAT, [
           workerId,
           settings.hasProgressed?.() ?? false,
         ]);
-        settings.onReferenceLength?.(beat?.lengthMin ?? undefined);
+        settings.onSwitches?.(beat);
         if (release.length > 0) {
           await tx.query("release shards", RELEASE_SHARDS, [project, workerId, release]);
           await tx.query("notify other workers", NOTIFY_WORKERS, [project]);
