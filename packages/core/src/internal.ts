@@ -427,7 +427,6 @@ export {
 } from "./stores/postgres/instances/pending-sql.ts";
 export { listStoredCharts, type StoredChart } from "./stores/postgres/instances/read-charts.ts";
 export { readLedger } from "./stores/postgres/instances/read-ledger.ts";
-export { listEffectRemains } from "./stores/postgres/instances/read-remains.ts";
 export { withDisplayStatus } from "./stores/postgres/instances/read-statuses.ts";
 export {
   findShownInstance,
@@ -444,6 +443,11 @@ export {
   lateInstancesSql,
   stuckInstancesSql,
 } from "./stores/postgres/instances/stuck-sql.ts";
+export {
+  hasLeftEffectSql,
+  leftEffectsSql,
+  readUnindexedEffects,
+} from "./stores/postgres/left-effects/left-effect-sql.ts";
 export { listenOn } from "./stores/postgres/listen-on.ts";
 export { findCommand } from "./stores/postgres/operations/find-command.ts";
 export {

@@ -17,6 +17,7 @@ export interface EngineFacts {
   readonly stuckGroups: readonly StuckGroup[];
   readonly overdueByMachine: readonly OverdueCount[];
   readonly refusedSteps: readonly RefusedStep[];
+  readonly uncompensatedSteps: readonly UncompensatedStep[];
   /** For how long alerts have been evaluated without a gap. After an outage of the database, heartbeats are old through no fault of the workers. */
   readonly watchedSeconds?: number;
 }
@@ -30,6 +31,15 @@ export interface ProjectWorkers {
   readonly servedSeconds: number;
   /** Set if it runs from a cron job: the pauses between its latest runs. */
   readonly runPausesSeconds?: readonly number[] | null;
+}
+
+/** A step that has neither `compensate` nor `readOnly`, and took effect in sagas that then failed or were cancelled. */
+export interface UncompensatedStep {
+  readonly machineId: string;
+  readonly step: string;
+  readonly count: number;
+  /** Whether the current code has given the step a compensation, or has removed it. */
+  readonly isOfOlderChart: boolean;
 }
 
 /** A step that used to succeed, and now fails for nearly every saga without ending it. */

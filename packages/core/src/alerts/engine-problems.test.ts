@@ -6,7 +6,14 @@ import { listEngineProblems } from "./engine-problems.ts";
 const SERVED = { project: "shop", alive: 1, silentSeconds: 0, servedSeconds: 9_000 };
 const HEALTHY = {
   ...{ projects: [SERVED], dueWork: [], failingOutputs: [], stalled: [], stalledByHeld: [] },
-  ...{ held: [], inputs: [], stuckGroups: [], overdueByMachine: [], refusedSteps: [] },
+  ...{
+    held: [],
+    inputs: [],
+    stuckGroups: [],
+    overdueByMachine: [],
+    refusedSteps: [],
+    uncompensatedSteps: [],
+  },
 };
 const down = (silentSeconds: number) => ({ projects: [{ ...SERVED, alive: 0, silentSeconds }] });
 const cron = (silentSeconds: number, ...runPausesSeconds: number[]) => ({

@@ -47,7 +47,7 @@ export type EngineProblem = Described &
     | { readonly kind: "no-worker"; readonly hasMissedRun?: boolean }
     | { readonly kind: "input"; readonly isUnread: boolean }
     | { readonly kind: "stuck"; readonly state: string }
-    | { readonly kind: "refused-step"; readonly step: string }
+    | { readonly kind: "refused-step" | "uncompensated-step"; readonly step: string }
     | {
         readonly kind: "overdue-state";
         readonly state: string;
@@ -94,6 +94,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...lateWork(facts),
     ...overdueStates(facts),
     ...overdueInstances(facts),
+    ...uncompensatedSteps(facts),
   ];
 }
 
@@ -285,6 +286,20 @@ function refusedSteps({ refusedSteps }: EngineFacts): EngineProblem[] {
       detail: `fails for nearly every saga, and ${counted(count, "saga")} ${count === 1 ? "waits" : "wait"} for ${event}`,
     };
   });
+}
+
+/** These have no `harm`, so no alert is sent: the fix is a change of code. */
+function uncompensatedSteps({ uncompensatedSteps }: EngineFacts): EngineProblem[] {
+  return uncompensatedSteps.map(({ machineId: machine, step, count, isOfOlderChart }) => ({
+    ...{ kind: "uncompensated-step", key: `uncompensated ${machine} ${step}`, step, count },
+    ...{ label: `Step ${step} of`, name: machine, owners: [machine] },
+    place: `${machine} › ${step}`,
+    detail: `was not undone in ${counted(count, "saga")} that failed or ${count === 1 ? "was" : "were"} cancelled`,
+    action: isOfOlderChart
+      ? "They started on a version in which it has neither compensate nor readOnly. Undo it by hand, and migrate the sagas that still run on that version."
+      : "Give it compensate, or declare readOnly: true if it changes nothing, or compensate: false if its effect may stay.",
+    link: listOf({ is: "effect_remains", machine, ended: "7d" }),
+  }));
 }
 
 function lateWork(facts: EngineFacts): EngineProblem[] {

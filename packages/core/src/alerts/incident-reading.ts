@@ -36,6 +36,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   loss: [],
   stuck: [],
   "refused-step": [],
+  "uncompensated-step": [],
   late: ["oldest-waiting"],
   overdue: ["oldest-waiting", "overdue"],
   "overdue-state": ["overdue"],

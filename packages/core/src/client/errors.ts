@@ -56,6 +56,8 @@ export interface NoResult {
   readonly deadLetterId?: string | undefined;
   /** For a saga that failed or was cancelled: its `context.error`, with the step and the error's code. */
   readonly failure?: SagaFailure;
+  /** For a saga that has rolled back: its steps, and those of its children, that give it the status Effect remains. */
+  readonly remainingSteps?: readonly string[] | undefined;
 }
 
 /** `client.result` has no output to return. The message says what the instance waits for, or why it ended. */
@@ -66,13 +68,16 @@ export class NoResultError extends SagascopeError implements NoResult {
   readonly states: readonly string[];
   readonly deadLetterId: string | undefined;
   readonly failure?: SagaFailure;
+  readonly remainingSteps?: readonly string[] | undefined;
 
-  constructor(message: string, { reason, states, deadLetterId, failure }: NoResult) {
+  constructor(message: string, details: NoResult) {
     super(message);
+    const { reason, states, deadLetterId, failure, remainingSteps } = details;
     this.reason = reason;
     this.states = states;
     this.deadLetterId = deadLetterId;
     this.failure = failure;
+    this.remainingSteps = remainingSteps;
   }
 }
 

@@ -8,12 +8,13 @@ import {
   remainsInEffect,
   withLettersOfCauses,
 } from "../ledger/ledger-standing.ts";
+import { leftEffectsOf } from "../ledger/left-effects.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
-import { isTerminated } from "../sagas/saga-state.ts";
+import { hasRolledBack, isTerminated } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
 import type {
@@ -54,11 +55,14 @@ export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
   };
 }
 
-/** Whether {@link failureOf} needs the ledger: for the compensations that were skipped, or the dead letter of a child. */
+/** Whether {@link failureOf} needs the ledger: for the effects that remain, or the dead letter of a child. */
 export function needsLedger({ instance, blocker }: InstanceReading): boolean {
   if (instance === undefined || !isSaga(instance.snapshot)) return false;
   const hasFailed = instance.status === "done" && instance.phase !== "completed";
-  return instance.status === "cancelled" || (hasFailed && blocker === undefined);
+  return (
+    instance.status === "cancelled" ||
+    (hasFailed && (blocker === undefined || hasRolledBack(instance)))
+  );
 }
 
 /** The error of an instance that has ended without a result, or is blocked; undefined otherwise. */
@@ -75,15 +79,19 @@ export function failureOf(
   const childText = ofChild
     ? `; dead letter ${ofChild.id} is open for ${nameOf(ofChild.child)}`
     : "";
+  const left = instance && hasRolledBack(instance) ? leftEffectsOf(key.machineId, ledger) : [];
+  const remainingSteps = [...new Set(left.map(({ step }) => step))];
+  const leftText = left.length > 0 ? `; the effect of ${quoted(remainingSteps)} remains` : "";
   const facts = {
     states,
+    ...(left.length > 0 && { remainingSteps }),
     ...(deadLetterId === undefined ? {} : { deadLetterId }),
     ...(failure && { failure }),
   };
   if (instance?.status === "cancelled") {
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
-      : ` with compensation${skippedText(ledger)}`;
+      : ` with compensation${skippedText(ledger) || leftText}`;
     const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}${childText}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
@@ -94,7 +102,7 @@ export function failureOf(
       instance.phase === "compensated" && asTreeSnapshot(instance.snapshot) === undefined;
     if (instance.phase !== "failed" && !isUndone) return undefined;
     const open = isUndone || blocker?.errorName === LATE_COMPENSATION ? openOutcomeOf(blocker) : "";
-    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${open}${childText}`;
+    const message = `${nameOf(key)} ended in ${quoted(states)}${sagaErrorOf(instance)}${leftText}${open}${childText}`;
     return new NoResultError(message, { reason: "failed", ...facts });
   }
   if (blocker === undefined) return undefined;

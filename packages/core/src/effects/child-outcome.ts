@@ -1,6 +1,12 @@
 import type { ChildCall } from "../charts/logic.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { awaitsOperator, remainsInEffect, standingOf } from "../ledger/ledger-standing.ts";
+import {
+  awaitsOperator,
+  leavesOf,
+  remainsInEffect,
+  standingOf,
+} from "../ledger/ledger-standing.ts";
+import { lacksCompensation, remainsByDesign } from "../ledger/left-effects.ts";
 import { withChildReport } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { PARTLY_UNDONE, parentOf } from "../ports/child-calls.ts";
@@ -58,12 +64,14 @@ export function outcomeOfChild(
   if (ledger === undefined)
     return fail("did not complete, and the store has no ledger to show its effects", true);
   const ending = endingOf(child, context);
-  const left = ledger.filter(remainsInEffect);
+  const left = ledger.filter(isLeft);
   const remain = (entries: readonly LedgerEntry[]): string =>
     `${ending}; ${[...new Set(entries.map(({ step }) => `'${step}'`))].join(", ")} may still be in effect`;
   if (child.phase === "failed") return fail(left.length > 0 ? remain(left) : ending, true, true);
-  if (left.some(isUnreported)) return fail(remain(left), true);
-  if (isReplay && (isAssumed || left.some(awaitsOperator)))
+  // A child that was terminated does not have the status Effect remains.
+  const hidesEffect = isTerminated(child, true) && left.some(lacksCompensation);
+  if (hidesEffect || left.some(isUnreported)) return fail(remain(left), true);
+  if (isReplay && (isAssumed || left.some(awaitsOperator) || left.some(lacksCompensation)))
     return fail(remain([...left, ...assumed]), true);
   // Only a skip lets a parent go on after its child has failed.
   if (isUndo && !isReplay && child.phase === "compensated")
@@ -79,10 +87,22 @@ export function outcomeOfChild(
   return fail(ending, isJudged ? false : undefined);
 }
 
-/** Whether an effect remains that has no dead letter in the child's family, and that no operator has settled. */
+/** Whether an entry is or may be in effect, other than by effects that are declared to stay. */
+function isLeft(entry: LedgerEntry): boolean {
+  if (!remainsInEffect(entry)) return false;
+  const leaves = leavesOf([entry]).filter((leaf) => remainsInEffect(leaf.entry));
+  const isDeclared = leaves.length > 0 && leaves.every((leaf) => remainsByDesign(leaf.entry));
+  return !isDeclared || awaitsOperator(entry);
+}
+
+/**
+ * Whether an effect remains that has no dead letter in the child's family, and that no operator has settled. The status
+ * Effect remains reports a step without a compensation.
+ */
 function isUnreported(entry: LedgerEntry): boolean {
   const isSettled = entry.state === "declared" && entry.declared !== "applied";
   if (!remainsInEffect(entry) || isSettled || awaitsOperator(entry)) return false;
+  if (lacksCompensation(entry)) return false;
   const { phase, ledger = [] } = entry.child ?? {};
   if (phase === "failed") return false;
   return phase === "completed" || !ledger.some(remainsInEffect) || ledger.some(isUnreported);

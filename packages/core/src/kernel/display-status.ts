@@ -100,7 +100,7 @@ export interface Retry {
 
 /**
  * What an ended saga's status does not say about its family. `in-doubt`: it completed, but has an open unknown outcome or a
- * child that has not finished compensating. `in-effect`: it has compensated, but an operator kept an effect.
+ * child that has not finished compensating. `in-effect`: it has compensated, but an effect was not undone.
  */
 export type Remains = "in-doubt" | "in-effect";
 
@@ -153,7 +153,8 @@ export const SHOWN_STATUS_TEXTS = {
   },
   effect_remains: {
     label: "Effect remains",
-    meaning: "It did not succeed, and an operator kept an effect or skipped its compensation.",
+    meaning:
+      "It did not succeed, and a step that took effect has no compensation, or an operator kept it or skipped its compensation.",
   },
 } as const;
 

@@ -25,7 +25,7 @@ export type Standing = (typeof STANDINGS)[number];
  *
  * - `remainder`: the list of a `LedgerSummary` that names the step.
  * - `label`: completes "the step is …".
- * - `isLeftByOperator`: the saga is shown as `effect_remains`.
+ * - `isLeftByOperator`: the saga is shown as `effect_remains`, whatever its step declares.
  */
 export const DISPOSITIONS = {
   unknown: { standing: "in-doubt", remainder: "unknown", label: "possibly in effect" },
@@ -164,16 +164,6 @@ export function leavesOf(
       hasOnlyRead(entry, below);
     return isExplained ? below : [...below, { entry, path }];
   });
-}
-
-/**
- * Whether an operator has left an effect. A resolution without an answer declares that nothing remains, whereas a skip
- * without one leaves the effect.
- */
-export function hasAcceptedEffect(ledger: readonly LedgerEntry[]): boolean {
-  return leavesOf(ledger).some(
-    ({ entry }) => "isLeftByOperator" in DISPOSITIONS[dispositionOf(entry)],
-  );
 }
 
 /** The first step that keeps a running saga from starting another, in itself or in a child that it has completed. */

@@ -60,6 +60,8 @@ export interface UpkeepStore {
   indexFields?(bytesMax?: number): Promise<boolean>;
   /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
   groupFailures?(bytesMax?: number): Promise<boolean>;
+  /** Update the index of the effects that rollbacks have left. @returns whether more sagas are ready */
+  indexLeftEffects?(bytesMax?: number): Promise<boolean>;
   /** End the operator commands that wait for a child saga which has stopped again. */
   endBlockedCommands?(): Promise<void>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */

@@ -92,6 +92,8 @@ export interface LedgerEntry {
   readonly isReadOnly?: true;
   /** Set if the step has no compensation, and is not `readOnly`. */
   readonly isIrreversible?: true;
+  /** With `isIrreversible`: the step has `compensate: false`, or the current code declares that or `readOnly` for it. */
+  readonly mayRemain?: true;
   /** The child saga that the step ran. The entry's state follows from the child's entries. */
   readonly child?: ChildLedger;
   /** Set if the step ran a child saga that cannot be read, because it was erased or the reader's role excludes it. */

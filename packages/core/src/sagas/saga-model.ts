@@ -142,6 +142,12 @@ export function isIrreversible({ kind, compensation, isReadOnly }: ModelStep): b
   return kind !== "wait" && kind !== "sleep" && compensation === undefined && !isReadOnly;
 }
 
+/** The steps that are declared with `compensate: false` or `readOnly`. Empty unless the chart is a saga's. */
+export function stepsThatMayRemain(chart: Chart): readonly string[] {
+  const steps = sagaModelOf(chart)?.steps ?? [];
+  return steps.flatMap(({ name, mayRemain, isReadOnly }) => (mayRemain || isReadOnly ? name : []));
+}
+
 /** Whether a step is the saga's last one, or in a `parallel` group with it. */
 export function isInLastStage({ steps }: SagaModel, { name, group }: ModelStep): boolean {
   const last = steps.at(-1);

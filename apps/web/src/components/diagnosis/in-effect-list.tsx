@@ -87,7 +87,7 @@ function Row(props: {
   readonly isPending: boolean;
 }) {
   const { effect, namesSaga, isBrief, isPending } = props;
-  const { path, key, result, isIrreversible, disposition } = effect;
+  const { path, key, result, isIrreversible, mayRemain, disposition } = effect;
   const { label, tone, meaning } = effectStyle(
     isPending ? "accepted" : effect.isConfirmed ? "confirmed" : disposition,
     false,
@@ -101,7 +101,9 @@ function Row(props: {
           {label}
         </Chip>
       )}
-      {isIrreversible && <span className="text-ink-3">has no compensation</span>}
+      {isIrreversible && (
+        <span className="text-ink-3">{mayRemain ? "needs" : "has"} no compensation</span>
+      )}
       <ItemData path={path.slice(-1)} stepKey={key} />
       {key !== undefined && (
         <IdText

@@ -21,7 +21,7 @@ it.each([
   ["compensation-skipped", "Undo skipped", "Compensation skipped"],
   ["resolved", "Marked resolved", "Outcome unconfirmed"],
   ["step-skipped", "Declared done", "Outcome unconfirmed"],
-  ["applied", "Done", "Not fully undone"],
+  ["applied", "Done", undefined],
   ["child-missing", "Child not visible", "Child not visible"],
   ["kept", "Kept", undefined],
   ["undone-by-hand", "Undone by hand", undefined],

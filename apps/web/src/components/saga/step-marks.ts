@@ -56,7 +56,7 @@ export function caveatOf({ steps, isAbandoned }: SagaRun): string | undefined {
   if (!isAbandoned)
     return steps.some(({ tolerated }) => tolerated) ? "With item errors" : undefined;
   if (has("compensation-skipped")) return "Compensation skipped";
-  if (has("applied", "confirmed")) return "Not fully undone";
+  if (has("confirmed")) return "Not fully undone";
   if (has("child-missing")) return effectStyle("child-missing", true).label;
   return has("unknown", ...DECLARED) ? "Outcome unconfirmed" : undefined;
 }

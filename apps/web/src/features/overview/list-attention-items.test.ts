@@ -8,7 +8,7 @@ const AT = new Date(Date.UTC(2026, 7, 21, 12));
 const HEALTHY = {
   projects: [{ project: "shop", alive: 1, silentSeconds: 0, servedSeconds: 9_000 }],
   ...{ dueWork: [], failingOutputs: [], stalled: [], stalledByHeld: [], held: [], inputs: [] },
-  ...{ stuckGroups: [], overdueByMachine: [], refusedSteps: [] },
+  ...{ stuckGroups: [], overdueByMachine: [], refusedSteps: [], uncompensatedSteps: [] },
 };
 const overview = (over: object) =>
   ({

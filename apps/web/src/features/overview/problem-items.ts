@@ -30,9 +30,12 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
       state: stateOf(first),
       ...(kind === "held" && { isBlocking: true }),
       what: `${label} ${names.join(", ")}${more}`.trim(),
-      detail: [detail, line.length === 1 && !orders && particularsOf(first)]
-        .filter(Boolean)
-        .join(": "),
+      detail:
+        kind === "uncompensated-step"
+          ? `${detail}. ${first.action}`
+          : [detail, line.length === 1 && !orders && particularsOf(first)]
+              .filter(Boolean)
+              .join(": "),
       ...(orders && { orders }),
       since: ages.length > 0 ? new Date(at.getTime() - Math.max(...ages)) : undefined,
       action:
@@ -61,6 +64,6 @@ function stateOf(problem: Problem): AttentionItem["state"] {
   if (problem.kind === "input") return problem.isUnread ? "failed" : "stuck";
   if (problem.kind === "refused-step")
     return problem.harm === "failing-step" ? "stuck" : "retrying";
-  if (problem.kind === "held" || problem.kind === "stuck") return "stuck";
+  if (["held", "stuck", "uncompensated-step"].includes(problem.kind)) return "stuck";
   return ["late", "overdue", "overdue-state"].includes(problem.kind) ? "overdue" : "failed";
 }

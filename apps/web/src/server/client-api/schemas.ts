@@ -120,6 +120,7 @@ const ledgerEntry = z.object({
   isSuperseded: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),
   isIrreversible: z.literal(true).optional(),
+  mayRemain: z.literal(true).optional().describe("Its step declares that its effect may stay."),
   child: z
     .object({
       machineId: z.string(),
@@ -174,6 +175,10 @@ const noResult = z.object({
   states: z.array(z.string()),
   deadLetterId: z.string().optional(),
   failure: sagaFailure.optional().describe("For a saga that failed or was cancelled."),
+  remainingSteps: z
+    .array(z.string())
+    .optional()
+    .describe("The steps that give it the status Effect remains."),
 });
 
 export const instanceResult = z.union([

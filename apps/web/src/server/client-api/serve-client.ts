@@ -167,10 +167,10 @@ async function answerWait(
   } catch (error) {
     if (request.signal.aborted) return refuse(499, "ABORTED", "the client closed the request");
     if (!(error instanceof NoResultError)) throw error;
-    const { reason: outcome, states, deadLetterId, failure } = error;
+    const { reason: outcome, states, deadLetterId, failure, remainingSteps } = error;
     const message = await reader.errorText(error.message);
     const shown = failure && (await reader.failure(failure));
-    return ok({ outcome, message, states, deadLetterId, failure: shown });
+    return ok({ outcome, message, states, deadLetterId, failure: shown, remainingSteps });
   }
 }
 

@@ -1,3 +1,4 @@
+import { shownStatusOf } from "@sagascope/core/internal/status";
 import type { PrismaClient } from "@sagascope/database";
 import { attentionKeys } from "../reads/attention/attention-keys.ts";
 import type { InstanceRow } from "../reads/instances/describe-instances.ts";
@@ -44,7 +45,8 @@ const COLUMNS = {
   updated_at: ({ updatedAt }) => updatedAt,
   finished_at: ({ finishedAt }) => finishedAt,
   correlation_id: ({ correlationId }) => correlationId,
-  display_status: ({ displayStatus }) => displayStatus, // added last, so that the columns of earlier releases keep their positions
+  display_status: ({ displayStatus }) => displayStatus,
+  shown_status: (row) => shownStatusOf(row), // added last, so that the columns of earlier releases keep their positions
 } as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
 
 /** Stream every instance that matches a filter, as chunks of a CSV or JSON file. */

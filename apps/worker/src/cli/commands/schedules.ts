@@ -1,4 +1,5 @@
 import type { ScheduleAction, ScheduleView } from "@sagascope/core/internal";
+import { shownStatusOf } from "@sagascope/core/internal/status";
 import { plural } from "../../services/plural.ts";
 import { currentActor } from "../actor.ts";
 import { REASON, requireReason } from "../ask-worker.ts";
@@ -78,6 +79,9 @@ function lastRunText({ runs: [last] }: ScheduleView): string {
   if (last === undefined) return "none";
   if (last.kind === "skipped") return `skipped ${last.until} (${last.reason})`;
   const letters = last.openLetters > 0 && plural(last.openLetters, "open dead letter");
-  const details = [last.displayStatus, letters].filter(Boolean).join(", ");
+  const { displayStatus } = last;
+  const details = [displayStatus && shownStatusOf({ ...last, displayStatus }), letters]
+    .filter(Boolean)
+    .join(", ");
   return details === "" ? last.subject : `${last.subject} (${details})`;
 }

@@ -98,6 +98,8 @@ function findingOf(found: EngineProblem): Finding {
       );
     case "refused-step":
       return warning("steps", text, "check the step's provider and the last deploy");
+    case "uncompensated-step":
+      return warning("steps", text, found.action ?? "");
     case "input":
       return warning("inputs", text, "check its broker: 'sagascope workers list'");
     case "loss":

@@ -167,6 +167,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(records.step?.isReadOnly
       ? { isReadOnly: true }
       : records.step?.compensation === undefined && { isIrreversible: true }),
+    ...(records.step?.mayRemain && { mayRemain: true }),
   };
 }
 

@@ -14,11 +14,22 @@ export interface SagaLedger {
   readonly ledger: readonly LedgerEntry[];
 }
 
-/** Derive a saga's ledger, and keep what it came from. */
+/**
+ * Derive a saga's ledger, and keep what it came from.
+ *
+ * @param mayRemain - `stepsThatMayRemain` of the machine's current chart, which also holds for older ones
+ */
 export function sagaLedgerOf(
   saga: SagaModel,
   instance: SagaLedger["instance"],
   records: SagaRecords,
+  mayRemain: readonly string[] = [],
 ): SagaLedger {
-  return { saga, instance, records, ledger: ledgerOf(saga, instance, records) };
+  const ledger = ledgerOf(saga, instance, records).map(
+    (entry): LedgerEntry =>
+      entry.isIrreversible && mayRemain.includes(entry.step)
+        ? { ...entry, mayRemain: true }
+        : entry,
+  );
+  return { saga, instance, records, ledger };
 }

@@ -27,6 +27,7 @@ export interface RemainingEffect extends Position {
   readonly declared?: LedgerEntry["declared"];
   readonly answer?: Answer | undefined;
   readonly isIrreversible?: true | undefined;
+  readonly mayRemain?: true;
   readonly isSuperseded?: true | undefined;
   readonly letterId?: string | undefined;
   /** What the step returned, masked; absent if no result is stored. */
@@ -62,6 +63,7 @@ export function remainingEffectsOf(
         declared,
         answer,
         isIrreversible,
+        ...(entry.mayRemain && { mayRemain: true as const }),
         isSuperseded,
         letterId: entry.deadLetterId,
       };

@@ -23,7 +23,7 @@ export type ShareRead = <T>(name: string, read: () => Promise<T>) => Promise<T>;
 /** The filter of the instance list that matches exactly a part's instances. */
 export interface SagaFilter {
   readonly machine: string;
-  readonly is?: "failed" | "compensated";
+  readonly is?: "failed" | "compensated" | "effect_remains";
   readonly failure?: string;
   readonly retrying?: string;
   readonly lookups?: string;

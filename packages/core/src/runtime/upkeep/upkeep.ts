@@ -22,7 +22,7 @@ const RECORD_MS = 20_000;
 const TALLY_MS = 15_000;
 /** How soon a changed searchable field is indexed. */
 const FIELDS_MS = 1_000;
-/** How soon a failed saga is assigned to its group. */
+/** How soon a failed saga is assigned to its group, and its remaining effects are indexed. */
 const FAILURES_MS = 2_000;
 /** How soon a repair ends if its child saga stops again. */
 const BLOCKED_MS = 5_000;
@@ -67,6 +67,11 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
       hasSagas ? FAILURES_MS : TALLY_MS,
       () => store.groupFailures?.(bytesMax),
       "failed sagas could not be grouped",
+    ],
+    [
+      hasSagas ? FAILURES_MS : TALLY_MS,
+      () => store.indexLeftEffects?.(bytesMax),
+      "remaining effects could not be indexed",
     ],
     [BLOCKED_MS, () => store.endBlockedCommands?.(), "blocked commands could not be ended"],
     [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],

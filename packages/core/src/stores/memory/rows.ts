@@ -44,6 +44,7 @@ export interface MachineRow {
   readonly keys?: DeclaredKeys | undefined;
   readonly startEvent?: string | undefined;
   readonly ignoresSecondStart?: boolean;
+  readonly mayRemain?: readonly string[];
 }
 
 export interface EventRow {

@@ -41,7 +41,7 @@ export function describePart(
     const narrowed = cause && { [isRetrying ? "retrying" : "failure"]: cause };
     return {
       state: part.kind,
-      text: `${size} ${part.kind}`,
+      text: `${size} ${part.filter.is === "effect_remains" ? "failed with a remaining effect" : part.kind}`,
       href: paths.instances({ ...part.filter, ...narrowed }),
     };
   }

@@ -110,7 +110,7 @@ function Run({ run }: { readonly run: Schedule["runs"][number] }) {
 }
 
 function RunStatus({
-  run: { displayStatus, shownAs, openLetters },
+  run: { displayStatus, shownAs, remains, openLetters },
 }: {
   readonly run: Schedule["runs"][number];
 }) {
@@ -118,7 +118,7 @@ function RunStatus({
     return <span className="text-ink-2">published</span>;
   return (
     <>
-      {displayStatus && <StatusBadge status={displayStatus} shownAs={shownAs} />}
+      {displayStatus && <StatusBadge status={displayStatus} shownAs={shownAs} remains={remains} />}
       {openLetters > 0 && (
         <StateChip state="dead">{formatPlural(openLetters, "dead letter")}</StateChip>
       )}

@@ -7,13 +7,7 @@ import {
   NonRetryableError,
   sagaBuilder,
 } from "@sagascope/core";
-import {
-  DISPOSITIONS,
-  type Disposition,
-  dispositionOf,
-  listEffectRemains,
-} from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import { type Disposition, dispositionOf } from "@sagascope/core/internal";
 import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
@@ -33,9 +27,10 @@ const parcel = sagaBuilder<string>("parcel")
 const only = (name: string) => ({
   when: ({ context }: { context: { input: string } }) => context.input === name,
 });
-const order = sagaBuilder<string>("order")
+const order = sagaBuilder<string>("order", { unrecognizedErrors: "assume-no-effect" })
   .step("undoable", { ...only("undoable"), invoke: succeed, compensate: succeed })
   .step("irreversible", { ...only("irreversible"), invoke: succeed })
+  .step("lasting", { ...only("lasting"), invoke: succeed, compensate: false })
   .step("reading", { ...only("reading"), invoke: succeed, readOnly: true })
   .step("stuck", { ...only("stuck"), invoke: succeed, compensate: refuse })
   .step("lost", { ...only("lost"), invoke: hangUp, compensate: succeed })
@@ -53,6 +48,11 @@ let database: WebTestDatabase;
 let engine: Engine;
 let client: Client;
 const api = () => callerAs("responder", database);
+
+async function listRemaining(): Promise<string[]> {
+  const { rows } = await api().instances.list({ filter: { is: "effect_remains" } });
+  return rows.map(({ subject }) => subject).toSorted();
+}
 
 type Repair = (subject: string, letterId: string) => Promise<unknown>;
 
@@ -73,7 +73,7 @@ const WAYS: Record<Disposition, readonly (readonly [string, Repair?])[]> = {
   "child-missing": [["child", eraseChild]],
   resolved: [["lost", resolve()]],
   "compensation-skipped": [["stuck", skip()]],
-  applied: [["irreversible"]],
+  applied: [["irreversible"], ["lasting"]],
   "step-skipped": [["slow", skip()]],
   kept: [
     ["lost", resolve("kept")],
@@ -89,6 +89,14 @@ const WAYS: Record<Disposition, readonly (readonly [string, Repair?])[]> = {
   refused: [["last"]],
   "read-only": [["reading"]],
 };
+
+const REMAINING = [
+  "compensation-skipped-stuck",
+  "applied-irreversible",
+  "step-skipped-slow",
+  "kept-lost",
+  "kept-stuck",
+];
 
 beforeAll(async () => {
   database = await openTestDatabase();
@@ -109,7 +117,7 @@ it.each(
     WAYS[disposition].map(([step, repair]) => ({ disposition, step, repair })),
   ),
 )(
-  "the SQL for effect_remains agrees with the table about $disposition, at step $step",
+  "the filter and the client agree about $disposition, at step $step",
   async ({ disposition, step, repair }) => {
     const subject = `${disposition}-${step}`;
     const hasEnded = async (): Promise<boolean> =>
@@ -124,9 +132,22 @@ it.each(
     await eventually("the saga to end", hasEnded);
     const ended = await entry();
     expect(ended && dispositionOf(ended)).toBe(disposition);
-    const listed = await listEffectRemains(fromPg(database.pool));
-    expect(listed.some((one) => one.subject === subject)).toBe(
-      "isLeftByOperator" in DISPOSITIONS[disposition],
+    const { shownStatus } = (await client.get("order", subject)) ?? {};
+    expect([shownStatus === "effect_remains", (await listRemaining()).includes(subject)]).toEqual(
+      Array(2).fill(REMAINING.includes(subject)),
     );
   },
 );
+
+it("the index agrees with the ledgers, and follows an answer that is corrected", async () => {
+  const indexed = () =>
+    eventually("the index", async () => (await database.prisma.leftEffectChange.count()) === 0);
+  await indexed();
+  expect(await listRemaining()).toEqual(REMAINING.toSorted());
+  const [entry] = (await client.get("order", "kept-lost"))?.ledger ?? [];
+  await resolve("undone")("kept-lost", entry?.deadLetterId ?? "");
+  const others = REMAINING.filter((subject) => subject !== "kept-lost").toSorted();
+  expect(await listRemaining()).toEqual(others);
+  await indexed();
+  expect(await listRemaining()).toEqual(others);
+});

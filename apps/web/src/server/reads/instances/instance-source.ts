@@ -117,6 +117,7 @@ export async function chooseSource(
     filter.failure && failureKeys(filter.failure, filter.ended),
     filter.value && fieldKeys(filter.field, filter.value),
     pending,
+    filter.is === "effect_remains" && statuses?.effectRemains,
   ]) {
     if (!keys) continue;
     const count = await countUpTo(prisma, Prisma.sql`${keys} LIMIT ${RARE_MAX + 1}`);
@@ -205,10 +206,9 @@ async function retryingKeys(
 async function candidateKeys(
   prisma: PrismaClient,
   { is, children }: InstanceFilter,
-  { inDoubt = [], effectRemains = [] }: Partial<ListStatuses> = {},
+  { inDoubt = [] }: Partial<ListStatuses> = {},
 ): Promise<Prisma.Sql | undefined> {
   if (is === "in_doubt") return keysQuery(inDoubt);
-  if (is === "effect_remains") return keysQuery(effectRemains);
   if (is === "overdue") return withTraits(prisma, lateInstancesSql);
   if (is === "outcome_unknown" || is === "needs_decision") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
   if (is === "paused") return withTraits(prisma, stopKeysSql);

@@ -1,8 +1,10 @@
 import {
   displayStatusSql,
+  hasLeftEffectSql,
   isInDoubtSql,
-  listEffectRemains,
+  leftEffectsSql,
   readChartTraits,
+  readUnindexedEffects,
   stopSql,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
@@ -10,7 +12,7 @@ import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY, isAmong, type Key, keysQuery } from "./matching-instances.ts";
 
-const MARK = "<traits>";
+const MARK = "<json>";
 
 /** `displayStatusSql` for a Prisma query: the status of a row `i` of `sagascope.instance`. */
 export function readStatusSql(prisma: PrismaClient): Promise<Prisma.Sql> {
@@ -31,28 +33,32 @@ export interface ListStatuses {
   /** The status of a row `i`. */
   readonly sql: Prisma.Sql;
   readonly inDoubt: readonly Key[];
-  readonly effectRemains: readonly Key[];
+  /** A query for `machine_id`, `subject` and `ended_at` of every instance that may have the status Effect remains. */
+  readonly effectRemains: Prisma.Sql;
 }
 
 export async function readListStatuses(
   prisma: PrismaClient,
   ofFamilies = false,
 ): Promise<ListStatuses> {
-  const [status, effectRemains, inDoubt] = await Promise.all([
+  const [status, unindexed, inDoubt] = await Promise.all([
     ofFamilies ? readFamilyStatusSql(prisma) : readStatusSql(prisma),
-    listEffectRemains(fromPrisma(prisma)),
+    readUnindexedEffects(fromPrisma(prisma)),
     withTraits(prisma, isInDoubtSql).then(
       (isInDoubt) => prisma.$queryRaw<Key[]>`
         SELECT i.machine_id AS "machineId", i.subject FROM (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) AS k ${INSTANCE_OF_KEY}
         WHERE i.phase = 'completed' AND ${isInDoubt}`,
     ),
   ]);
-  const apart = [...inDoubt, ...effectRemains];
-  const sql =
-    apart.length === 0
-      ? status
-      : Prisma.sql`(CASE WHEN NOT (${isAmong(keysQuery(apart))}) THEN ${status}
-          WHEN i.phase = 'completed' THEN 'in_doubt' ELSE 'effect_remains' END)`;
+  const ofDoubt =
+    inDoubt.length === 0
+      ? Prisma.empty
+      : Prisma.sql`WHEN ${isAmong(keysQuery(inDoubt))} THEN 'in_doubt'`;
+  const sql = Prisma.sql`(CASE ${ofDoubt}
+    WHEN ${withJson(hasLeftEffectSql, unindexed)} AND ${status} IN ('compensated', 'cancelled')
+    THEN 'effect_remains' ELSE ${status} END)`;
+  const effectRemains = Prisma.sql`
+    SELECT DISTINCT machine_id, subject, ended_at FROM (${withJson(leftEffectsSql, unindexed)}) AS e`;
   return { sql, inDoubt, effectRemains };
 }
 
@@ -61,7 +67,10 @@ export async function withTraits(
   prisma: PrismaClient,
   sqlOf: (traits: string) => string,
 ): Promise<Prisma.Sql> {
+  return withJson(sqlOf, await readChartTraits(fromPrisma(prisma)));
+}
+
+function withJson(sqlOf: (json: string) => string, json: string): Prisma.Sql {
   const parts = sqlOf(`${MARK}::jsonb`).split(MARK);
-  const traits = await readChartTraits(fromPrisma(prisma));
-  return Prisma.sql(parts, ...parts.slice(1).map(() => traits));
+  return Prisma.sql(parts, ...parts.slice(1).map(() => json));
 }

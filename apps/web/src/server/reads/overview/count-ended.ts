@@ -1,7 +1,7 @@
 import { type CountedSpan, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
 import type { DisplayStatus, FilterStatus } from "@sagascope/core/internal/status";
 import { Prisma, type PrismaClient } from "@sagascope/database";
-import { INSTANCE_OF_KEY, keysQuery } from "../instances/matching-instances.ts";
+import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
 import { readListStatuses } from "../instances/status-sql.ts";
 import type { Roots } from "./read-roots.ts";
 
@@ -46,8 +46,10 @@ export async function countEnded(
       ORDER BY finished_at DESC LIMIT ${2 * READ_MAX}) AS i`);
   }
   const apart = await countIn(Prisma.sql`(
-    SELECT i.* FROM ((${Prisma.raw(UNKNOWN_OUTCOME_KEYS)}) UNION ${keysQuery(statuses.effectRemains)}) AS k ${INSTANCE_OF_KEY}
-    WHERE i.phase IN ('compensated', 'completed')) AS i`);
+    SELECT i.* FROM (
+      (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)})
+      UNION SELECT machine_id, subject FROM (${statuses.effectRemains}) AS e WHERE ended_at >= ${since}::timestamptz) AS k ${INSTANCE_OF_KEY}
+    WHERE i.phase IN ('compensated', 'completed', 'cancelled')) AS i`);
   return [
     ...fromCounters,
     ...apart.flatMap((row) => [row, { ...row, status: row.phase, count: -row.count }]),

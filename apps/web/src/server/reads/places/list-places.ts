@@ -1,6 +1,6 @@
 import { withDisplayStatus } from "@sagascope/core/internal";
 import { workLabel } from "@sagascope/core/internal/sagas";
-import type { DisplayStatus, ShownAs } from "@sagascope/core/internal/status";
+import type { DisplayStatus, Remains, ShownAs } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { z } from "zod";
@@ -30,6 +30,7 @@ export interface RememberedPlace extends PlaceKey {
   /** An instance's current status. */
   readonly displayStatus?: DisplayStatus;
   readonly shownAs?: ShownAs | undefined;
+  readonly remains?: Remains | undefined;
   readonly phase?: string;
 }
 
@@ -89,7 +90,7 @@ async function findInstances(
   });
   return new Map(
     (await withDisplayStatus(fromPrisma(prisma), await withStateLabels(prisma, rows))).map(
-      ({ machineId, subject, displayStatus, shownAs, phase, stateLabels }) => [
+      ({ machineId, subject, displayStatus, shownAs, remains, phase, stateLabels }) => [
         `${machineId}/${subject}`,
         {
           kind: "instance",
@@ -98,6 +99,7 @@ async function findInstances(
           href: paths.instance(machineId, subject),
           displayStatus,
           shownAs,
+          remains,
           phase,
         },
       ],

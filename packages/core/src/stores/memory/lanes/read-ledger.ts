@@ -40,7 +40,12 @@ export function readLedger(
   return (
     instance &&
     saga && {
-      ...sagaLedgerOf(saga, instance, withChildren(db, findSagaRecords(db, key))),
+      ...sagaLedgerOf(
+        saga,
+        instance,
+        withChildren(db, findSagaRecords(db, key)),
+        db.machines.get(key.machineId)?.mayRemain,
+      ),
       instance,
     }
   );

@@ -14,7 +14,7 @@ import {
   type Stop,
   shownStatusOf,
 } from "../../../kernel/display-status.ts";
-import { hasAcceptedEffect } from "../../../ledger/ledger-standing.ts";
+import { leftEffectsOf } from "../../../ledger/left-effects.ts";
 import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
@@ -79,7 +79,8 @@ export function readState(
     !family.some(hasNotCompensated) &&
     doubts.every(({ errors }) => errors.at(-1)?.name === "LateSuccess");
   const shownAs: ShownAs | undefined = needsDecision ? "needs_decision" : undefined;
-  const isInEffect = hasRolledBack(own) && hasAcceptedEffect(reading?.ledger ?? []);
+  const isInEffect =
+    hasRolledBack(own) && leftEffectsOf(key.machineId, reading?.ledger ?? []).length > 0;
   const remains: Remains | undefined = isInDoubt
     ? "in-doubt"
     : isInEffect

@@ -1,3 +1,4 @@
+import { parseChart } from "../../../charts/parse-chart.ts";
 import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
@@ -7,6 +8,7 @@ import { InvalidProjectError } from "../../../projects/errors.ts";
 import { foreignKeySourceError } from "../../../projects/instance-key.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
 import { subscriptionsOf } from "../../../projects/subscriptions.ts";
+import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { SHARDS } from "../shard-of.ts";
@@ -73,6 +75,7 @@ function registerMachine(
     keys: declaredKeysOf(machine),
     startEvent: logic.startEvent,
     ignoresSecondStart: machine.secondStart === "ignore",
+    mayRemain: stepsThatMayRemain(parseChart(source)),
   });
   return chart;
 }

@@ -264,6 +264,8 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   audit_value: "cleared last, together with the erasure's own entry",
   dead_letter_occurrence: "deleted with its dead letter",
   saga_failure: "deleted with its instance",
+  left_effect: "deleted with its instance",
+  left_effect_change: "deleted with its instance",
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
   deleted_instance: "salted digests that expire",

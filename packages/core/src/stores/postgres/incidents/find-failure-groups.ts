@@ -6,7 +6,7 @@ import { betweenStepsOf, COMPENSATION_PREFIX } from "../../../sagas/saga-names.t
 import { readChartTraits, readWaits } from "../instances/chart-traits.ts";
 import { displayStatusSql, UNKNOWN_OUTCOME_KEYS } from "../instances/display-status-sql.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
-import { listEffectRemains } from "../instances/read-remains.ts";
+import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effect-sql.ts";
 import type { FailureGroup } from "../saga-failures/list-failure-groups.ts";
 import { rankFailureGroups } from "../saga-failures/rank-failure-groups.ts";
 import { listFailingSchedules } from "../schedules/list-failing-schedules.ts";
@@ -43,8 +43,8 @@ interface FailedCall {
 }
 
 /**
- * The sagas that ended after a step failed. Those with an unknown outcome are left to their dead letters, and those
- * with an effect that an operator kept are settled.
+ * The sagas that ended after a step failed. Those with an unknown outcome are left to their dead letters. Those with the
+ * status Effect remains are a part of their own, unless operators have settled them all.
  *
  * @param ended - undefined for all that are stored
  */
@@ -66,23 +66,26 @@ export async function findFailureGroups(
     const event = wait?.betweenRoundsOf && wait.events[0];
     return event ? `timed out waiting for ${event}` : "timed out";
   };
-  const parts = (["failed", "compensated"] as const).flatMap((kind) => {
+  const parts = (["failed", "compensated", "effect_remains"] as const).flatMap((is) => {
+    const kind = is === "failed" ? is : ("compensated" as const);
     const counted = groups.map((group) => {
       const own = apart.get(group.fingerprint) ?? [];
       const counts = {
         failed: own.find(({ status }) => status === "failed")?.count ?? 0,
         compensated: own.reduce((left, { count }) => left - count, group.count),
+        effect_remains:
+          own.find(({ status, isKept }) => status === "effect_remains" && !isKept)?.count ?? 0,
       };
       return {
         ...group,
-        count: counts[kind],
+        count: counts[is],
         error: group.reason === "timeout" ? timeoutText(group) : group.error,
       };
     });
     return foldCauses(
       counted.filter(({ count }) => count > 0),
       ({ reason, step, machineId }) => [`${reason}:${step}`, machineId],
-    ).map((group) => ({ ...group, kind, named: group.causes.slice(0, NAMED_CAUSES_MAX) }));
+    ).map((group) => ({ ...group, kind, is, named: group.causes.slice(0, NAMED_CAUSES_MAX) }));
   });
   const nameOf = ({ machineId, step }: FailureGroup): string =>
     findWait(machineId, step)?.betweenRoundsOf ?? step;
@@ -112,7 +115,7 @@ export async function findFailureGroups(
         : [];
     }),
   );
-  return parts.flatMap(({ kind, id, count, causes, named, isFold }): Finding[] => {
+  return parts.flatMap(({ kind, is, id, count, causes, named, isFold }): Finding[] => {
     if (named[0] === undefined) return [];
     const { machineId, subject, step, reason, hasRisen } = named[0];
     const call = callOf(named[0]);
@@ -145,11 +148,11 @@ export async function findFailureGroups(
           kind === "failed" || isOutage || (hasRisen && !isRefusal) || (isLarge && isError),
         ),
         part: {
-          ...{ kind, id: `${kind} ${machineId} ${isFold ? reason : id}`, count, subject },
+          ...{ kind, id: `${is} ${machineId} ${isFold ? reason : id}`, count, subject },
           isOutage: isOutage || undefined,
           schedule,
           isLowerBound: isFold && groupCount > CAUSES_MAX,
-          filter: { machine: machineId, failure: id, is: kind, ended: ended?.name },
+          filter: { machine: machineId, failure: id, is, ended: ended?.name },
           fold: isFold ? { causeCount: causes.length, causes: named } : undefined,
         },
       },
@@ -176,33 +179,35 @@ async function findOutages(
   return outages;
 }
 
-/** The sagas of each group whose status is not Compensated. They are rare, so they are found by their keys. */
+/** The sagas of each group whose status is not Compensated. `isKept`: operators have kept every effect that remains. */
 async function countApart(
   sql: Sql,
   since: Date,
-): Promise<{ fingerprint: string; status: string; count: number }[]> {
+): Promise<{ fingerprint: string; status: string; count: number; isKept: boolean | null }[]> {
   const traits = await readChartTraits(sql);
-  const kept = await listEffectRemains(sql);
-  const keptKeys = "SELECT * FROM unnest($3::text[], $4::text[])";
   const text = `
-    SELECT fingerprint, status, count(*)::int AS count FROM (
-      SELECT f.fingerprint, CASE WHEN ((i.machine_id, i.subject) IN (${keptKeys})) IS TRUE THEN 'effect_remains'
-                                 ELSE ${displayStatusSql("$2::jsonb")} END AS status
-      FROM ((${UNKNOWN_OUTCOME_KEYS}) UNION ${keptKeys}
-            UNION SELECT machine_id, subject FROM sagascope.instance
-                  WHERE chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
-                    AND status = 'done' AND phase = 'failed') AS k
+    SELECT fingerprint, CASE WHEN status = 'compensated' THEN 'effect_remains' ELSE status END AS status,
+           count(*)::int AS count, bool_and(is_kept) AS "isKept"
+    FROM (
+      SELECT f.fingerprint, k.is_kept, ${displayStatusSql("$2::jsonb")} AS status
+      FROM (
+        SELECT machine_id, subject, bool_and(is_kept) AS is_kept FROM (
+          SELECT machine_id, subject, is_kept FROM (${leftEffectsSql("$3::jsonb")}) e WHERE ended_at >= $1::timestamptz
+          UNION ALL SELECT machine_id, subject, NULL FROM (${UNKNOWN_OUTCOME_KEYS}) doubted
+          UNION ALL SELECT machine_id, subject, NULL FROM sagascope.instance
+                    WHERE chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
+                      AND status = 'done' AND phase = 'failed') candidates
+        GROUP BY 1, 2) AS k
       CROSS JOIN LATERAL (
         SELECT fingerprint FROM sagascope.saga_failure
         WHERE machine_id = k.machine_id AND subject = k.subject AND failed_at >= $1::timestamptz LIMIT 1) AS f
       CROSS JOIN LATERAL (
         SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) AS i OFFSET 0) AS found
-    WHERE status <> 'compensated' GROUP BY 1, 2`;
+    WHERE status <> 'compensated' OR is_kept IS NOT NULL GROUP BY 1, 2`;
   return sql.query("count failed sagas by status", text, [
     since,
     traits,
-    kept.map(({ machineId }) => machineId),
-    kept.map(({ subject }) => subject),
+    await readUnindexedEffects(sql),
   ]);
 }
 

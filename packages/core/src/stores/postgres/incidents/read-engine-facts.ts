@@ -18,6 +18,7 @@ import { listInputs } from "../workers/list-inputs.ts";
 import { listStalledWork } from "../workers/list-stalled-work.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
 import { listRefusedSteps } from "./list-refused-steps.ts";
+import { listUncompensatedSteps } from "./list-uncompensated-steps.ts";
 
 /** The other kinds belong to a project, and a role that is limited to machines may not read them. */
 const MACHINE_KINDS: readonly DueWork["kind"][] = ["delivery", "timer", "call", "limited-call"];
@@ -91,6 +92,7 @@ export async function readEngineFacts(
     inputs: await listInputs(sql, { declaredOnly: isPartial }),
     stuckGroups: await share("stuck", () => countStuck(sql)),
     refusedSteps: await share("refused steps", () => listRefusedSteps(sql)),
+    uncompensatedSteps: await share("uncompensated steps", () => listUncompensatedSteps(sql)),
     overdueByMachine: await share("overdue", () => countOverdue(sql)),
   };
 }

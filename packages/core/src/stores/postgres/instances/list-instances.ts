@@ -6,6 +6,7 @@ import type {
   ShownAs,
 } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
+import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effect-sql.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
@@ -17,12 +18,7 @@ import {
   UNKNOWN_OUTCOME_KEYS,
 } from "./display-status-sql.ts";
 import { PENDING_KEYS } from "./pending-sql.ts";
-import {
-  listEffectRemains,
-  remainsSql,
-  type WithStoredRemains,
-  withRemains,
-} from "./read-remains.ts";
+import { remainsSql, type WithStoredRemains, withRemains } from "./read-remains.ts";
 import { shownAsSql, stopKeysSql } from "./stop-sql.ts";
 
 const COLUMNS = `
@@ -54,8 +50,9 @@ const LIST_IN_DOUBT = listText(
 const listShownAs = (status: ShownAs, keys: string): string =>
   listText(`JOIN (${keys}) k USING (machine_id, subject)`, `${SHOWN_AS} = '${status}'`);
 
-const LIST_OF_KEYS = listText(
-  "JOIN unnest($7::text[], $8::text[]) AS k (machine_id, subject) USING (machine_id, subject)",
+const LIST_EFFECT_REMAINS = listText(
+  `JOIN (SELECT DISTINCT machine_id, subject FROM (${leftEffectsSql("$7::jsonb")}) e) k USING (machine_id, subject)`,
+  `${DISPLAY_STATUS} IN ('compensated', 'cancelled')`,
 );
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
@@ -97,7 +94,6 @@ export async function listInstances(
   },
 ): Promise<readonly ListedInstance[]> {
   const [text, is] = queryOf(filter.is);
-  const keys = filter.is === "effect_remains" ? await listEffectRemains(sql) : undefined;
   const rows = await sql.query<
     Omit<ListedInstance, "retries" | "remains" | "shownAs"> & WithStoredRetries & WithStoredRemains
   >("list instances", text, [
@@ -107,7 +103,7 @@ export async function listInstances(
     is ?? null,
     is ? STORED_AS[is].phases : [],
     await readChartTraits(sql),
-    ...(keys ? [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)] : []),
+    ...(filter.is === "effect_remains" ? [await readUnindexedEffects(sql)] : []),
   ]);
   return withRemains(sql, await maskRetries(sql, rows));
 }
@@ -128,7 +124,7 @@ function queryOf(
     case "in_doubt":
       return [LIST_IN_DOUBT, "completed"];
     case "effect_remains":
-      return [LIST_OF_KEYS];
+      return [LIST_EFFECT_REMAINS];
     default:
       return [LIST_INSTANCES, is];
   }

@@ -16,7 +16,8 @@ import { type ChartVersion, readCharts, VERSION_COLUMNS } from "./read-charts.ts
 /** One statement, so that the snapshot and the calls agree. Otherwise a call that has just returned would look skipped. */
 export const ledgerColumnsSql = (records = SAGA_RECORDS): string => `
   i.machine_id AS "machineId", i.subject, i.status, i.phase, i.states, sagascope.whole(i.snapshot) AS snapshot, ${records} AS records,
-  (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version`;
+  (SELECT to_json(v) FROM (SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE id = i.chart_id) v) AS version,
+  (SELECT to_json(m.may_remain) FROM sagascope.machine m WHERE m.machine_id = i.machine_id) AS "mayRemain"`;
 
 const COLUMNS = ledgerColumnsSql();
 
@@ -33,7 +34,14 @@ const FIND_PAST = `
 
 /** A row of {@link ledgerColumnsSql}. */
 export type LedgerRow = SagaReading["instance"] &
-  InstanceKey & { readonly records: SagaRecordsRow; readonly version: ChartVersion };
+  InstanceKey & {
+    readonly records: SagaRecordsRow;
+    readonly version: ChartVersion;
+    readonly mayRemain: readonly string[] | null;
+  };
+
+/** Whose `compensate: false` and `readOnly` count: also the current code's, or only those of each instance's chart. */
+type Declarations = "current" | "stored";
 
 type Reading = SagaReading & SagaLedger & InstanceKey;
 
@@ -50,10 +58,12 @@ export async function readLedger(
 export async function readLedgers(
   sql: Sql,
   keys: readonly InstanceKey[],
+  declarations: Declarations = "current",
 ): Promise<readonly Reading[]> {
   if (keys.length === 0) return [];
   const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
-  return readingsOf(sql, await sql.query<LedgerRow>("read child ledgers", READ_MANY, values));
+  const rows = await sql.query<LedgerRow>("read child ledgers", READ_MANY, values);
+  return readingsOf(sql, rows, declarations);
 }
 
 /** See {@link SagaPast}. */
@@ -66,13 +76,14 @@ export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): P
 
 /** A saga's records, with the ledgers of its children. */
 export async function readSagaRecords(sql: Sql, row: SagaRecordsRow): Promise<SagaRecords> {
-  return { ...toSagaRecords(row), children: await readChildren(sql, [row]) };
+  return { ...toSagaRecords(row), children: await readChildren(sql, [row], "current") };
 }
 
 /** The ledgers of those rows that are sagas. */
 export async function readingsOf(
   sql: Sql,
   rows: readonly LedgerRow[],
+  declarations: Declarations = "current",
 ): Promise<readonly Reading[]> {
   const charts = await readCharts(sql, [
     ...new Map(rows.map(({ version }) => [version.id, version])).values(),
@@ -80,14 +91,16 @@ export async function readingsOf(
   const children = await readChildren(
     sql,
     rows.map(({ records }) => records),
+    declarations,
   );
-  return rows.flatMap(({ records: row, version, ...instance }) => {
+  return rows.flatMap(({ records: row, version, mayRemain, ...instance }) => {
     const chart = charts.get(version.id)?.chart;
     const saga = chart && sagaModelOf(chart);
     if (saga === undefined) return [];
     const { machineId, subject } = instance;
     const records = { ...toSagaRecords(row), children };
-    return { ...sagaLedgerOf(saga, instance, records), machineId, subject, instance };
+    const current = declarations === "current" && mayRemain ? mayRemain : [];
+    return { ...sagaLedgerOf(saga, instance, records, current), machineId, subject, instance };
   });
 }
 
@@ -95,12 +108,14 @@ export async function readingsOf(
 async function readChildren(
   sql: Sql,
   parents: readonly SagaRecordsRow[],
+  declarations: Declarations,
 ): Promise<ReadonlyMap<string, ChildLedger>> {
   const linked = parents.flatMap(({ calls }) => calls.flatMap(({ child }) => child ?? []));
   const machines = new Map(linked.map(({ subject, machineId }) => [subject, machineId]));
   const readings = await readLedgers(
     sql,
     [...machines].map(([subject, machineId]) => ({ machineId, subject })),
+    declarations,
   );
   return new Map(
     readings.map(({ machineId, subject, instance: { phase }, ledger }) => [

@@ -1,3 +1,4 @@
+import { parseChart } from "../../../charts/parse-chart.ts";
 import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
@@ -9,6 +10,7 @@ import { machineStartsOf } from "../../../projects/machine-starts.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
 import { projectOfShare } from "../../../projects/project-of-share.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
+import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import { registerSchedules } from "../schedules/register-schedules.ts";
@@ -52,10 +54,11 @@ const FIND_VERSION = `
   FROM sagascope.machine_version WHERE machine_id = $1 AND content_hash = $2`;
 
 const SET_CURRENT = `
-  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic, starts, keys) VALUES ($1, $2, $3, $4, $5::json, $6::json)
+  INSERT INTO sagascope.machine AS m (machine_id, project, chart_id, topic, starts, keys, may_remain)
+  VALUES ($1, $2, $3, $4, $5::json, $6::json, $7::text[])
   ON CONFLICT (machine_id) DO UPDATE
     SET chart_id = excluded.chart_id, topic = excluded.topic, starts = excluded.starts, keys = excluded.keys,
-        registered_at = clock_timestamp()
+        may_remain = excluded.may_remain, registered_at = clock_timestamp()
     WHERE m.project = excluded.project
   RETURNING 1`;
 
@@ -144,6 +147,7 @@ async function registerMachine(
     outboundTopicOf(machine),
     JSON.stringify(machineStartsOf(project, machine)),
     JSON.stringify(declaredKeysOf(machine) ?? null),
+    stepsThatMayRemain(parseChart(machine.chart)),
   ]);
   if (owned.length === 0) {
     throw new InvalidProjectError(

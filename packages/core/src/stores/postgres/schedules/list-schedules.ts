@@ -1,10 +1,8 @@
-import type { DisplayStatus, ShownAs } from "../../../kernel/display-status.ts";
+import type { DisplayStatus, Remains, ShownAs } from "../../../kernel/display-status.ts";
 import { localTime } from "../../../kernel/local-time.ts";
 import type { Schedule } from "../../../projects/schedule.ts";
 import type { ScheduleRun } from "../../../schedules/schedule-state.ts";
-import { readChartTraits } from "../instances/chart-traits.ts";
-import { displayStatusSql } from "../instances/display-status-sql.ts";
-import { shownAsSql } from "../instances/stop-sql.ts";
+import { withDisplayStatus } from "../instances/read-statuses.ts";
 import type { Sql } from "../sql.ts";
 import type { StoredDefinition } from "./schedule-rows.ts";
 
@@ -12,16 +10,10 @@ const LIST = `
   SELECT s.project, s.definition, s.is_paused AS "isPaused", s.next_at AS "nextAt", clock_timestamp() AS now, (
     SELECT coalesce(json_agg(r.run || jsonb_build_object('phase', (
       SELECT phase FROM sagascope.instance WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject'
-    ), 'displayStatus', (
-      SELECT ${displayStatusSql("$1::jsonb")} FROM sagascope.instance i
-      WHERE i.machine_id = r.run ->> 'machine' AND i.subject = r.run ->> 'subject'
-    ), 'openLetters', (
+    ), 'displayStatus', NULL, 'openLetters', (
       SELECT count(*) FROM sagascope.dead_letter
       WHERE machine_id = r.run ->> 'machine' AND subject = r.run ->> 'subject' AND resolved_at IS NULL
-    )) || jsonb_strip_nulls(jsonb_build_object('shownAs', (
-      SELECT ${shownAsSql("$1::jsonb")} FROM sagascope.instance i
-      WHERE i.machine_id = r.run ->> 'machine' AND i.subject = r.run ->> 'subject'
-    ))) ORDER BY r.n), '[]')
+    )) ORDER BY r.n), '[]')
     FROM jsonb_array_elements(s.runs::jsonb) WITH ORDINALITY r (run, n)
   ) AS runs
   FROM sagascope.schedule s WHERE s.next_at IS NOT NULL ORDER BY s.project, s.name`;
@@ -39,6 +31,7 @@ export interface ScheduleView extends Omit<Schedule, "input"> {
   readonly runs: readonly (ScheduleRun & {
     readonly displayStatus: DisplayStatus | null;
     readonly shownAs?: ShownAs;
+    readonly remains?: Remains;
     readonly phase: string | null;
     readonly openLetters: number;
   })[];
@@ -50,10 +43,24 @@ type Row = Omit<ScheduleView, keyof Schedule | "nextLocal"> & {
 
 /** The schedules that the projects declare. */
 export async function listSchedules(sql: Sql): Promise<readonly ScheduleView[]> {
-  const rows = await sql.query<Row>("list schedules", LIST, [await readChartTraits(sql)]);
+  const rows = await sql.query<Row>("list schedules", LIST);
+  const started = rows
+    .flatMap(({ runs }) => runs)
+    .flatMap((run) =>
+      run.kind !== "skipped" && run.machine !== undefined
+        ? { run, machineId: run.machine, subject: run.subject }
+        : [],
+    );
+  const statuses = new Map<unknown, object>(
+    (await withDisplayStatus(sql, started)).map(({ run, displayStatus, shownAs, remains }) => [
+      run,
+      { displayStatus, ...(shownAs && { shownAs }), ...(remains && { remains }) },
+    ]),
+  );
   return rows.map(({ definition: { input: _input, replaced, ...schedule }, ...row }) => {
     const nextAtMs = row.nextAt.getTime();
     const { timeZone } = replaced?.find(({ untilMs }) => nextAtMs <= untilMs) ?? schedule;
-    return { ...schedule, ...row, nextLocal: localTime(nextAtMs, timeZone) };
+    const runs = row.runs.map((run) => ({ ...run, ...statuses.get(run) }));
+    return { ...schedule, ...row, runs, nextLocal: localTime(nextAtMs, timeZone) };
   });
 }

@@ -5,6 +5,7 @@ import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { recordDatabaseSize } from "../growth/database-size.ts";
 import { expireDeletionCounts } from "../instances/key-tags.ts";
+import { indexLeftEffects } from "../left-effects/index-left-effects.ts";
 import { NOW } from "../now.ts";
 import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
@@ -77,6 +78,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     },
     indexFields: (bytesMax) => indexFields(sql, project, bytesMax),
     groupFailures: (bytesMax) => groupFailures(sql, bytesMax),
+    indexLeftEffects: (bytesMax) => indexLeftEffects(sql, bytesMax),
     endBlockedCommands: () => endBlockedCommands(sql, project),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");
