@@ -24,7 +24,7 @@ export default defineProject({
   machines: [account, closing],
   intakes: partitions.map((partition) => ({
     broker,
-    from: { stream: "accounts", subject: `accounts.${partition}.*` },
+    from: { stream: "accounts", subject: `accounts.${partition}.*`, startAt: "earliest" },
     topic: "commands",
   })),
   // All routes are on "commands", so machines consume only events that came through the broker. A route on "events"

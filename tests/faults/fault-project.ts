@@ -147,6 +147,7 @@ export default defineProject({
   feeds: [
     {
       name: "search",
+      startAt: "earliest",
       topic: "events",
       partitions: 2,
       leaseMs: 3_000,

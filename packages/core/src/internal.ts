@@ -372,6 +372,7 @@ export { findErasure } from "./stores/postgres/erasure/find-erasure.ts";
 export { planErasure } from "./stores/postgres/erasure/plan-erasure.ts";
 export { type ErasureRequest, runErasure } from "./stores/postgres/erasure/run-erasure.ts";
 export { escapedJson } from "./stores/postgres/escaped-json.ts";
+export { findMissingFeedStarts } from "./stores/postgres/feeds/find-missing-starts.ts";
 export { forgetFeed } from "./stores/postgres/feeds/forget-feed.ts";
 export { type FeedHolder, listFeedHolders } from "./stores/postgres/feeds/list-feed-holders.ts";
 export { type FeedView, listFeeds } from "./stores/postgres/feeds/list-feeds.ts";

@@ -20,6 +20,7 @@ const project = (name: string) =>
     feeds: [
       {
         name: "far",
+        startAt: "earliest",
         topic: "events",
         pollMs: 50,
         sink: async (batch) => void seen.push(...batch.map(({ id }) => `${name} ${id}`)),

@@ -37,6 +37,11 @@ export interface BrokerAddress {
   /** The consumer group, or NATS durable consumer, of an input; default `sagascope.<project>.<topic>`. */
   readonly group?: string;
   /**
+   * Where an input's new consumer group starts on Redis, Kafka or NATS. Required if the stream already has messages,
+   * unless its topic is only observed.
+   */
+  readonly startAt?: GroupStart;
+  /**
    * Whether no other service needs this input's messages. Must be true to observe a queue, or to read a NATS work
    * queue.
    */
@@ -44,6 +49,9 @@ export interface BrokerAddress {
   /** Whether publishing fails if the exchange routes the event to no queue; default true. */
   readonly mandatory?: boolean;
 }
+
+/** `earliest` reads the messages that a stream already has, and `latest` skips them. */
+export type GroupStart = "earliest" | "latest";
 
 type Key = keyof BrokerAddress;
 
@@ -89,6 +97,8 @@ export function checkAddress(
   }
   for (const [key, value] of entries) {
     if (key === "routingKeys") continue; // checked by the RabbitMQ driver
+    if (key === "startAt" && value !== "earliest" && value !== "latest")
+      throw new InvalidConfigError(key, "must be 'earliest' or 'latest'");
     const isFlag = FLAGS.includes(key);
     const isText = typeof value === "string" && (value !== "" || key === "routingKey");
     if (isFlag ? typeof value === "boolean" : isText) continue;

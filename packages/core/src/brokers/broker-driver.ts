@@ -172,7 +172,10 @@ export interface ExistingDriver {
   input(
     address: BrokerAddress,
     group: string,
-  ): Omit<BrokerInput, "subscribe"> & { open(inflow: Inflow): BrokerSource };
+  ): Omit<BrokerInput, "subscribe"> & {
+    /** @param startGroup - must succeed before a stream is read, because reading creates a missing group at the oldest message */
+    open(inflow: Inflow, startGroup?: () => Promise<void>): BrokerSource;
+  };
   output(address: BrokerAddress): Endpoint & { publish(message: AddressedMessage): Promise<void> };
   /**
    * The existing addresses that a user who names this topic may have meant. Absent if the broker uses topic names

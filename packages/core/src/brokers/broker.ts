@@ -2,7 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
-import type { BrokerAddress } from "./broker-address.ts";
+import type { BrokerAddress, GroupStart } from "./broker-address.ts";
 import type { BrokerServer } from "./broker-server.ts";
 import type { CreatedResource } from "./created-resource.ts";
 import type { TopicLayout } from "./topic-layout.ts";
@@ -249,7 +249,22 @@ export interface BrokerInput extends Endpoint {
   checkPermissions?(): Promise<readonly string[]>;
   /** The input's backlog, in messages. Absent if the broker does not count it. */
   depth?(): Promise<number>;
+  /** The group through which a stream is read. Absent for a queue. */
+  readonly group?: ConsumerGroup;
   subscribe(options?: SubscribeOptions): BrokerSubscription;
+}
+
+/** A consumer group, or NATS durable consumer, on an existing stream. */
+export interface ConsumerGroup {
+  readonly name: string;
+  /** The configured start position, if any. */
+  readonly startAt: GroupStart | undefined;
+  /** Whether the broker has a position for the group. */
+  exists(): Promise<boolean>;
+  /** Whether the stream has messages that another consumer may already have handled. */
+  hasHistory(): Promise<boolean>;
+  /** Create the group, unless it exists. */
+  create(startAt: GroupStart): Promise<void>;
 }
 
 /** An existing address to publish to. */

@@ -20,7 +20,11 @@ import {
   type ShareBroker,
   type ShareReading,
 } from "./share-reading.ts";
-import { createSubscription, type SubscriptionInUse } from "./subscription.ts";
+import {
+  createSubscription,
+  type IntakeSubscribeOptions,
+  type SubscriptionInUse,
+} from "./subscription.ts";
 
 const SYSTEM: BrokerClock = { nowMs: () => performance.now(), timers: systemTimers };
 const DEFAULT_DRAIN_MS = 5_000;
@@ -109,8 +113,16 @@ export function createBroker(
   ): Pick<Broker, "input" | "output" | "findNamesake"> => ({
     input(address, group) {
       const { open, ...input } = existing().input(address, group);
-      const from: BrokerDriver = { ...driver, open: (_, inflow) => open(inflow) };
-      return { ...input, subscribe: (settings) => subscribe(from, addressName(address), settings) };
+      return {
+        ...input,
+        subscribe(settings: IntakeSubscribeOptions = {}) {
+          const from: BrokerDriver = {
+            ...driver,
+            open: (_, inflow) => open(inflow, settings.startGroup),
+          };
+          return subscribe(from, addressName(address), settings);
+        },
+      };
     },
     output(address) {
       // Recreate the driver's output when the driver changes, because a relay keeps this output while the broker is

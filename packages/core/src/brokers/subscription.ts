@@ -43,6 +43,8 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
   readonly onExpired?: (loss: ExpiredMessages) => void;
   /** Called when messages arrive, including those that are skipped or undecodable. */
   readonly onArrived?: () => void;
+  /** Creates an existing stream's consumer group. Nothing is read while it rejects. */
+  readonly startGroup?: (() => Promise<void>) | undefined;
   readonly onUndecodable?: StoreUndecodable;
 }
 

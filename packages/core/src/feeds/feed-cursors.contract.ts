@@ -148,9 +148,21 @@ export function feedCursorsContract(options: FeedContractOptions): void {
       await source.advance("events");
     };
 
-    it("defaults to the oldest retained event [OBX-53]", async () => {
+    it("is required only for a new feed that would deliver existing events", async () => {
       await publishThree();
-      expect(await startOf(undefined)).toBeUndefined();
+      await expect(startOf(undefined)).rejects.toThrow("feeds[1].startAt is required");
+      await bench().under.register(
+        feedProject(
+          { name: "all" },
+          { name: "typed", types: ["unseen"] },
+          { name: "quiet", topic: "other" },
+        ),
+      );
+      expect(await bench().cursors.read(partitionOf("typed"))).toBeUndefined();
+    });
+
+    it("starts at the oldest retained event when set to `earliest` [OBX-53]", async () => {
+      await publishThree();
       expect(await startOf("earliest")).toBeUndefined();
     });
 

@@ -61,7 +61,7 @@ async function makeRunner(
   fields: Partial<FeedDefinition>,
   timers: Timers = systemTimers,
 ): Promise<FeedRunner> {
-  const project = feedProject({ name: "race", ...TIMINGS, ...fields });
+  const project = feedProject({ name: "race", startAt: "earliest", ...TIMINGS, ...fields });
   await registerProject(fromPgPool(pool), project);
   return createFeedRunner({
     project,

@@ -63,7 +63,9 @@ export function feedSourceContract(options: FeedContractOptions): void {
     it("numbers events published before the topic's first feed was registered", async () => {
       const { under, source, readAll } = bench();
       await under.publish("other", numbered("a", 1), numbered("b", 1));
-      await under.register(feedProject({ name: "all" }, { name: "later", topic: "other" }));
+      await under.register(
+        feedProject({ name: "all" }, { name: "later", topic: "other", startAt: "earliest" }),
+      );
       await under.publish("other", numbered("a", 2));
 
       await untilOpen(source, "other");

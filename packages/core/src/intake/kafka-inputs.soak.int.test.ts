@@ -52,7 +52,10 @@ async function scene(context: TestContext, kind: Kind, partitions = 1) {
       return kind === "source"
         ? startSource(kafkaDeadLetters({ ...settings, topic }), topic)
         : startIntake(
-            { broker: kafkaBroker(settings), from: { topic, group: topic } },
+            {
+              broker: kafkaBroker(settings),
+              from: { topic, group: topic, startAt: "earliest" as const },
+            },
             beforeStore,
           );
     },
@@ -115,7 +118,9 @@ describe.skipIf(isMissing).for(["intake", "source"] as const)(
         await kafka.allow(denied === "topic" ? "group" : "topic", topic, "read");
         await until("the permissions", () => {
           const broker = kafkaBroker({ url: kafka.userUrl, client: loadTestKafka() });
-          const intakes = [{ broker, from: { topic, group: topic }, topic: "in" }];
+          const intakes = [
+            { broker, from: { topic, group: topic, startAt: "earliest" as const }, topic: "in" },
+          ];
           const [check] = connectionChecksOf({ name: "shop", intakes });
           const lacks = `cannot read: the account lacks Read on ${denied} '${topic}'`;
           return check

@@ -1,18 +1,12 @@
-import { jetstream, jetstreamManager } from "@nats-io/jetstream";
-import { connect } from "@nats-io/transport-node";
-import { createClient } from "redis";
 import { describe, it, type TestContext } from "vitest";
 import { envelopeOf } from "../brokers/contract/contract-bench.ts";
 import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
-import { kafkaBroker } from "../brokers/kafka/kafka-broker.ts";
 import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
-import { natsBroker } from "../brokers/nats/nats-broker.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
-import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import { sqsBroker } from "../brokers/sqs/sqs-broker.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
-import type { IntakeDefinition } from "../projects/intake.ts";
 import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
+import { kafka, nats, type OtherStream, redis } from "../testing/fixtures/brokers/other-streams.ts";
 import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";
 import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
@@ -26,54 +20,10 @@ import {
 
 const WAIT_MS = 45_000;
 
-/** Another service's stream, topic or queue. */
-interface Address extends Pick<IntakeDefinition, "broker" | "from"> {
+type Address = Omit<OtherStream, "deleteGroup"> & {
   /** Set to read it as a dead-letter source. */
   readonly adapter?: DeadLetterAdapter;
-  create(): Promise<unknown>;
-  delete(): Promise<unknown>;
-  send(bodies: readonly string[]): Promise<unknown>;
-}
-
-async function redis({ onTestFinished }: TestContext, stream: string): Promise<Address> {
-  const client = await createClient({ url: TEST_REDIS_URL }).connect();
-  onTestFinished(() => client.del(stream).then(() => client.destroy()));
-  return {
-    broker: redisStreamsBroker({ url: TEST_REDIS_URL }),
-    from: { stream },
-    create: () => client.xGroupCreate(stream, "service", "0", { MKSTREAM: true }),
-    delete: () => client.del(stream),
-    send: (bodies) => Promise.all(bodies.map((event) => client.xAdd(stream, "*", { event }))),
-  };
-}
-
-async function nats({ onTestFinished }: TestContext, stream: string): Promise<Address> {
-  const connection = await connect({ servers: TEST_NATS_URL });
-  const { streams } = await jetstreamManager(connection);
-  onTestFinished(() => streams.delete(stream).then(() => connection.close()));
-  return {
-    broker: natsBroker({ url: TEST_NATS_URL }),
-    from: { stream },
-    create: () => streams.add({ name: stream, subjects: [stream], storage: "memory" }),
-    delete: () => streams.delete(stream),
-    send: (bodies) => Promise.all(bodies.map((one) => jetstream(connection).publish(stream, one))),
-  };
-}
-
-async function kafka(_: TestContext, topic: string): Promise<Address> {
-  const server = await sharedKafka();
-  return {
-    broker: kafkaBroker({ url: server.url, client: loadTestKafka() }),
-    from: { topic },
-    create: () => server.createTopic(topic, 1),
-    delete: () => server.deleteTopic(topic),
-    send: (bodies) =>
-      server.produce(
-        topic,
-        bodies.map((value) => ({ value })),
-      ),
-  };
-}
+};
 
 async function sqs({ onTestFinished }: TestContext, queue: string): Promise<Address> {
   const { client, sqs: api, close } = await startSqs();
@@ -121,7 +71,7 @@ describe.for([
     "stores 5 earlier and $later later messages (seen missing: $isSeen)",
     { timeout: 3 * WAIT_MS },
     async ({ later, isSeen }, context) => {
-      const address = await open(context, uniqueName());
+      const address: Address = await open(context, uniqueName());
       const { stored, startIntake, startSource } = watchedInputs(context);
       await address.create();
       const { broker, from, adapter } = address;

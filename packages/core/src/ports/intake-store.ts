@@ -43,6 +43,8 @@ export interface IntakeRecord {
   /** When the record was created. */
   readonly sinceMs: number;
   readonly hasReceived: boolean;
+  /** In the record of a consumer group: whether it has had a position at the broker. */
+  readonly hasStarted?: boolean;
   /** The `routingKeys` that may be bound, and when a worker last listed each. */
   readonly keys: readonly (readonly [key: string, listedMs: number])[];
 }

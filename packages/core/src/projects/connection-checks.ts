@@ -10,7 +10,9 @@ import {
   openDeadLetterQueue,
   problemOfLoop,
 } from "./dead-letter-source.ts";
-import { inputOf, isBrokerPublish } from "./intake.ts";
+import { decideGroupStart } from "./group-start.ts";
+import { type IntakeDefinition, inputOf, intakeTopic, isBrokerPublish } from "./intake.ts";
+import { isOnlyObserved } from "./observers.ts";
 import type { ProjectDefinition } from "./project.ts";
 
 /**
@@ -24,6 +26,8 @@ export interface ConnectionCheck {
   readonly mustExist: boolean;
   /** The dead-letter source being checked, if any. */
   readonly source?: DeadLetterSourceDefinition;
+  /** The intake from an existing address that is being checked, if any. */
+  readonly intake?: IntakeDefinition;
   /**
    * @returns undefined if there is nothing to report
    * @throws {BrokerAddressMissingError} or another broker error
@@ -41,7 +45,8 @@ interface CheckResult {
   readonly warnings?: readonly SetupWarning[];
 }
 
-type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLetterSources">;
+type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLetterSources"> &
+  Parameters<typeof isOnlyObserved>[0];
 
 /** The checks of a project's dead-letter sources, intakes and relays, for a worker's start and for `doctor`. */
 export function connectionChecksOf(project: Checked): readonly ConnectionCheck[] {
@@ -97,7 +102,8 @@ async function describeQueue(
   return `${queue.kind} '${queue.name}' exists${count}${copies}; importing ${queue.importEffect}${paused}`;
 }
 
-function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {
+function intakeChecks(project: Checked): ConnectionCheck[] {
+  const { name, intakes = [] } = project;
   return intakes.map((intake) => {
     const { broker, from } = intake;
     if (typeof from === "string")
@@ -109,7 +115,17 @@ function intakeChecks({ name, intakes = [] }: Checked): ConnectionCheck[] {
     return {
       what: `intake from ${addressName(from)}`,
       mustExist: true,
-      run: () => checkEndpoint(input, `exists; the intake ${input.effect}`),
+      intake,
+      async run() {
+        const result = await checkEndpoint(input, `exists; the intake ${input.effect}`);
+        const facts = { isOnlyObserved: isOnlyObserved(project, intakeTopic(intake)) };
+        // A missing permission is left to `checkPermissions`, which names it.
+        if (input.group)
+          await decideGroupStart(input.group, facts).catch((error: unknown) => {
+            if (error instanceof InvalidConfigError) throw error;
+          });
+        return result;
+      },
       checkPermissions: input.checkPermissions?.bind(input),
     };
   });

@@ -130,3 +130,14 @@ function* startProblem(start: FeedStart): Generator<Problem> {
 export function typeFilterOf({ types }: Pick<FeedDefinition, "types">): string {
   return JSON.stringify(types?.toSorted() ?? null);
 }
+
+/** The refusal of a new feed without `startAt`, whose topic already has events that it would deliver. */
+export function missingFeedStart(
+  { name, topic }: FeedDefinition,
+  field: string,
+): InvalidProjectError {
+  return new InvalidProjectError(
+    `${field}.startAt`,
+    `is required, because feed '${name}' is new and topic '${topic}' already has events: set "latest" to skip them, or "earliest" to deliver them all`,
+  );
+}

@@ -8,7 +8,7 @@ export interface FeedDefinition {
   readonly sink: FeedSink | FeedFunction;
   /** Exact envelope types; default all. */
   readonly types?: readonly string[];
-  /** Where a feed begins when it is registered for the first time; default `earliest`. Later it resumes from its cursor. */
+  /** Where a new feed begins. Required if the topic already has events that it would deliver. Later it resumes from its cursor. */
   readonly startAt?: FeedStart;
   /**
    * How many workers can share the feed; default 1, at most 64. Each partition has a cursor and a leader of its own, and all

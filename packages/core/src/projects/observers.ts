@@ -105,3 +105,13 @@ function requireDistinguishable(
     throw new InvalidProjectError(`${field}.source`, problem);
   }
 }
+
+/** Whether a topic has an observer, and none of the project's routes, relays or feeds consumes it. */
+export function isOnlyObserved(
+  project: Partial<Pick<ProjectDefinition, "observers" | "routes" | "relays" | "feeds">>,
+  topic: string,
+): boolean {
+  const { observers = [], routes = [], relays = [], feeds = [] } = project;
+  const isOnTopic = (one: { readonly topic: string }): boolean => one.topic === topic;
+  return observers.some(isOnTopic) && ![...routes, ...relays, ...feeds].some(isOnTopic);
+}

@@ -7,6 +7,7 @@ import { createIntake, intakeName } from "../intake/intake.ts";
 import { createIntakeDecoder } from "../intake/intake-decoder.ts";
 import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
+import { createGroupStarter } from "../intake/start-group.ts";
 import { createTimerHold, heldAfterOf, type TimerHold } from "../intake/timer-hold.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
@@ -28,6 +29,8 @@ const FIRST_REPORT_MS = 1_500;
 
 /** The intakes and dead-letter imports of an engine. */
 export interface EngineIntakes {
+  /** Create an intake's consumer group, if it has one, ahead of `start`. */
+  startGroup(intake: IntakeDefinition): Promise<void>;
   start(): void;
   /** Stop consuming. Messages that are being stored are still acknowledged. Idempotent. */
   stop(): Promise<void>;
@@ -56,12 +59,16 @@ export function createEngineIntakes(options: {
   const bytesMax = divideReadBytes(readBytesOf(options.limits?.inFlightBytesMax), readers);
   const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger, bytesMax };
   const holds = createHolds(project, stores.intake, { intervalMs: options.holdIntervalMs, logger });
+  const starters = new Map(
+    project.intakes?.map((intake) => [intake, createGroupStarter(project, intake, stores.intake)]),
+  );
   const intakes = (project.intakes ?? []).map((intake) =>
     createIntake({
       ...parts,
       intake,
       store: stores.intake,
       hold: holds.get(intake),
+      startGroup: starters.get(intake),
       decoder: createIntakeDecoder(project, intake, stores.intake, logger),
       onFirstMessage: () => reporter?.runIn(0),
     }),
@@ -90,6 +97,7 @@ export function createEngineIntakes(options: {
     if (keyed) imports.push(reconcileDeadLetters(keyed, logger, stopped.signal));
   };
   return {
+    startGroup: async (intake) => starters.get(intake)?.(),
     start() {
       if (reporter !== undefined) return;
       for (const intake of intakes) intake.start();

@@ -333,7 +333,7 @@ export function createEngineWith(
   };
 
   const begin = async (): Promise<void> => {
-    await requireConnections(options.project, options.keys, logger, ownIntakes);
+    await requireConnections(options.project, options.keys, logger, ownIntakes, intakes.startGroup);
     for (const problem of undividedIntakesOf(options.project, options.share))
       logger.warn("the project may be misconfigured", { problem });
     await registration.register();

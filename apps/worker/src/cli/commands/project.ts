@@ -10,7 +10,7 @@ import { tableText } from "../table-text.ts";
 
 export const projectCheck = defineCommand({
   summary:
-    "Before a deploy, count the running instances that this code could not continue or may not be meant for, and the ended sagas that it could not finish compensating. Also name removed sources that have open dead letters.",
+    "Before a deploy, count the running instances that this code could not continue or may not be meant for, and the ended sagas that it could not finish compensating. Also name removed sources that have open dead letters, and the intakes, sources and feeds that a worker would refuse.",
   usage: "[--project FILE] [--history AGE [--save]] [--dead-letters]",
   options: { project: PROJECT_FILE, ...PREVIEW_OPTIONS },
   run: async (invocation) => {
@@ -19,6 +19,8 @@ export const projectCheck = defineCommand({
     const file = locateProject({ named: options.project ?? env.project, cwd });
     const {
       checkDeploy,
+      findMissingFeedStarts,
+      findShare,
       listOpenImports,
       listSubscriptions,
       listTopicUses,
@@ -32,27 +34,31 @@ export const projectCheck = defineCommand({
       withSampledInstances,
     } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
+    const { findInputRefusals } = await import("../../services/doctor/find-refusals.ts");
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, ended, deployed, topicUses, imports, releases, preview } = await withDatabase(
-      invocation,
-      async (sql) => ({
+    const { inUse, ended, deployed, topicUses, imports, releases, preview, share, feeds } =
+      await withDatabase(invocation, async (sql) => ({
         inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
         ended: await listVersionsToCompensate(sql, project.name),
         deployed: await listSubscriptions(sql, project.name),
         topicUses: await listTopicUses(sql, project),
         imports: await listOpenImports(sql, project.name),
         releases: await listWorkerReleases(sql, project.name),
+        share: await findShare(sql),
+        feeds: await findMissingFeedStarts(sql, project),
         preview: request && (await previewDeploy(invocation, sql, project, request)),
-      }),
-    );
+      }));
     for (const warning of sharedTopicWarningsOf(project, topicUses))
       output.note(`sagascope: warning: ${warning}`);
     const undeclared = undeclaredSourcesOf(project, imports);
     for (const { name, found, advice } of undeclared)
       output.note(`sagascope: warning: dead-letter source '${name}' ${found}; ${advice}`);
     for (const { warning } of releases) if (warning) output.note(`sagascope: warning: ${warning}`);
+    const inputs = await findInputRefusals(project, share);
+    for (const text of inputs.unchecked) output.note(`sagascope: warning: ${text}`);
+    const refusals = [...inputs.refusals, ...feeds.map(({ message }) => message)];
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const schedules = (project.schedules ?? []).map((schedule) => ({
       name: schedule.name,
@@ -72,6 +78,7 @@ export const projectCheck = defineCommand({
         versions,
         ...(uncompensated.length > 0 && { uncompensated }),
         ...(sources.length > 0 && { undeclaredSources: sources }),
+        ...(refusals.length > 0 && { refusals }),
         ...(schedules.length > 0 && { schedules }),
         ...(releases.length > 0 && { workerReleases: releases }),
         ...preview?.json,
@@ -95,6 +102,8 @@ export const projectCheck = defineCommand({
     }
     const unsafe = uncompensated.filter(({ problem, risk }) => (problem ?? risk) !== undefined);
     for (const one of unsafe) output.note(`${subjectsOf(one)}: ${one.problem ?? one.risk}`);
+    if (refusals.length > 0)
+      throw new CommandFailedError(`a worker would refuse to start: ${refusals.join("; ")}`);
     const stranded = unsafe.reduce((sum, { instances }) => sum + instances, 0);
     if (count === 0 && stranded > 0) {
       throw new CommandFailedError(

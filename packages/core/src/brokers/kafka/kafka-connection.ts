@@ -1,5 +1,7 @@
 import { SagascopeError } from "../../kernel/errors.ts";
 import { withinTime } from "../../kernel/within-time.ts";
+import type { ConsumerGroup } from "../broker.ts";
+import type { GroupStart } from "../broker-address.ts";
 import type { BrokerSource, EndCheck, Inflow } from "../broker-driver.ts";
 import {
   BrokerAddressMissingError,
@@ -24,8 +26,8 @@ import {
 import {
   clientSettings,
   consumerSettings,
+  groupStartOf,
   producerSettings,
-  startsAtEnd,
 } from "./kafka-settings.ts";
 import type { KafkaShare } from "./kafka-share.ts";
 import { createKafkaSource, type KafkaSourceParts } from "./kafka-source.ts";
@@ -64,6 +66,8 @@ export interface KafkaConnection {
   partitionsOf(topic: string): Promise<number>;
   /** The number of a topic's offsets that a group has not committed. */
   lagOf(from: GroupReading): Promise<number>;
+  /** @param startAt - by default the connection's `auto.offset.reset` */
+  groupOf(from: GroupReading, startAt: GroupStart | undefined): ConsumerGroup;
   consume(
     inflow: Inflow,
     from: GroupReading & Pick<KafkaSourceParts, "ensure" | "onMissing" | "wasRefused">,
@@ -102,18 +106,16 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     inspectors.use(act).catch((error: unknown) => {
       throw classifyKafkaError(error);
     });
-  const starts = createGroupStarts(startsAtEnd(connection));
+  const starts = createGroupStarts(groupStartOf(connection) === "latest");
   const partitionsOf: KafkaConnection["partitionsOf"] = async (topic) => {
     const partitions = await use((producer) => producer.countPartitions(topic));
     if (partitions > 0) return partitions;
     starts.noteMissing(topic);
     throw new BrokerAddressMissingError(NAME, `topic '${topic}'`);
   };
-  const uncommitted = async (from: GroupReading) => {
+  const uncommitted = async (from: GroupReading, startsAtEnd = starts.isAtEnd(from)) => {
     const of = { ...from, owns: from.share?.owns, partitions: await partitionsOf(from.topic) };
-    return inspect((inspector) =>
-      inspector.uncommitted({ ...of, startsAtEnd: starts.isAtEnd(from) }),
-    );
+    return inspect((inspector) => inspector.uncommitted({ ...of, startsAtEnd }));
   };
   const lagOf: KafkaConnection["lagOf"] = async (from) =>
     [...(await uncommitted(from)).values()].reduce(
@@ -131,9 +133,9 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
       });
     };
   };
-  const skipExisting = async (from: { readonly topic: string; readonly group: string }) => {
+  const startGroup = async (from: GroupReading, at: GroupStart) => {
     const partitions = await partitionsOf(from.topic);
-    return inspect((inspector) => inspector.skipExisting({ ...from, partitions }));
+    return inspect((inspector) => inspector.startGroup({ ...from, partitions }, at));
   };
   return {
     use,
@@ -155,6 +157,21 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     },
     partitionsOf,
     lagOf,
+    groupOf: (from, startAt = groupStartOf(connection)) => ({
+      name: from.group,
+      startAt,
+      async exists() {
+        const partitions = await partitionsOf(from.topic);
+        return inspect((inspector) => inspector.hasStarted({ ...from, partitions }));
+      },
+      hasHistory: async () =>
+        [...(await uncommitted(from, false)).values()].some(({ start, end }) => start < end),
+      async create(at) {
+        const isLeftToMember = (await startGroup(from, at)) !== undefined;
+        if (isLeftToMember && at === "latest") starts.setAtEnd(from);
+        else starts.noteStarted(from);
+      },
+    }),
     consume: (inflow, { topic, group, share, ...parts }) => ({
       ...createKafkaSource(inflow, {
         ...parts,
@@ -166,7 +183,7 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
           const partitions = share && (await partitionsOf(topic));
           if (partitions !== undefined) await share?.checkPartitions(topic, partitions);
           const from = { topic, group };
-          const startAt = starts.isAtEnd(from) ? await skipExisting(from) : undefined;
+          const startAt = starts.isAtEnd(from) ? await startGroup(from, "latest") : undefined;
           const protocol = options.groupProtocol ?? "classic";
           const ofGroup = { group, leaseMs, protocol, needsRanges: share !== undefined };
           const member = nodes.addTo(consumerSettings(client, ofGroup));

@@ -22,7 +22,7 @@ export function kafkaExisting(
   const found = createTopicCache(check);
   return {
     input(address, ownGroup) {
-      checkAddress(NAME, address, [[["topic"], ["group", "dedicated"]]]);
+      checkAddress(NAME, address, [[["topic"], ["group", "dedicated", "startAt"]]]);
       const { topic = "", group: named = `${ownGroup}.${topic}` } = address;
       const group = share?.groupOf(named) ?? named;
       return {
@@ -35,12 +35,16 @@ export function kafkaExisting(
         },
         findWarnings: () => findReplicaWarnings(kafka, topic, replicas),
         checkPermissions: () => checkKafkaReading(kafka, { topic, group }),
-        open: (inflow) =>
+        group: kafka.groupOf({ topic, group, share }, address.startAt),
+        open: (inflow, startGroup) =>
           kafka.consume(inflow, {
             topic,
             group,
             share,
-            ensure: () => found.ensure(topic),
+            async ensure() {
+              await found.ensure(topic);
+              await startGroup?.();
+            },
             onMissing: () => found.forget(topic),
           }),
       };

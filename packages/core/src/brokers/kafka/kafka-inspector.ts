@@ -1,3 +1,4 @@
+import type { GroupStart } from "../broker-address.ts";
 import { type GroupOffsets, openGroupOffsets } from "./group-offsets.ts";
 import { openAdmin } from "./kafka-admin.ts";
 import type {
@@ -39,13 +40,16 @@ export interface KafkaInspector {
    * compacted or transactional.
    */
   uncommitted(of: GroupOnTopic): Promise<ReadonlyMap<number, OffsetRange>>;
+  /** Whether the group has an offset on the topic. */
+  hasStarted(of: Omit<GroupOnTopic, "startsAtEnd">): Promise<boolean>;
   /**
-   * Commit the end of every partition, unless the group already has an offset on the topic.
+   * Commit the start or the end of every partition, unless the group already has an offset on the topic.
    *
-   * @returns the ends if only a member may commit them, because the group is already reading other topics
+   * @returns those offsets if only a member may commit them, because the group is already reading other topics
    */
-  skipExisting(
+  startGroup(
     of: Omit<GroupOnTopic, "startsAtEnd">,
+    at: GroupStart,
   ): Promise<ReadonlyMap<number, number> | undefined>;
   /** The codes of the ACL operations that the account has on a topic; undefined if the server does not report them. */
   operationsOn(topic: string): Promise<readonly number[] | undefined>;
@@ -95,7 +99,11 @@ export function openInspector(
     );
   };
 
+  const hasStarted: KafkaInspector["hasStarted"] = async ({ group, topic, partitions }) =>
+    (await offsetsOf(group).read(partitionsOf(topic, partitions))).size > 0;
+
   return {
+    hasStarted,
     async uncommitted({ group, topic, partitions: count, startsAtEnd, owns = () => true }) {
       const partitions = partitionsOf(topic, count).filter(({ partition }) => owns(partition));
       const committed = await offsetsOf(group).read(partitions);
@@ -109,18 +117,20 @@ export function openInspector(
       }
       return ranges;
     },
-    async skipExisting({ group, topic, partitions: count }) {
-      const partitions = partitionsOf(topic, count);
-      const hasStarted = async () => (await offsetsOf(group).read(partitions)).size > 0;
-      if (await hasStarted()) return undefined;
-      const ends = await offsetsAt(LATEST, partitions);
+    async startGroup(of, at) {
+      const { group, topic, partitions: count } = of;
+      if (await hasStarted(of)) return undefined;
+      const starts = await offsetsAt(
+        at === "latest" ? LATEST : EARLIEST,
+        partitionsOf(topic, count),
+      );
       try {
-        const offsets = [...ends].map(([partition, offset]) => ({ topic, partition, offset }));
+        const offsets = [...starts].map(([partition, offset]) => ({ topic, partition, offset }));
         await offsetsOf(group).write(offsets);
         return undefined;
       } catch (error) {
         if (!hasCode(error, ...CODES.rebalancing)) throw error;
-        return (await hasStarted()) ? undefined : ends;
+        return (await hasStarted(of)) ? undefined : starts;
       }
     },
     async operationsOn(topic) {

@@ -1,3 +1,4 @@
+import type { GroupStart } from "../broker-address.ts";
 import type { KafkaSettings } from "./kafka-client.ts";
 import { type KafkaUrl, parseKafkaUrl } from "./kafka-url.ts";
 
@@ -59,9 +60,11 @@ export function ignoredProperties(connection: KafkaSettings = {}): readonly stri
   );
 }
 
-/** Whether a group skips the records that exist when it first starts. */
-export function startsAtEnd(connection: KafkaSettings = {}): boolean {
-  return /^(latest|largest|end)$/i.test(String(connection["auto.offset.reset"]));
+/** Where `auto.offset.reset` starts a new group, if it is set. */
+export function groupStartOf(connection: KafkaSettings = {}): GroupStart | undefined {
+  const reset = String(connection["auto.offset.reset"]);
+  if (/^(latest|largest|end)$/i.test(reset)) return "latest";
+  return /^(earliest|smallest|beginning)$/i.test(reset) ? "earliest" : undefined;
 }
 
 /** Settings common to producers and consumers. */
@@ -167,7 +170,7 @@ export function consumerSettings(
     "max.poll.interval.ms": Math.max(MAX_POLL_MS, leaseMs), // librdkafka rejects a value below the session timeout
     ...clientSettings(settings),
     // The source skips existing records itself, once. librdkafka would also skip after retention or added partitions.
-    ...(startsAtEnd(settings.connection) ? { "auto.offset.reset": "earliest" } : {}),
+    ...(groupStartOf(settings.connection) === "latest" ? { "auto.offset.reset": "earliest" } : {}),
     "group.id": group,
     "group.protocol": protocol,
     "enable.auto.commit": false,

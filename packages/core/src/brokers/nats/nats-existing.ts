@@ -1,5 +1,10 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
+import {
+  type BrokerAddress,
+  checkAddress,
+  fillTemplate,
+  type GroupStart,
+} from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import { createdNatsConsumer } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
@@ -7,7 +12,7 @@ import { withContentType } from "../existing-endpoints.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { natsLayoutOf } from "../topic-layout.ts";
 import { ensureConsumer, type JetStreamConnection, natsName } from "./nats-connection.ts";
-import { NAME } from "./nats-errors.ts";
+import { isNotFound, NAME } from "./nats-errors.ts";
 import { createExpiryWatch } from "./nats-expiry.ts";
 import { createNatsSource } from "./nats-source.ts";
 
@@ -50,8 +55,8 @@ export function natsExisting(
       return [topic, ...others].map((stream) => ({ stream }));
     },
     input(address, group) {
-      checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated"]]]);
-      const { stream = "", subject, dedicated } = address;
+      checkAddress(NAME, address, [[["stream"], ["subject", "group", "dedicated", "startAt"]]]);
+      const { stream = "", subject, dedicated, startAt } = address;
       // Include the subject filter in the consumer's name: an existing consumer keeps its filter, so each filter needs
       // its own consumer.
       const consumer = address.group ?? natsName([group, subject].filter(Boolean).join("."));
@@ -65,15 +70,37 @@ export function natsExisting(
         if (subject !== undefined && !(await requireStreamFor(subject, what)).includes(stream))
           throw new BrokerAddressMissingError(NAME, what);
       };
-      const made = createTopicCache(async () => {
+      const create = async (at: GroupStart): Promise<void> => {
         await check();
         await ensureConsumer(nats, stream, {
           durable_name: consumer,
           filter_subject: subject,
+          deliver_policy: at === "latest" ? "new" : "all",
           max_ack_pending: 1,
           ack_wait: leaseMs * 1_000_000,
         });
-      });
+      };
+      const hasHistory = async (): Promise<boolean> => {
+        const { config, state } = await nats.streamInfo(stream);
+        if (config.retention === "workqueue" || state.messages === 0) return false;
+        if (subject === undefined) return true;
+        return nats
+          .use(async ({ manager }) =>
+            (await manager()).streams.getMessage(stream, { last_by_subj: subject }),
+          )
+          .then(
+            (last) => last !== null,
+            () => true, // reading through a consumer does not need the permission to get a message
+          );
+      };
+      const exists = () =>
+        nats.manage(`stream '${stream}'`, ({ consumers }) =>
+          consumers.info(stream, consumer).then(
+            () => true,
+            (error: unknown) => (isNotFound(error) ? false : Promise.reject(error)),
+          ),
+        );
+      const made = createTopicCache(() => create("earliest"));
       return {
         effect: `reads through durable consumer '${consumer}'`,
         created: address.group === undefined ? createdNatsConsumer(stream, consumer) : undefined,
@@ -84,7 +111,8 @@ export function natsExisting(
             `consumer '${consumer}'`,
             async ({ consumers }) => (await consumers.info(stream, consumer)).num_pending,
           ),
-        open: (inflow) =>
+        group: { name: consumer, startAt, exists, hasHistory, create },
+        open: (inflow, startGroup) =>
           createNatsSource(inflow, {
             use: nats.use,
             stream,
@@ -92,7 +120,10 @@ export function natsExisting(
             ownsConsumers: false,
             leaseMs,
             timeoutMs,
-            ensure: () => made.ensure(stream),
+            async ensure() {
+              await startGroup?.();
+              await made.ensure(stream);
+            },
             onMissing: () => made.forget(stream),
             expiry: createExpiryWatch(() => nats.streamInfo(stream), inflow.expired),
           }),

@@ -1,5 +1,5 @@
 import { newId } from "../../kernel/ids.ts";
-import { checkAddress } from "../broker-address.ts";
+import { checkAddress, type GroupStart } from "../broker-address.ts";
 import type { ExistingDriver } from "../broker-driver.ts";
 import type { SizedInflow } from "../byte-window.ts";
 import { createdRedisGroup } from "../created-resource.ts";
@@ -26,20 +26,34 @@ export function redisExisting(
   return {
     namesakes: (topic) => [{ stream: topic }, { stream: `${keyPrefix}:${topic}` }],
     input(address, ownGroup) {
-      checkAddress(NAME, address, [[["stream"], ["field", "group", "dedicated"]]]);
-      const { stream: key = "", field, group = ownGroup } = address;
-      const groups = createTopicCache(async () => {
+      checkAddress(NAME, address, [[["stream"], ["field", "group", "dedicated", "startAt"]]]);
+      const { stream: key = "", field, group = ownGroup, startAt } = address;
+      const create = async (at: GroupStart): Promise<void> => {
         await check(key);
-        await send(["XGROUP", "CREATE", key, group, "0"]).catch((error: unknown) => {
+        const id = at === "latest" ? "$" : "0";
+        await send(["XGROUP", "CREATE", key, group, id]).catch((error: unknown) => {
           if (!String(error).includes("BUSYGROUP")) throw error;
         });
-      });
+      };
+      const groups = createTopicCache(() => create("earliest"));
       return {
         effect: `reads through consumer group '${group}' and deletes nothing`,
         created: address.group === undefined ? createdRedisGroup(key, group) : undefined,
         layout: { ...layoutOf([key]), group, field: field ?? "event" },
         check: () => check(key),
-        open(inflow: SizedInflow) {
+        group: {
+          name: group,
+          startAt,
+          exists: () =>
+            send(["XPENDING", key, group]).then(
+              () => true,
+              (error: unknown) =>
+                String(error).includes("NOGROUP") ? false : Promise.reject(error),
+            ),
+          hasHistory: async () => Number(await send(["XLEN", key])) > 0,
+          create,
+        },
+        open(inflow: SizedInflow, startGroup) {
           const consumer = newId();
           const stream = createRedisShard({
             send,
@@ -57,6 +71,7 @@ export function redisExisting(
             renew: stream.renew,
             close: async () => undefined,
             async pull(max) {
+              await startGroup?.();
               await groups.ensure(key);
               return stream.take(max, inflow.roomBytes?.()).catch((error: unknown) => {
                 groups.forget(key);

@@ -25,7 +25,7 @@ it("a feed ends its batches at the byte budget, skips nothing, and returns to fu
   const batches: string[][] = [];
   const sink = async (batch: readonly FeedRecord[]) =>
     void batches.push(batch.map(({ envelope }) => JSON.parse(envelope).id));
-  const project = feedProject({ name: "all", batchSize: 4, sink });
+  const project = feedProject({ name: "all", startAt: "earliest", batchSize: 4, sink });
   await registerProject(sql, project);
   const envelopes = [0, 10, 10, 10, 50, 0, 0, 0, 0, 0, 0].map((kilobytes, n) =>
     createEnvelope({

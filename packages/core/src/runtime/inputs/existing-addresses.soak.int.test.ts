@@ -74,7 +74,10 @@ async function forward(broker: Broker, from: BrokerAddress, to: BrokerAddress) {
     await expect(start(missing(from), to)).rejects.toThrow(/^intake from .* does not exist/);
     await expect(start(from, missing(to))).rejects.toThrow(/^relay .* does not exist/);
   }
-  const engine = await start(from, to);
+  const engine = await start(
+    from.stream || from.topic ? { ...from, startAt: "earliest" } : from,
+    to,
+  );
   onTestFinished(() => engine.stop(0));
   const hasDepth = ["rabbitmq", "nats", "sqs", "kafka"].some((kind) =>
     broker.name.startsWith(kind),

@@ -6,6 +6,7 @@ import { isError } from "../../kernel/realm.ts";
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import { type ConnectionCheck, connectionChecksOf } from "../../projects/connection-checks.ts";
 import type { Project } from "../../projects/define-project.ts";
+import type { IntakeDefinition } from "../../projects/intake.ts";
 
 const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
 
@@ -20,22 +21,27 @@ const passed = new WeakSet<Project>();
  * it and retry.
  *
  * @param intakes - the project's intakes as this worker's share runs them
- * @throws {InvalidConfigError} if a resource does not exist, or a source would import without a seal key
+ * @param startGroup - called for each reachable intake once all checks have passed, so that its consumer group gets every
+ *   message that is sent after the worker's start
+ * @throws {InvalidConfigError} if a resource does not exist, a group needs a start position, or a source would import without a seal key
  */
 export async function requireConnections(
   project: Project,
   keys: SealKeyRing | undefined,
   logger: Logger,
   intakes: Project["intakes"] = project.intakes,
+  startGroup?: (intake: IntakeDefinition) => Promise<void>,
 ): Promise<void> {
   if (keys === undefined && project.deadLetterSources?.some(({ paused }) => !paused))
     throw missingSealKey();
   if (passed.has(project)) return;
+  const reached: ConnectionCheck[] = [];
   const run = async (check: ConnectionCheck): Promise<readonly Failure[]> => {
     const { what, mustExist, source } = check;
     try {
       const checked = await check.run();
       if (checked === undefined) return [];
+      reached.push(check);
       const { leftovers = [], warnings = [], ...result } = checked;
       const warning = source
         ? "an optional dead-letter source is missing"
@@ -47,8 +53,7 @@ export async function requireConnections(
       for (const one of warnings)
         logger.warn("a connection's setup needs a change", { what, ...one });
     } catch (error) {
-      if (mustExist && isError(error) && "code" in error && FATAL.includes(error.code))
-        return [{ ...check, error }];
+      if (mustExist) return failuresOf(check, error);
     }
     return [];
   };
@@ -56,7 +61,24 @@ export async function requireConnections(
   for (const check of checks) if (!check.mustExist) void run(check);
   const failures = await Promise.all(checks.filter(({ mustExist }) => mustExist).map(run));
   requireNone(failures.flat());
+  const refused = await Promise.all(
+    reached.map(async (check) => {
+      try {
+        if (check.intake) await startGroup?.(check.intake);
+        return [];
+      } catch (error) {
+        return failuresOf(check, error);
+      }
+    }),
+  );
+  requireNone(refused.flat());
   passed.add(project);
+}
+
+function failuresOf(check: ConnectionCheck, error: unknown): readonly Failure[] {
+  return isError(error) && "code" in error && FATAL.includes(error.code)
+    ? [{ ...check, error }]
+    : [];
 }
 
 type Failure = ConnectionCheck & { readonly error: Error };

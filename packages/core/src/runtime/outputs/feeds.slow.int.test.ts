@@ -112,6 +112,7 @@ describe("an engine with feeds", () => {
     const delivered: string[] = [];
     const refusing = {
       name: "picky",
+      startAt: "earliest",
       retryMinMs: 10,
       retryMaxMs: 10,
       onPoison: { kind: "dead_letter" as const, afterFailures: 2 },

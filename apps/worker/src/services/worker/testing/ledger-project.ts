@@ -57,6 +57,7 @@ export default defineProject({
   feeds: [
     {
       name: "copy",
+      startAt: "earliest",
       topic: "entries",
       leaseMs: 3_000,
       sink: async (batch) =>

@@ -61,7 +61,7 @@ const project: Project = defineProject({
   name: "shop",
   topics: ["shop.commands", { name: "events", onUnknown: "ignore" }],
   machines: [order, payment],
-  intakes: [{ broker, from: { topic: TEST_TOPIC }, topic: "shop.commands" }],
+  intakes: [{ broker, from: { topic: TEST_TOPIC, startAt: "earliest" }, topic: "shop.commands" }],
   relays: [
     {
       name: "bank",

@@ -2,7 +2,11 @@ import { newId } from "../../../kernel/ids.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import type { FeedDefinition } from "../../../projects/feed.ts";
-import { type FeedSettings, feedSettingsOf } from "../../../projects/feed-settings.ts";
+import {
+  type FeedSettings,
+  feedSettingsOf,
+  missingFeedStart,
+} from "../../../projects/feed-settings.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { FeedStreamRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -11,7 +15,7 @@ import { locateStart, numberEvents } from "./number-events.ts";
 /**
  * Register a project's feeds. Idempotent: an existing feed continues from its cursors.
  *
- * @throws {InvalidProjectError} if an existing feed's topic has changed
+ * @throws {InvalidProjectError} if an existing feed's topic has changed, or a new feed needs `startAt`
  */
 export function registerFeeds(db: MemoryDatabase, project: Project): void {
   for (const [index, feed] of (project.feeds ?? []).entries()) {
@@ -33,6 +37,10 @@ function registerFeed(
       `differs from what feed '${name}' was registered with: run 'sagascope feeds delete', or rename the feed`,
     );
   }
+  const isDelivered = (event: { readonly topic: string; readonly type: string }): boolean =>
+    event.topic === topic && (definition.types?.includes(event.type) ?? true);
+  if (known === undefined && definition.startAt === undefined && db.events.rows().some(isDelivered))
+    throw missingFeedStart({ name, topic, ...definition }, field);
   if (db.feedStreams.get(topic) === undefined) {
     db.feedStreams.put(topic, { topic, lineage: newId(), lastPosition: 0, sweptSeq: 0 });
   }

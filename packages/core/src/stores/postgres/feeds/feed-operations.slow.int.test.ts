@@ -43,7 +43,10 @@ const stores = (): FeedStores =>
   promptFeedStores(sql(), { project: "contract", workerId: "worker-1", workerLeaseMs: LEASE_MS });
 const parts = () => partsOf(stores());
 const register = (...feeds: (Partial<FeedDefinition> & { readonly name: string })[]) =>
-  registerProject(sql(), feedProject(...feeds));
+  registerProject(
+    sql(),
+    feedProject(...feeds.map((feed) => ({ startAt: "earliest" as const, ...feed }))),
+  );
 const publish = (topic: string, ...envelopes: ReturnType<typeof numbered>[]) =>
   publishEvents(fromPg(database.pool), { topic, envelopes, direction: "received" });
 const operation = (feed: string) => ({ project: "contract", feed, reason: "why", actor: "ada" });

@@ -94,7 +94,10 @@ async function untilNumbered(source: ReturnType<typeof postgresFeedSource>): Pro
 
 const sql = () => fromPgPool(database.pool);
 const register = (...names: readonly string[]) =>
-  registerProject(sql(), feedProject(...names.map((name) => ({ name }))));
+  registerProject(
+    sql(),
+    feedProject(...names.map((name) => ({ name, startAt: "earliest" as const }))),
+  );
 const publish = (client: pg.Pool | pg.PoolClient, ...envelopes: ReturnType<typeof numbered>[]) =>
   publishEvents(fromPg(client), { topic: "events", envelopes, direction: "received" });
 

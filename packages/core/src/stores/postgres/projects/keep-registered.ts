@@ -60,7 +60,7 @@ export async function keepRegistered(
   const first = await registerRevision(
     pool,
     project,
-    isReconnect ? { ...lease, rollbackMs: Number.MAX_VALUE } : lease,
+    isReconnect ? { ...lease, isReconnect, rollbackMs: Number.MAX_VALUE } : lease,
   );
   report(first.isCurrent);
 

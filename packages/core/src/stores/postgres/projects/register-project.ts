@@ -12,6 +12,7 @@ import { projectOfShare } from "../../../projects/project-of-share.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
+import { findMissingFeedStarts } from "../feeds/find-missing-starts.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import { registerSchedules } from "../schedules/register-schedules.ts";
 import { registerFields } from "../search/register-fields.ts";
@@ -69,7 +70,7 @@ const SET_CURRENT = `
  *
  * @returns this project's version of each machine
  * @throws {InvalidChartError} if a chart is malformed
- * @throws {InvalidProjectError} if a machine id belongs to another project
+ * @throws {InvalidProjectError} if a machine id belongs to another project, or a new feed needs `startAt`
  */
 export async function registerProject(
   pool: SqlPool,
@@ -82,7 +83,7 @@ export async function registerProject(
 export function registerRevision(
   pool: SqlPool,
   project: Project,
-  lease: { readonly holder?: string; readonly rollbackMs: number },
+  lease: { readonly holder?: string; readonly rollbackMs: number; readonly isReconnect?: boolean },
 ): Promise<{ readonly charts: readonly ChartRecord[]; readonly isCurrent: boolean }> {
   return pool.transaction("register project", async (sql) => {
     const revision = { project: project.name, hash: revisionHashOf(project) };
@@ -105,6 +106,9 @@ export function registerRevision(
       await registerLetterSources(sql, own);
       await registerRedaction(sql, project);
       await registerFields(sql, project);
+      // A running worker has passed this check, and must not stop if a failover has lost its feed's registration.
+      const [refusal] = lease.isReconnect ? [] : await findMissingFeedStarts(sql, project);
+      if (refusal !== undefined) throw refusal;
       await registerFeeds(sql, project);
       await registerSchedules(sql, own);
       await registerDocuments(sql, project, charts);

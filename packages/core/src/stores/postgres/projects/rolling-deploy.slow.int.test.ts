@@ -33,7 +33,7 @@ function project(version: 1 | 2) {
   const types = version === 1 ? ["open"] : ["open", "lock"];
   const on = Object.fromEntries(types.map((type) => [type, "done"]));
   const states = { idle: { on }, done: { type: "final" } };
-  const feed = { topic: "doors", pollMs: 20, leaseMs: 1_000 };
+  const feed = { topic: "doors", startAt: "earliest" as const, pollMs: 20, leaseMs: 1_000 };
   return defineProject({
     name: "hotel",
     topics: ["doors", "events"],
