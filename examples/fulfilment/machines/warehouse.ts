@@ -33,7 +33,7 @@ export const warehouse: MachineDefinition = {
   verify: { undoes: { restock: "packParcel" }, refusalStates: ["failed"] },
   services: {
     packParcel: { timeoutMs: 5_000, attemptsMax: 5, backoffMs: 500 },
-    printLabel: { timeoutMs: 5_000, attemptsMax: 5, backoffMs: 500 },
+    printLabel: { timeoutMs: 5_000, attemptsMax: 5, backoffMs: 500, readOnly: true },
     restock: { timeoutMs: 5_000, attemptsMax: 8, backoffMs: 500 },
   },
 };

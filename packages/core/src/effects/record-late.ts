@@ -6,6 +6,7 @@ import { hasReturned } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import type { AbandonedCalls } from "./abandoned-calls.ts";
 import { startFollowUp } from "./follow-up.ts";
 import { type LateSuccessDependencies, reportLateSuccess } from "./report-late-success.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
@@ -15,6 +16,7 @@ export interface LateResultDependencies extends LateSuccessDependencies {
   readonly store: LateSuccessDependencies["store"] &
     Pick<EffectStore, "recordLateResult" | "recordLateAnswer">;
   readonly logger: Logger;
+  readonly abandoned: AbandonedCalls;
 }
 
 /**
@@ -32,6 +34,7 @@ export async function recordLate(
   await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateResult(effect.id, late));
   if (hasReturned(outcome))
     await whenAvailable(NEVER_ABORTED, () => reportLateSuccess(deps, effect));
+  await deps.abandoned.report(effect, outcome);
 }
 
 function lateOf(
@@ -80,6 +83,7 @@ export async function recordLateAnswer(
   await whenAvailable(NEVER_ABORTED, () =>
     reportLateSuccess(deps, effect, { kind: isFound ? "found" : "late" }),
   );
+  await deps.abandoned.report(effect, outcome);
 }
 
 /** Record a success or an acceptance that arrived after its attempt's timeout, without waiting. A failure is logged. */

@@ -7,6 +7,7 @@ import type { IntakeStore } from "../ports/intake-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
+import type { AbandonedCalls } from "./abandoned-calls.ts";
 import type { CallAdmission } from "./call-admission.ts";
 import type { CallLog } from "./call-log.ts";
 import type { MailboxDependencies } from "./callback-mailboxes.ts";
@@ -65,6 +66,7 @@ export interface EffectRunnerDependencies {
 
 /** What the attempts of calls share. */
 export type CallRunDependencies = EffectRunnerDependencies & {
+  readonly abandoned: AbandonedCalls;
   readonly callbacks: RunningCallbacks;
   readonly log: CallLog;
   readonly admission: CallAdmission;

@@ -10,6 +10,7 @@ import type { FirstStart } from "./first-start.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
+import type { LaterWork } from "./later-work.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
 import type {
   ChartRecord,
@@ -336,6 +337,11 @@ export interface EffectStore extends Partial<ItemStore> {
     refusal?: ErrorRecord,
     note?: KeyNote,
   ): Promise<void>;
+  /**
+   * What a call's instance has done since; undefined if the call has been deleted. Without this method, the abandoned
+   * calls of charts and XState machines are not reported.
+   */
+  findLaterWork?(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
   /** Append a note to a call, whatever its status. */
   recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
   /**

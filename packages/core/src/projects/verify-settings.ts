@@ -2,7 +2,7 @@
 export interface VerifySettings {
   /**
    * Maps each compensating call to the call or calls that it undoes. A saga from `sagaBuilder` declares this with
-   * `compensate`.
+   * `compensate`. Workers read it too: an abandoned call that the machine undoes needs no dead letter.
    */
   readonly undoes?: Readonly<Record<string, string | readonly string[]>>;
   /** Calls without a compensation that must not take effect twice. */
@@ -37,4 +37,16 @@ export interface VerifySettings {
    * the check.
    */
   readonly accept?: Readonly<Record<string, string>>;
+}
+
+/** The engine's names for a call: its invoke id (`ref`) and its service (`src`). */
+export interface CallNames {
+  readonly ref: string;
+  readonly src: string;
+}
+
+/** The names by which a declaration can refer to a call. A child machine's call is also `child/invokeId`. */
+export function namesOf({ ref, src }: CallNames): readonly string[] {
+  if (!ref.includes("/") || !src.includes("/")) return [ref, src];
+  return [ref, src.slice(0, src.lastIndexOf("/")) + ref.slice(ref.lastIndexOf("/")), src];
 }

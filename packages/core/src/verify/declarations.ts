@@ -2,15 +2,9 @@ import { type ChartGraph, chartGraph } from "../charts/graph.ts";
 import { machinesOf } from "../charts/xstate/loaded-machine.ts";
 import { type MachineRuntime, takesEvent } from "../planner/machines/machine-runtime.ts";
 import { InvalidProjectError } from "../projects/errors.ts";
-import type { VerifySettings } from "../projects/verify-settings.ts";
+import { type CallNames, namesOf, type VerifySettings } from "../projects/verify-settings.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
-
-/** The engine's names for a call: its invoke id (`ref`) and its service (`src`). */
-interface CallNames {
-  readonly ref: string;
-  readonly src: string;
-}
 
 /** Which calls have effects, and which undo them. */
 export interface Declarations {
@@ -35,12 +29,6 @@ export interface Declarations {
  */
 export function callLabel({ ref, src }: CallNames): string {
   return /(^|\/)\d+\.[^/]*$/.test(ref) && !src.includes("xstate.invoke.") ? src : ref;
-}
-
-/** The names by which a declaration can refer to a call. A child machine's call is also `child/invokeId`. */
-export function namesOf({ ref, src }: CallNames): readonly string[] {
-  if (!ref.includes("/") || !src.includes("/")) return [ref, src];
-  return [ref, src.slice(0, src.lastIndexOf("/")) + ref.slice(ref.lastIndexOf("/")), src];
 }
 
 /** Whether `refusalStates` lists its states for each call. */

@@ -1,4 +1,5 @@
-import { callLabel, namesOf } from "./declarations.ts";
+import { namesOf } from "../projects/verify-settings.ts";
+import { callLabel } from "./declarations.ts";
 import { quoted, stimulusName } from "./findings.ts";
 import { growingFields } from "./growing-fields.ts";
 import type { Model } from "./model.ts";

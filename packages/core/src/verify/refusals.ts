@@ -1,5 +1,6 @@
 import type { StepResult } from "../instances/step-result.ts";
-import { isPerCall, namesOf } from "./declarations.ts";
+import { namesOf } from "../projects/verify-settings.ts";
+import { isPerCall } from "./declarations.ts";
 import type { Model } from "./model.ts";
 import type { OpenCall } from "./world.ts";
 import { isActive } from "./world.ts";

@@ -5,11 +5,12 @@ import { groupRefOf } from "../../ports/item-groups.ts";
 import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 
-/** Whether a work key is that of an unknown outcome, of a step without a compensation. */
+/** Whether a work key is that of an unknown outcome, of a step without a compensation or of a machine's call. */
 export function hasNoCompensation(chart: Chart | undefined, workKey: string): boolean {
   const ref = stepRefOfLetter(workKey);
   const saga = chart && sagaModelOf(chart);
-  if (saga === undefined || ref === undefined) return false;
+  if (chart === undefined || ref === undefined) return false;
+  if (saga === undefined) return true;
   const step = findStep(saga, groupRefOf(ref));
   // A migration may have replaced a request with another kind of step, whose compensation cannot undo it.
   const isReplaced = requestOfLetter({ workKey }) !== undefined && step?.kind !== "request";

@@ -1,4 +1,4 @@
-import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { type MachineRuntime, versionOf } from "../../planner/machines/machine-runtime.ts";
 import type { EarlierCall, LetterRecord } from "../../ports/records.ts";
 import type { Planning } from "../operation-dependencies.ts";
 
@@ -9,10 +9,14 @@ import type { Planning } from "../operation-dependencies.ts";
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function loadAbandonedCall(
-  { env, commands }: Planning,
+  { env, commands, facts }: Planning,
   { consumer: machineId, subject, revision: reported }: LetterRecord,
   { step, revision }: { readonly step: string; readonly revision: number },
 ): Promise<{ readonly runtime: MachineRuntime; readonly call: EarlierCall } | string> {
+  const instance = facts.member({ machineId, subject })?.instance;
+  const own = instance && versionOf(env.machines, instance);
+  if (own?.kind === "found" && own.runtime.saga === undefined)
+    return "only a saga's step can be compensated: check whether the call took effect, correct that in the service if needed, then resolve the dead letter";
   const findCall = async (upTo = revision): Promise<EarlierCall | undefined> =>
     (await commands.findCalls({ machineId, subject }, [step], upTo))[0];
   // A worker of 0.3 puts the number of the call's key in the work key, which can be lower than the call's revision.

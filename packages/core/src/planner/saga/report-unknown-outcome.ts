@@ -33,7 +33,7 @@ export function reportUnknownOutcome(
   const { evidence } = outcome;
   const isAnswer = !["unconfirmed", "result-lost", "undo-sent", "unused"].includes(evidence.kind);
   const error = {
-    ...errorOf(ref, step, evidence),
+    ...(runtime.saga ? errorOf(ref, step, evidence) : errorOfMachine(source, evidence)),
     at,
     attempt: facts.attempts,
     source,
@@ -62,6 +62,17 @@ function factsOf(
   const { ref, src, revision, attempts, causeEventId: envelopeId } = outcome.call;
   const workKey = unknownOutcomeWorkKey(machineId, subject, ref, revision);
   return { ref, source: src, workKey, attempts, eventType: `invoke.${src}`, envelopeId };
+}
+
+function errorOfMachine(src: string, evidence: Evidence): Pick<ErrorRecord, "name" | "message"> {
+  const [name, text] =
+    evidence.kind === "unconfirmed"
+      ? [
+          "UnknownOutcome",
+          `may have taken effect, but its machine had stopped waiting for it: ${evidence.why}`,
+        ]
+      : ["LateSuccess", "succeeded after its machine had stopped waiting for it"];
+  return { name, message: `service '${src}' ${text}` };
 }
 
 function errorOf(

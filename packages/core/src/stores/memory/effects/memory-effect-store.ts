@@ -13,6 +13,7 @@ import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
 import { countDueCalls, takeOnly } from "./due-calls.ts";
+import { findLaterWork } from "./find-later-work.ts";
 import { memoryItemStore } from "./memory-item-store.ts";
 import { putEffect } from "./put-effect.ts";
 import { pauseTimeouts, restartTimeout, startTimeout, timeoutsOf } from "./step-timeouts.ts";
@@ -171,6 +172,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         putEffect(db, { ...withoutLease(row), dueAtMs, errors });
         addCounts(db, row.machineId, { callsRetried: 1 });
       }),
+
+    findLaterWork: async (effectId, withinMs) => findLaterWork(db, effectId, withinMs),
 
     recordLateResult: async (effectId, late) =>
       db.transaction(() => {

@@ -15,6 +15,7 @@ import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { callsOfKindSql, kindKeyOf, listDueCalls } from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { findLaterWork } from "./find-later-work.ts";
 import {
   CLAIMABLE,
   callsWithin,
@@ -237,6 +238,8 @@ export function postgresEffectStore(
         notification,
       ]);
     },
+
+    findLaterWork: (effectId, withinMs) => findLaterWork(sql, effectId, withinMs),
 
     recordLateResult: async (effectId, result) => {
       await sql.query("record late result", RECORD_LATE, [JSON.stringify(result), effectId]);

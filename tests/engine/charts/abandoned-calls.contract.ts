@@ -1,0 +1,208 @@
+import { setImmediate as turn } from "node:timers/promises";
+import { expect, it, vi } from "vitest";
+import { fromPromise, setup } from "xstate";
+import type { Service } from "../../../packages/core/src/charts/logic.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
+import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import { openShop } from "../pending/shop.ts";
+import type { Backend } from "../simulation/worker.ts";
+
+const REPORTED = ["unknown_outcome"];
+const MINUTE_MS = 60_000;
+const UNDOES = { verify: { undoes: { refund: "charge" } } };
+
+interface Call {
+  readonly signal: AbortSignal;
+  resolve(result: object): void;
+  reject(error: unknown): void;
+}
+
+/** A booking that leaves `charging` for the state that an event names. The test ends each call. */
+function bookingOf(service: Service, settings: Partial<MachineDefinition>): MachineDefinition {
+  const invoke = (src: string, onDone: string) => ({ src, onDone, onError: "ended" });
+  const on = { END: "ended", REST: "resting", UNDO: "refunding", RETRY: "backoff" };
+  const states = {
+    charging: { invoke: invoke("charge", "ended"), on },
+    backoff: { after: { 5000: "charging" }, on: { END: "ended" } },
+    refunding: { invoke: invoke("refund", "ended") },
+    resting: { after: { 86400000: "ended" } },
+    ended: { type: "final" },
+  };
+  const services = { charge: service, refund: service };
+  return { chart: { id: "order", initial: "charging", states }, logic: { services }, ...settings };
+}
+
+async function openBooking(
+  backend: Backend,
+  settings: Partial<MachineDefinition> = {},
+  machineOf = bookingOf,
+) {
+  const calls: Call[] = [];
+  const service = ({ signal }: { readonly signal: AbortSignal }) =>
+    new Promise((resolve, reject) => calls.push({ signal, resolve, reject }));
+  // Counts the store's requests in flight, so that a test can wait until a late outcome has been judged.
+  let busy = 0;
+  const counted = <Store extends object>(store: Store): Store =>
+    new Proxy(store, {
+      get(target, name) {
+        const method = Reflect.get(target, name);
+        if (typeof method !== "function") return method;
+        return async (...args: unknown[]) => {
+          busy += 1;
+          try {
+            return await method(...args);
+          } finally {
+            busy -= 1;
+          }
+        };
+      },
+    });
+  const storesOf: Backend["storesOf"] = (worker) => {
+    const stores = backend.storesOf(worker);
+    return { ...stores, lanes: counted(stores.lanes), effects: counted(stores.effects) };
+  };
+  // No round waits for a call.
+  const sleepers = { count: () => Number.POSITIVE_INFINITY, onSleep: () => undefined };
+  const shop = await openShop({ ...backend, storesOf, sleepers }, machineOf(service, settings));
+  const pass = async (ms = 0): Promise<void> => {
+    for (const step of [0, ms, 0]) {
+      await shop.pass(step);
+      await turn();
+      await vi.waitUntil(() => busy === 0, { timeout: 30_000, interval: 1 });
+    }
+  };
+  await shop.client.start("order", "o-1");
+  await pass();
+  return {
+    ...shop,
+    pass,
+    calls,
+    send: (type: string) => shop.client.send("order", "o-1", { type }).then(() => pass()),
+    async end(index: number, error?: unknown): Promise<void> {
+      if (error === undefined) calls[index]?.resolve({ id: "ch_1" });
+      else calls[index]?.reject(error);
+      await pass();
+    },
+  };
+}
+
+/** What becomes of a call that ends after its chart or XState machine has stopped waiting, in either store. */
+export function abandonedCallsContract(open: () => Promise<Backend>): void {
+  it.each(["END", "REST"])("a success after %s opens a dead letter at once", async (event) => {
+    const booking = await openBooking(await open());
+    await booking.send(event);
+    expect(await booking.letters()).toEqual([]);
+    await booking.end(0);
+    expect(await booking.letters()).toEqual(REPORTED);
+  });
+
+  it("a call that throws when it is aborted may have taken effect, unless it was refused", async () => {
+    const aborted = await openBooking(await open());
+    await aborted.send("END");
+    await aborted.end(0, aborted.calls[0]?.signal.reason);
+    expect(await aborted.letters()).toEqual(REPORTED);
+
+    const declined = await openBooking(await open());
+    await declined.send("END");
+    await declined.end(0, new NonRetryableError("declined"));
+    expect(await declined.letters()).toEqual([]);
+  });
+
+  it("a readOnly service and a terminated instance stay quiet", async () => {
+    const read = await openBooking(await open(), { services: { charge: { readOnly: true } } });
+    await read.send("END");
+    const terminated = await openBooking(await open());
+    await terminated.operate({ kind: "cancel" });
+    for (const booking of [read, terminated]) {
+      await booking.end(0);
+      expect([booking.calls[0]?.signal.aborted, await booking.letters()]).toEqual([true, []]);
+    }
+  });
+
+  it.each([
+    ["succeeds", undefined, []],
+    ["fails", new NonRetryableError("no"), REPORTED],
+  ])("waits for the machine's undo, which %s", async (_, error, letters) => {
+    const booking = await openBooking(await open(), UNDOES);
+    await booking.send("UNDO");
+    await booking.end(0);
+    expect(await booking.letters()).toEqual([]);
+    await booking.end(1, error);
+    await booking.pass(MINUTE_MS);
+    expect(await booking.letters()).toEqual(letters);
+  });
+
+  it.each([
+    ["succeeds", {}, undefined, []],
+    ["fails", {}, new NonRetryableError("no"), REPORTED],
+    ["repeats a call that must happen once", { verify: { once: ["charge"] } }, undefined, REPORTED],
+  ])("waits for the machine's retry, which %s", async (_, settings, error, letters) => {
+    const booking = await openBooking(await open(), settings);
+    await booking.send("RETRY");
+    await booking.end(0);
+    await booking.pass(5_000);
+    expect([booking.calls.length, await booking.letters()]).toEqual([2, []]);
+    await booking.end(1, error);
+    await booking.pass(MINUTE_MS);
+    expect(await booking.letters()).toEqual(letters);
+  });
+
+  it.each([
+    ["succeeds", undefined, []],
+    ["fails", new NonRetryableError("no"), REPORTED],
+  ])(
+    "a success after a timeout waits for the next attempt, which %s",
+    async (_, error, letters) => {
+      const services = { charge: { timeoutMs: 1_000, attemptsMax: 2, backoffMs: 100 } };
+      const booking = await openBooking(await open(), { services });
+      await booking.pass(1_000);
+      await booking.end(0);
+      await booking.pass(100);
+      expect([booking.calls.length, await booking.letters()]).toEqual([2, []]);
+      await booking.end(1, error);
+      await booking.pass(MINUTE_MS);
+      expect(await booking.letters()).toEqual(letters);
+    },
+  );
+
+  it("a timeout that the machine has handled is reported only if the call then succeeds", async () => {
+    const booking = await openBooking(await open());
+    await booking.pass(30_000);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", []]);
+    await booking.end(0);
+    expect(await booking.letters()).toEqual(REPORTED);
+  });
+
+  it("reports a child machine's promise, advises resolving, and refuses a replay", async () => {
+    const backend = await open();
+    const machineOf = (service: Service): MachineDefinition => {
+      const charge = fromPromise(({ signal }) => service({ signal } as never));
+      const payment = setup({ actors: { charge } }).createMachine({ invoke: { src: "charge" } });
+      const order = setup({ actors: { payment } }).createMachine({
+        id: "order",
+        initial: "paying",
+        states: {
+          paying: { invoke: { src: "payment" }, on: { END: "ended" } },
+          ended: { type: "final" },
+        },
+      });
+      return fromXState(order);
+    };
+    const booking = await openBooking(backend, {}, machineOf);
+    await booking.send("END");
+    await booking.end(0);
+    const { diagnosis } = await backend.diagnose("o-1");
+    expect(diagnosis?.summary).toContain(
+      "service 'payment/charge' succeeded after its machine had stopped waiting for it",
+    );
+    expect(diagnosis?.causes.flatMap(({ actions }) => actions)).toMatchObject([
+      { kind: "resolve" },
+    ]);
+    expect(await booking.onLetter("replay")).toMatchObject({
+      refusals: [expect.stringContaining("only a saga's step can be compensated")],
+    });
+    expect(await booking.onLetter("resolve", "kept")).toMatchObject({ outcome: "processed" });
+    expect([booking.calls.length, await booking.letters()]).toEqual([1, []]);
+  });
+}

@@ -1,0 +1,44 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
+import { createTestDatabase } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
+import {
+  eventually,
+  startTestEngine,
+} from "../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
+import { openPostgresBackend } from "../simulation/postgres-backend.ts";
+import { abandonedCallsContract } from "./abandoned-calls.contract.ts";
+
+describe("a machine's abandoned call, on PostgreSQL", () =>
+  abandonedCallsContract(async () => {
+    const backend = await openPostgresBackend();
+    onTestFinished(backend.close);
+    return backend;
+  }));
+
+it("a worker that stops reports the late success that it has not decided yet", async () => {
+  const database = await createTestDatabase();
+  const charge = ({ signal }: { readonly signal: AbortSignal }) =>
+    new Promise((resolve) => signal.addEventListener("abort", () => resolve({ id: "ch_1" })));
+  const states = {
+    charging: { invoke: { src: "charge", onDone: "ended" }, after: { 100: "backoff" } },
+    backoff: { after: { 240000: "charging" } },
+    ended: { type: "final" },
+  };
+  const chart = { id: "order", initial: "charging", states };
+  const machines = [{ chart, logic: { services: { charge } } }];
+  const engine = await startTestEngine(database, defineProject({ name: "shop", machines }));
+  const client = createPostgresClient({ databaseUrl: database.url });
+  onTestFinished(() => client.close().then(database.drop));
+  const select = async (from: string) => (await database.pool.query(`SELECT ${from}`)).rows;
+  await client.start("order", "o-1");
+  await eventually(
+    "the late success",
+    async () => (await select("FROM sagascope.effect WHERE late IS NOT NULL")).length > 0,
+  );
+  expect(await select("reason FROM sagascope.dead_letter")).toEqual([]);
+  await engine.stop(5_000);
+  expect(await select("reason FROM sagascope.dead_letter")).toEqual([
+    { reason: "unknown_outcome" },
+  ]);
+});
