@@ -78,6 +78,9 @@ export async function playCustomer(world: World, order: Order, tick: number): Pr
   const { saga, subject, skips } = order;
   if (order.startTick === tick)
     await world.backend.client.start(saga.name, subject, { skips, subject });
+  // A customer who sends anything else also repeats the start, which must change nothing.
+  else if (tick > order.startTick && order.messages.some((message) => message.tick === tick))
+    await world.backend.client.start(saga.name, subject, { subject, skips });
   for (const message of order.messages)
     if (message.tick === tick) await sendMessage(world, order, message);
 }
