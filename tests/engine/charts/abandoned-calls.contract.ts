@@ -2,6 +2,7 @@ import { setImmediate as turn } from "node:timers/promises";
 import { expect, it, vi } from "vitest";
 import { fromPromise, setup } from "xstate";
 import type { Service } from "../../../packages/core/src/charts/logic.ts";
+import type { JsonObject } from "../../../packages/core/src/kernel/json.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
@@ -14,7 +15,7 @@ const UNDOES = { verify: { undoes: { refund: "charge" } } };
 
 interface Call {
   readonly signal: AbortSignal;
-  resolve(result: object): void;
+  resolve(result: JsonObject): void;
   reject(error: unknown): void;
 }
 
@@ -40,13 +41,13 @@ async function openBooking(
 ) {
   const calls: Call[] = [];
   const service = ({ signal }: { readonly signal: AbortSignal }) =>
-    new Promise((resolve, reject) => calls.push({ signal, resolve, reject }));
+    new Promise<JsonObject>((resolve, reject) => calls.push({ signal, resolve, reject }));
   // Counts the store's requests in flight, so that a test can wait until a late outcome has been judged.
   let busy = 0;
   const counted = <Store extends object>(store: Store): Store =>
     new Proxy(store, {
       get(target, name) {
-        const method = Reflect.get(target, name);
+        const method: unknown = Reflect.get(target, name);
         if (typeof method !== "function") return method;
         return async (...args: unknown[]) => {
           busy += 1;

@@ -19,7 +19,7 @@ describe("a machine's abandoned call, on PostgreSQL", () =>
 it("a worker that stops reports the late success that it has not decided yet", async () => {
   const database = await createTestDatabase();
   const charge = ({ signal }: { readonly signal: AbortSignal }) =>
-    new Promise((resolve) => signal.addEventListener("abort", () => resolve({ id: "ch_1" })));
+    new Promise<string>((resolve) => signal.addEventListener("abort", () => resolve("ch_1")));
   const states = {
     charging: { invoke: { src: "charge", onDone: "ended" }, after: { 100: "backoff" } },
     backoff: { after: { 240000: "charging" } },
