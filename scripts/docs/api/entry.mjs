@@ -15,6 +15,7 @@ const MERGED = [
   "CallRounds",
   "WaitRounds",
   "Inferring",
+  "Awaiting",
 ];
 const FIRST_PART = /^(?:ByFlag<)?(\w+)<.* & /;
 /** A clause of a comment that only states a default. */

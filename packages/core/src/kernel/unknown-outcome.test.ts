@@ -58,6 +58,7 @@ it.each([
   [{ name: "FetchError", code: "ECONNREFUSED" }, "inconclusive"],
   [{ name: "RequestError", timings: {}, cause: NOT_CONNECTED }, "inconclusive"],
   [{ ...NOT_CONNECTED, $metadata: { attempts: 1 } }, "inconclusive"],
+  [{ ...NOT_CONNECTED, response: undefined }, "inconclusive"],
   [NOT_CONNECTED, "assumed"],
   [new Error("the query failed", { cause: NOT_CONNECTED }), "assumed"],
   [final(NOT_CONNECTED), "inconclusive"],

@@ -149,6 +149,7 @@ export interface SagaBuilder<
     Next extends Event["type"] = never,
     Keys extends PropertyKey = FlagKey,
     OnFailure = never,
+    Then = never,
   >(
     name: Name,
     options: ByFlag<
@@ -173,6 +174,7 @@ export interface SagaBuilder<
       OnFailure
     > &
       Inferring<Keys, OnFailure> &
+      Awaiting<Then, ProbedOptions<Then>> &
       Conditional<Input, Results, Holds> &
       Continuing<GoesOn> &
       CallRounds<Input, Results, Count, Next>,
@@ -195,6 +197,7 @@ export interface SagaBuilder<
     Holds = unknown,
     Invoked = unknown,
     OnFailure = unknown,
+    Then = never,
   >(
     name: string,
     steps: {
@@ -216,7 +219,7 @@ export interface SagaBuilder<
       readonly [Name in keyof OnFailure]: Inferring<FlagKey, OnFailure[Name]>;
     } & { readonly [Name in keyof Holds]: Conditional<Input, Results, Holds[Name]> } & {
       readonly [Name in keyof Invoked]: { readonly invoke: Invoked[Name] } & AnyOptions;
-    },
+    } & Awaiting<Then, { readonly [name: string]: ProbedOptions<Then> }>,
   ): SagaBuilder<
     Input,
     Event,
@@ -241,6 +244,7 @@ export interface SagaBuilder<
     ChildInput = unknown,
     Keys extends PropertyKey = FlagKey,
     OnFailure = never,
+    Then = never,
   >(
     name: Name,
     options: ByFlag<
@@ -250,6 +254,7 @@ export interface SagaBuilder<
       OnFailure
     > &
       Inferring<Keys, OnFailure> &
+      Awaiting<Then, ProbedOptions<Then>> &
       Tolerant<Tolerated> &
       ToleranceFields &
       Conditional<Input, Results, Holds>,
@@ -278,6 +283,7 @@ export interface SagaBuilder<
     const Awaited extends Event["type"] | readonly Event["type"][],
     Holds extends boolean = never,
     OnTimeout extends "fail" | "continue" = "fail",
+    Then = never,
   >(
     name: Name,
     options: WaitOptions<
@@ -290,6 +296,7 @@ export interface SagaBuilder<
       NoInfer<Received<Event, Awaited, OnTimeout>>
     > &
       WaitRounds<Input, Results> &
+      Awaiting<Then, ProbedOptions<Then>> &
       Conditional<Input, Results, Holds>,
   ): SagaBuilder<
     Input,
@@ -331,10 +338,11 @@ export interface SagaBuilder<
    *
    * @throws {InvalidSagaError} if a name is blank
    */
-  onFailure(
+  onFailure<Then = never>(
     ...actions: readonly (
       | string
-      | ((call: SagaCall<Input, Partial<Results>> & SentKey & Failed) => unknown)
+      | (((call: SagaCall<Input, Partial<Results>> & SentKey & Failed) => unknown) &
+          Awaiting<Then, Probe<Then>>)
     )[]
   ): SagaBuilder<Input, Event, Results, Given, Sleeps, Lists>;
   /**
@@ -406,6 +414,30 @@ type ByFlag<Plain, Always, Keys, Flag> =
 type Inferring<Keys extends PropertyKey, Flag> = [Keys, Flag] extends [never, never]
   ? { readonly [Key in Keys]?: unknown } & { readonly compensateOnFailure?: Flag }
   : unknown;
+
+/**
+ * Rejects a function whose result holds a promise. `Then` is inferred from `Probed`, which checks nothing, and only if a part of
+ * the result has a `then` or is `any`. A condition on the result's own type would also reject every generic result.
+ */
+type Awaiting<Then, Probed> = [Then] extends [unknown] ? NoPromise<Then> : Probed;
+type NoPromise<Then> = [Then] extends [never]
+  ? unknown
+  : 0 extends 1 & Then
+    ? unknown
+    : [Then] extends [(...args: never) => unknown]
+      ? { readonly "a result holds a promise; await it, with Promise.all for a list": never }
+      : unknown;
+
+interface ProbedOptions<Then> {
+  readonly invoke?: Probe<Then>;
+  readonly compensate?: Probe<Then>;
+  readonly abort?: Probe<Then>;
+  readonly between?: { readonly notify?: Probe<Then> };
+}
+type Probe<Then> = () => Promise<Holder<Then>> | Holder<Then>;
+type Holder<Then> = Parts<Part<Then, Part<Then, Part<Then, never>>>>;
+type Part<Then, Inner> = { readonly then: Then } | Parts<Inner>;
+type Parts<Each> = readonly Each[] | { readonly [key: string]: Each };
 
 /** The `compensateOnFailure` of a parallel step, which is inferred as `unknown` if the step has none. */
 type FlagOf<Flags, Name> = Name extends keyof Flags ? Flags[Name] : never;

@@ -69,6 +69,7 @@ export function isFromRequestClient(failure: Failure): boolean {
     isNamed(failure, /^(Fetch|Gaxios)Error$/) || // node-fetch, ofetch and Google's SDKs
     failure.isAxiosError === true ||
     (failure.name === "RequestError" && "timings" in failure) || // got
+    Object.hasOwn(failure, "response") || // SuperAgent
     failure.$metadata !== undefined || // the AWS SDK
     matches(failure.code, /^(UND_ERR|ERR_HTTP2)_/) ||
     failure.command === "CONN" // Nodemailer
