@@ -70,7 +70,8 @@ describe("client.get", () => {
     ["completed", {}, HOUR_MS],
     ["retrying", { pack: declined("1"), release: OUTAGE }, 0],
     ["failed", { pack: declined("1"), release: OUTAGE }, HOUR_MS],
-    ["compensated", { pack: declined("1") }, 0],
+    ["compensated", { pack: declined("1"), label: declined("2") }, 0],
+    ["effect_remains", { pack: declined("1") }, 0],
   ])("reports '%s'", async (expected, errors, ms) => {
     const shop = openShop(errors);
     await shop.start();
@@ -87,7 +88,7 @@ describe("client.get", () => {
   });
 
   it("reports an effect that an operator has kept", async () => {
-    const shop = openShop({ pack: declined("1"), release: OUTAGE });
+    const shop = openShop({ pack: declined("1"), label: declined("2"), release: OUTAGE });
     await shop.start();
     await shop.advance(0);
     await shop.act({ kind: "skip", answer: "kept" });

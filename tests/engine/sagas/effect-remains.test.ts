@@ -97,7 +97,7 @@ describe.each([
     expect(await run(saga.machine(), child)).toEqual(expected);
   });
 
-  it("in a grandchild that is undone", async () => {
+  it("in a grandchild that the saga must undo", async () => {
     const inner = defineSaga<object>("payment")
       .step("charge", charge)
       .step("book", { invoke: succeed, compensate: succeed })
@@ -106,7 +106,9 @@ describe.each([
       .step("pay", { invoke: inner, input: () => ({}) })
       .machine();
     const saga = order().step("checkout", { invoke: child, input: () => ({}) });
-    expect(await run(saga.step("ship", SHIP).machine(), child, inner)).toEqual(expected);
+    expect(await run(saga.step("ship", SHIP).machine(), child, inner)).toEqual(
+      expected === QUIET ? QUIET : { status: "failed", steps: undefined, letters: 1 },
+    );
   });
 });
 

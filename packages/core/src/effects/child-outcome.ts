@@ -68,10 +68,11 @@ export function outcomeOfChild(
   const remain = (entries: readonly LedgerEntry[]): string =>
     `${ending}; ${[...new Set(entries.map(({ step }) => `'${step}'`))].join(", ")} may still be in effect`;
   if (child.phase === "failed") return fail(left.length > 0 ? remain(left) : ending, true, true);
-  // A child that was terminated does not have the status Effect remains.
-  const hidesEffect = isTerminated(child, true) && left.some(lacksCompensation);
-  if (hidesEffect || left.some(isUnreported)) return fail(remain(left), true);
-  if (isReplay && (isAssumed || left.some(awaitsOperator) || left.some(lacksCompensation)))
+  // The status Effect remains reports a step without a compensation, but a terminated child does not have that status. And a
+  // parent that cannot undo its child stops before its earlier compensations.
+  const isShownByStatus = !isUndo && !isTerminated(child, true);
+  if (left.some((entry) => isUnreported(entry, isShownByStatus))) return fail(remain(left), true);
+  if (isReplay && (isAssumed || left.some(awaitsOperator)))
     return fail(remain([...left, ...assumed]), true);
   // Only a skip lets a parent go on after its child has failed.
   if (isUndo && !isReplay && child.phase === "compensated")
@@ -96,16 +97,21 @@ function isLeft(entry: LedgerEntry): boolean {
 }
 
 /**
- * Whether an effect remains that has no dead letter in the child's family, and that no operator has settled. The status
- * Effect remains reports a step without a compensation.
+ * Whether an effect remains that has no dead letter in the child's family, and that no operator has settled.
+ *
+ * @param isShownByStatus - whether a step without a compensation counts as reported
  */
-function isUnreported(entry: LedgerEntry): boolean {
+function isUnreported(entry: LedgerEntry, isShownByStatus: boolean): boolean {
   const isSettled = entry.state === "declared" && entry.declared !== "applied";
-  if (!remainsInEffect(entry) || isSettled || awaitsOperator(entry)) return false;
-  if (lacksCompensation(entry)) return false;
+  if (!isLeft(entry) || isSettled || awaitsOperator(entry)) return false;
+  if (isShownByStatus && lacksCompensation(entry)) return false;
   const { phase, ledger = [] } = entry.child ?? {};
   if (phase === "failed") return false;
-  return phase === "completed" || !ledger.some(remainsInEffect) || ledger.some(isUnreported);
+  return (
+    phase === "completed" ||
+    !ledger.some(remainsInEffect) ||
+    ledger.some((one) => isUnreported(one, isShownByStatus))
+  );
 }
 
 function failureOf(

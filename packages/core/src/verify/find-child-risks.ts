@@ -3,6 +3,7 @@ import { isCancelling } from "../instances/cancel-saga.ts";
 import { findChild } from "../planner/saga/child-links.ts";
 import { machineIdOf, type Project } from "../projects/define-project.ts";
 import {
+  isInLastStage,
   isIrreversible,
   type ModelStep,
   type SagaModel,
@@ -45,11 +46,13 @@ function whyIrreversible(
 ): string | undefined {
   const definition = project.machines.find((machine) => machineIdOf(machine) === id);
   if (definition === undefined || parents.includes(id)) return undefined;
-  const { pivot, steps = [] } = sagaModelOf(parseChart(definition.chart)) ?? {};
+  const saga = sagaModelOf(parseChart(definition.chart));
+  if (saga === undefined) return undefined;
+  const { pivot, steps } = saga;
   if (pivot !== undefined) return `its pivot '${pivot.name}'`;
   const kept = steps.find(
     (step) =>
-      isIrreversible(step) ||
+      (isIrreversible(step) && (!step.mayRemain || isInLastStage(saga, step))) ||
       (step.child && step.compensation && whyIrreversible(project, step.child, [...parents, id])),
   );
   return kept && `its step '${kept.name}'`;

@@ -59,7 +59,7 @@ const EXPECTED = {
   skipped: [
     "declared refused",
     "compensated",
-    /no address$/,
+    /no address; the effect of 'pay' remains$/,
     "). Compensation skipped by an operator: pay.",
   ],
   unrefunded: ["applied refused", "failed", /is closed$/, "failed at step mail"],

@@ -17,7 +17,6 @@ const STORED_READS: Record<string, readonly [count: number, why: string]> = {
   "instances/family-sql.ts": [1, "searches the text for a field of the engine"],
   "instances/find-instance.ts": [1, "parseWhole"],
   "instances/list-history.ts": [1, "restoreSnapshots"],
-  "instances/read-remains.ts": [1, "searches the text for a field of the engine"],
   "lanes/delivery-row.ts": [2, "leaves out a snapshot with references"],
   "lanes/load-work.ts": [2, "noteLoaded"],
   "operations/find-members.ts": [1, "noteLoaded"],
