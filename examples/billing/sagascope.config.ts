@@ -12,12 +12,6 @@ export default defineProject({
     {
       ...monthlyBilling,
       services: { charge: { rate: { limit: 20, perMs: 1_000 } } },
-      verify: {
-        accept: {
-          "effect_left:charge":
-            "the charges are due even if the run fails, and the next run repeats none",
-        },
-      },
     },
   ],
   schedules: [{ name: "monthly", cron: "0 0 1 * *", machine: "monthlyBilling", missed: "all" }],

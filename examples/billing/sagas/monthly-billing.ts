@@ -23,5 +23,6 @@ export const monthlyBilling = defineSaga<{ scheduledFor: string }>("monthlyBilli
     // returned as a result, because throwing would fail the saga for all customers.
     invoke: ({ item: { id, email, cents }, context, signal }) =>
       callBank("charges", { email, cents, key: `${id}/${context.results.load.month}` }, signal),
+    compensate: false, // the charges are due even if the run fails
   })
   .machine();
