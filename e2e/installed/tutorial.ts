@@ -130,7 +130,7 @@ export async function followTutorial(
     expect(await folder.run(next())).toMatch(new RegExp(`completed.*${REASON}`, "s"));
   });
 
-  const charging = /charging booking\/booking-4\/charge\/1\n/;
+  const charging = /charging booking\/booking-4\/[a-z]{10}\/charge\/1\n/;
   await test.step("crash the worker during a charge, and start a new one", async () => {
     await editSaga();
     expect(await folder.run(withToken(next()))).toBe("booking-4 202");
