@@ -51,7 +51,7 @@ export interface Orders {
  *   once per order, and only one works on an order at a time. */
 export function createOrders(shop: {
   readonly bank: Bank;
-  readonly client: Client;
+  readonly client: () => Client;
   readonly operators: readonly Operator[];
   readonly pool: pg.Pool;
 }): Orders {
@@ -112,7 +112,7 @@ export function createOrders(shop: {
         const order = nameAt(started.length);
         bank.faults.set(order, kindAt(started.length).faults);
         started.push(order);
-        await client.start("order", order, { order });
+        await client().start("order", order, { order });
       }
     },
     async findViolations() {
@@ -120,7 +120,7 @@ export function createOrders(shop: {
       for (const [at, order] of started.entries()) {
         const { ending } = kindAt(at);
         const expected = { ending, effects: ending === "completed" ? SERVICES.toSorted() : [] };
-        const instance = await client.get("order", order);
+        const instance = await client().get("order", order);
         const found = { ending: instance?.value, effects: bank.effectsOf(order) };
         if (!isDeepStrictEqual(found, expected))
           violations.push(`${order}: ${JSON.stringify(found)}`);

@@ -1,4 +1,4 @@
-// An upgrade under load, a rollback and a second upgrade, judged by the bank's books.
+// An upgrade under load, a rollback, a second upgrade and `migrate --require`, judged by the bank's books.
 import { createRequire } from "node:module";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -6,13 +6,15 @@ import { createTestDatabase } from "@sagascope/core/testing";
 import { expect, onTestFinished } from "vitest";
 import { createOperator } from "../../apps/worker/src/services/operator/create-operator.ts";
 import type { Operator } from "../../apps/worker/src/services/operator/operator.ts";
+import { requireKeyTags } from "../../apps/worker/src/services/up/require-key-tags.ts";
 import {
   startWorker,
   type WorkerProcess,
 } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { isReleaseBefore, RELEASE } from "../../packages/core/src/kernel/release.ts";
-import type { createClient } from "../../packages/core/src/stores/create-client.ts";
+import { RELEASE } from "../../packages/core/src/kernel/release.ts";
+import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
+import { migrate } from "../../prisma/src/migrate.ts";
 import type { Release } from "../compatibility/build-release.ts";
 import { installRelease } from "../compatibility/install-release.ts";
 import { runCommand, SETTINGS } from "../compatibility/released-database.ts";
@@ -22,8 +24,7 @@ import { LATER_MIGRATION, migrateAhead } from "./migrate-ahead.ts";
 import { createOrders, KINDS } from "./orders.ts";
 
 const PROJECT = new URL("./shop-project.ts", import.meta.url);
-/** The first release that starts on a newer schema. It logs the migrations that it does not know. */
-const NEWER_SCHEMA_RELEASE: Release = "0.8.0";
+const TAG = /\/[b-v]{10}\//;
 const BANK_LATENCY_MS = 50;
 const WORKER_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "5000", SAGASCOPE_SWEEP_MS: "1000" };
 /** The orders that start and settle on each set of workers. */
@@ -39,18 +40,20 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
   const databaseUrl = database.url;
   const deployment = { workers: [] as WorkerProcess[], live: new Set<WorkerProcess>() };
   const load = createRequire(path.join(previous.folder, "application.js"));
+  const newClient = createClient({ databaseUrl });
   // The application is replaced last, so its client stays that of the previous release.
-  const client: ReturnType<typeof createClient> = load("sagascope").createClient({ databaseUrl });
+  const oldClient: typeof newClient = load("sagascope").createClient({ databaseUrl });
+  let client = oldClient;
   const oldOperator: Operator = load("sagascope/worker").createOperator({ databaseUrl });
   const newOperator = createOperator({ databaseUrl });
   onTestFinished(async () => {
     await Promise.all(deployment.workers.map((worker) => worker.kill()));
-    await Promise.all([client.close(), oldOperator.close(), newOperator.close()]);
+    await Promise.all([oldClient, newClient, oldOperator, newOperator].map((one) => one.close()));
     bank.close();
     await Promise.all([previous.remove(), database.drop()]);
   });
   const operators = [oldOperator];
-  const orders = createOrders({ bank, client, operators, pool: database.pool });
+  const orders = createOrders({ bank, client: () => client, operators, pool: database.pool });
   const listMigrations = async (): Promise<unknown[]> =>
     (await database.pool.query("SELECT * FROM sagascope._prisma_migrations ORDER BY id")).rows;
 
@@ -89,7 +92,19 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
     });
   }
 
+  /** Start an order that pauses after its payment, and that no operator attends to. */
+  async function hold(order: string): Promise<void> {
+    bank.faults.set(order, { label: "throttle" });
+    await client.start("order", order, { order });
+    await awaitProgress(deployment, async () =>
+      bank.effectsOf(order).includes("pack") ? [] : [order],
+    );
+  }
+  const keysOf = (order: string) =>
+    bank.requests.filter((request) => request.order === order).map(({ key }) => key);
+
   let old = await start(from); // it creates the schema of its release
+  await hold("held-before");
   await serve(from);
   await during(migrateAhead(databaseUrl));
   const migrations = await listMigrations();
@@ -101,20 +116,38 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
   await end(old, from, "stop");
   await serve(RELEASE);
 
-  const refusesNewerSchema = isReleaseBefore(from, NEWER_SCHEMA_RELEASE);
-  if (refusesNewerSchema) previous.dropMigrations();
   old = await start(from);
-  if (!refusesNewerSchema) expect(old.output()).toContain(LATER_MIGRATION);
+  expect(old.output()).toContain(LATER_MIGRATION);
   await serve(from, RELEASE);
   await end(fresh, RELEASE, "kill");
   await serve(from);
 
   await start(RELEASE);
   await serve(from, RELEASE);
+  await expect(migrate(databaseUrl, undefined, { require: RELEASE })).rejects.toMatchObject({
+    code: "OLDER_WORKERS",
+  });
   await end(old, from, "kill");
   await serve(RELEASE);
   await awaitProgress(deployment, orders.finish);
 
+  client = newClient;
+  operators.shift();
+  await orders.advance();
+  await during(requireKeyTags(databaseUrl, () => {}));
+  await hold("held-after");
+  const held = ["held-before", "held-after"];
+  for (const order of held) await client.cancel("order", order);
+  await serve(RELEASE);
+  await awaitProgress(deployment, orders.finish);
+  await Promise.allSettled(held.map((order) => client.result("order", order)));
+
+  expect(held.map((order) => bank.effectsOf(order))).toEqual([[], []]);
+  expect(keysOf("held-before").filter((key) => TAG.test(key))).toEqual([]);
+  expect(keysOf("held-after").filter((key) => !TAG.test(key))).toEqual([]);
+  await expect(oldClient.start("order", "late", {})).rejects.toMatchObject({
+    code: "RELEASE_TOO_OLD",
+  });
   expect(await orders.findViolations()).toEqual([]);
   expect(await listMigrations()).toEqual(migrations);
   expect(findStalls(deployment)).toEqual([]);
