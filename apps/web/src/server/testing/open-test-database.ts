@@ -11,8 +11,10 @@ export interface WebTestDatabase {
 }
 
 /** Clone a database from the template; `drop` it in `afterAll`. */
-export async function openTestDatabase(): Promise<WebTestDatabase> {
-  const { url, pool, drop } = await createTestDatabase();
+export async function openTestDatabase(
+  options?: Parameters<typeof createTestDatabase>[0],
+): Promise<WebTestDatabase> {
+  const { url, pool, drop } = await createTestDatabase(options);
   // As in the console's pool: compiling its status queries takes far longer than running them.
   await pool.query(
     `ALTER DATABASE "${new URL(url).pathname.slice(1)}" SET jit = off; SET jit = off`,
