@@ -146,6 +146,7 @@ describe("committing the steps of many subjects together", () => {
           "end deliveries",
           "write receipts",
           "create instances",
+          "check key tags",
           "write history",
           "write events",
         ],
@@ -160,9 +161,15 @@ describe("committing the steps of many subjects together", () => {
     ]);
   });
 
-  it("takes 23 statements in 4 transactions for 100 sagas of three steps", async () => {
+  it("takes 24 statements in 4 transactions for 100 sagas of three steps", async () => {
     const step = ["end service calls", "move instances", "write history", "write events"];
-    const start = ["end deliveries", "write receipts", "create instances", "write history"];
+    const start = [
+      "end deliveries",
+      "write receipts",
+      "create instances",
+      "check key tags",
+      "write history",
+    ];
     expect(await commitsOf("xsm.fulfil.START", "saga")).toEqual([
       [...start, "write service calls", "count work"],
       [...step, "write service calls", "count work"],
@@ -207,7 +214,7 @@ describe("the number of database round trips", () => {
 
   it("is one read and one commit per saga step for a batch of 100 sagas, with no extra claim for their service calls", async () => {
     const step = "end service calls, move instances, write history, write events";
-    const start = "end deliveries, write receipts, create instances, write history";
+    const start = "end deliveries, write receipts, create instances, check key tags, write history";
     expect(tally(await roundTripsOf("xsm.fulfil.START", "gate-saga"))).toEqual({
       ...polls(2),
       "load instances, load receipts": 1,
@@ -334,7 +341,7 @@ const SAGA_ROWS = {
 };
 
 describe("one saga of three steps, from the client's start to its result", () => {
-  it("takes one statement to start and 23 in 4 commits to run, and adds 18 rows plus 4 for a feed", async () => {
+  it("takes one statement to start and 24 in 4 commits to run, and adds 18 rows plus 4 for a feed", async () => {
     const application = makeCountingPool(database.pool);
     const client = clientOn(fromPg(application.pool), async () => ({
       close: async () => undefined,
@@ -352,7 +359,7 @@ describe("one saga of three steps, from the client's start to its result", () =>
     const roundTrips = await run("alone");
 
     const step = "end service calls, move instances, write history, write events";
-    const start = "end deliveries, write receipts, create instances, write history";
+    const start = "end deliveries, write receipts, create instances, check key tags, write history";
     expect({ ...roundTrips, rows: await rowsAdded(database, before) }).toEqual({
       client: [["publish events"], ["read instances"]],
       worker: {
@@ -368,7 +375,7 @@ describe("one saga of three steps, from the client's start to its result", () =>
     });
   });
 
-  it("takes only the worker's 22 statements in 4 commits if the start is handed over, and adds the same rows", async () => {
+  it("takes only the worker's 23 statements in 4 commits if the start is handed over, and adds the same rows", async () => {
     const { own, client, takeRoundTrips } = await startWorkerWithClient();
     const run = async (subject: string) => {
       await client.start("fulfil", subject, {});
@@ -383,7 +390,7 @@ describe("one saga of three steps, from the client's start to its result", () =>
     expect({ ...roundTrips, rows: await rowsAdded(own, before) }).toEqual({
       client: [],
       worker: {
-        "write receipts, create instances, write starts, write service calls, count work": 1,
+        "write receipts, create instances, check key tags, write starts, write service calls, count work": 1,
         [`${step}, write service calls, count work`]: 2,
         [`${step}, count work`]: 1,
       },

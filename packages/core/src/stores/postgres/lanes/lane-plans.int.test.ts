@@ -24,8 +24,8 @@ const OWNER = { project: CONTRACT_PROJECT.name, workerId: "w" };
 /** The last subject in every index that is ordered by subject. */
 const SUBJECT = "order-999";
 const EACH = "FROM generate_series(1, 5000) n";
-/** No read needs more than six lookups by key, of three buffers each. A scan of the smallest index takes more than 20. */
-const BUFFERS_MAX = 20;
+/** No read needs more than four lookups by key, of three buffers each. A scan of the smallest index takes more than 20. */
+const BUFFERS_MAX = 16;
 
 const FILL = `
   INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot, correlation_id)
@@ -53,7 +53,6 @@ describe("a worker's reads that were planned while the analysed tables were empt
     ];
     const loaded = await loadWork(sql, [key, { ...key, subject: "order-2" }], [receipt], {
       bytesMax,
-      withKeyTags: true,
     });
     return loaded.receipt(receipt) ? [loaded.instance(key)] : [];
   };

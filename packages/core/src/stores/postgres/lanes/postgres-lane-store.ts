@@ -35,8 +35,7 @@ export function postgresLaneStore(
     readDeliveries: (request) => readDeliveries(reader, request),
     readEnvelopes: (ids, bytesMax) => readEnvelopes(sql, ids, bytesMax),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
-    load: (instances, receipts, bytesMax) =>
-      loadWork(sql, instances, receipts, { bytesMax, withKeyTags: true }),
+    load: (instances, receipts, bytesMax) => loadWork(sql, instances, receipts, { bytesMax }),
     firstKeyTag: () => committer.firstKeyTag?.(),
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);

@@ -74,7 +74,7 @@ export function postgresPreviewSource(sql: SqlPool, project: string): PreviewSou
               fingerprint: row.fingerprint,
               causeTitle: row.title,
             })),
-            load: (instances, receipts) => loadWork(tx, instances, receipts),
+            load: (instances, receipts) => loadWork(tx, instances, receipts, { isPreview: true }),
           });
           const last = rows[PAGE_LETTERS - 1];
           return last && [last.subject, last.at, last.id];
