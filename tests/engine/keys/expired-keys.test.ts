@@ -120,15 +120,16 @@ describe.each([
     "failed",
   ],
 ])("the resume of %s", (_what, order, end) => {
-  it("says when the key was first sent, and warns after a day", async () => {
-    const { run, engine } = await startKeyShop(["lose response"], order({}));
-    const early = await run("resume", { dryRun: true });
+  it("says when the key was first sent, and needs an answer after a day", async () => {
+    const { run, advice, engine } = await startKeyShop(["lose response"], order({}));
+    const plain = advice("resume");
+    const early = await run(plain, { dryRun: true });
     expect(codesOf(early)).toEqual(["key_age"]);
     expect(early.checks.find(({ code }) => code === "key_age")?.detail).toContain("60 minutes ago");
     await engine.advance(3 * DAY_MS);
-    const late = await run("resume", { dryRun: true });
-    expect(late.refusals).toEqual([]);
-    expect(late.warnings).toContainEqual(expect.stringContaining("more than 24 hours old"));
+    expect(advice("resume")).toMatchObject({ isKeyExpired: true });
+    const late = await run(plain, { dryRun: true });
+    expect(late.refusals).toEqual([expect.stringContaining("has expired")]);
   });
 
   it("needs an answer once the key has expired, and then sends it", async () => {

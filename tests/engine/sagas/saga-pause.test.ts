@@ -28,6 +28,7 @@ async function run(errors: Error[], { saga = PAUSING, step = {} } = {}) {
         },
         compensate: async ({ stepIdempotencyKey }) => world.charges.delete(stepIdempotencyKey),
         timeoutMs: 1_000,
+        keyLifetimeMs: Infinity,
         ...step,
       })
       .machine(),
@@ -115,9 +116,7 @@ describe("a saga that pauses on programming errors", () => {
     expect(JSON.stringify(await resume())).toContain("pauses again");
     await bench.client.cancel("order", "o-1");
     await bench.runUntilQuiet();
-    const warnings = ["more than 24 hours old", "being cancelled"].map((text) =>
-      expect.stringContaining(text),
-    );
+    const warnings = [expect.stringContaining("being cancelled")];
     const cancelling = { branches: [], warnings };
     expect([await bench.replay({ dryRun: true }), await resume()]).toMatchObject([
       cancelling,

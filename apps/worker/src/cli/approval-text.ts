@@ -48,7 +48,7 @@ function optionsText(options: ListedApproval["options"]): string {
     options;
   return [
     force && "forced",
-    includeOldKeys && "repeats old keys",
+    includeOldKeys && "answers that calls with expired keys had no effect",
     canary !== undefined && `canary size ${canary}`,
     canaryWaitMs !== undefined && `canary wait ${canaryWaitMs / 1_000} s`,
     ratePerSecond && `${ratePerSecond} per second`,

@@ -121,9 +121,9 @@ function warningFields({ summary, letters }: ReplayJobView): readonly Field[] {
 }
 
 function oldKeyFields({ outcomes: { old_key: count } }: ReplayJobView): readonly Field[] {
-  const what = `${count} would repeat an old idempotency key that may have taken effect`;
+  const what = `${count} would repeat an expired idempotency key that may have taken effect`;
   const advice =
-    "check their provider, then repair each, or start the job with --include-old-keys if the step declares no keyLifetimeMs";
+    "check their provider, then repair each. If none took effect and the step declares no keyLifetimeMs, start the job with --include-old-keys";
   return count ? [["left out", `${what}: ${advice}`]] : [];
 }
 

@@ -24,7 +24,8 @@ import type { EffectOutcome } from "../planner/work/work.ts";
 import { isEnding } from "../ports/ending-calls.ts";
 import type { KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { keyFactsOf } from "../projects/declared-keys.ts";
+import { type KeyFacts, keyFactsOf, UNLIMITED_LIFETIME_MS } from "../projects/declared-keys.ts";
+import { DEFAULT_KEY_LIFETIME_MS } from "../sagas/key-lifetime.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
 import { CallNotMadeError, LookupFailedError, LookupPendingError } from "./errors.ts";
@@ -32,7 +33,7 @@ import { abortIfDue, type StillPending } from "./pending-calls.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
-/** An attempt of a call whose step declares a key lifetime or a lookup, or once did. */
+/** An attempt of a call whose key has expired, or whose step has a lookup or once did. */
 export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
   /** Undefined if this is the key's first attempt. */
   readonly history: KeyHistory | undefined;
@@ -42,20 +43,25 @@ export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
   readonly isLast: (failure: ErrorRecord) => boolean;
 }
 
-/** Whether an earlier attempt had the call's key. Without a policy, only the time of another call's attempt is needed. */
-export function needsHistory(effect: EffectRecord, policy: KeyPolicy | undefined): boolean {
+/** Whether an earlier attempt had the call's key, and its history can matter. It never does for a key's first attempt. */
+export function needsHistory(effect: EffectRecord, facts: KeyFacts, nowMs: number): boolean {
   const { call, errors, deaths, commandId, pending } = effect;
   if (isEnding(effect)) return true;
   if (pending || call.repeatsKey || call.earlierAttempts || call.replays || call.asks) return true;
-  const isGuarded = policy !== undefined || call.hasLookup || errors.some((one) => one.hasLookup);
-  return isGuarded && (errors.length > 0 || deaths > 0 || commandId !== undefined);
+  const isRepeated = deaths > 0 || commandId !== undefined;
+  if (facts.hasLookup || call.hasLookup || errors.some((one) => one.hasLookup))
+    return isRepeated || errors.length > 0;
+  // Ordinary retries need no read. Half of the default lifetime is the margin for a worker's clock.
+  const isYoung = nowMs - (effect.startedAtMs ?? 0) < DEFAULT_KEY_LIFETIME_MS / 2;
+  if (facts.lifetimeMs === undefined && commandId === undefined && isYoung) return false;
+  const canExpire = (facts.lifetimeMs ?? 0) < UNLIMITED_LIFETIME_MS;
+  return canExpire && (isRepeated || !errors.every(wasTurnedAway));
 }
 
 /** Read what is known of a call's key, including the answer of the operator who has asked for this attempt. */
 export async function loadKeyHistory(
   { lanes, store }: CallRunDependencies,
   effect: EffectRecord,
-  policy: KeyPolicy | undefined,
   { signal }: CallControl,
 ): Promise<KeyHistory | undefined> {
   const { id, idempotencyKey, errors, attempts, replay, call } = effect;
@@ -70,7 +76,7 @@ export async function loadKeyHistory(
     const calls = (await lanes.findKeyCalls?.(effect, [idempotencyKey])) ?? [];
     const history = keyHistoryOf(calls);
     if (!history || !call.repeatsKey || effect.pending) return history;
-    if (!history.isAccepted && (history.mayHaveTakenEffect || !policy)) return history;
+    if (!history.isAccepted && history.mayHaveTakenEffect) return history;
     // An operator may have found an effect although every attempt was turned away, or none although the call was accepted.
     const snapshot = (await lanes.load([effect], [])).instance(effect)?.snapshot;
     return keyHistoryOf(calls, { snapshot, letters: await lanes.findPastLetters?.(effect) });

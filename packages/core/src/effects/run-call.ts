@@ -5,12 +5,13 @@ import { areResultsLonger } from "../kernel/context-texts.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
+import { decideKey } from "../ledger/key-decision.ts";
 import { effectError } from "../planner/effect-error.ts";
 import { endsAttempts } from "../planner/errors.ts";
 import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
-import { keyPolicyOf, keyPolicyOfCall } from "../planner/saga/key-policy.ts";
+import { keyFactsOfEffect, keyPolicyOf, keyPolicyOfCall } from "../planner/saga/key-policy.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import {
   type EffectPolicy,
@@ -22,6 +23,7 @@ import { isEnding } from "../ports/ending-calls.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { UNLIMITED_LIFETIME_MS } from "../projects/declared-keys.ts";
 import { hasOneCall } from "../sagas/step-facts.ts";
 import type { CallControl } from "./call-control.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
@@ -99,20 +101,25 @@ export async function runCall(
   const child = childCallOf(deps.env, ready);
   if (child !== undefined) return runChildCall(deps, ready, child, controller);
   const keys = keyPolicyOfCall(deps.env.machines, ready);
-  if (keys !== undefined && deps.lanes.findKeyCalls === undefined) {
+  const facts = keyFactsOfEffect(deps.env.machines, ready);
+  const isDeclared = facts.hasLookup || (facts.lifetimeMs ?? Infinity) < UNLIMITED_LIFETIME_MS;
+  if (isDeclared && deps.lanes.findKeyCalls === undefined) {
     const error = new NonRetryableError("keyLifetimeMs and lookup need a store with findKeyCalls");
     return deps.onResult(ready, { kind: "failed", error });
   }
-  const history = needsHistory(ready, keys)
-    ? await loadKeyHistory(deps, ready, keys, controller)
+  const history = needsHistory(ready, facts, deps.env.clock.now().getTime())
+    ? await loadKeyHistory(deps, ready, controller)
     : undefined;
   if (controller.reason !== undefined) return;
   const firstSentAtMs =
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
   const { asks, hasLookup } = ready.call;
-  if (ends || keys || asks || hasLookup || history?.finding || history?.isAccepted)
-    return runGuarded(deps, { ...attempt, ...keys, history }, policy, controller);
+  const isUndecided = history && (history.finding || decideKey(history, facts) !== "send");
+  if (ends || keys?.lookup || asks || hasLookup || isUndecided) {
+    const guarded = { ...attempt, ...keys, lifetimeMs: facts.lifetimeMs, history };
+    return runGuarded(deps, guarded, policy, controller);
+  }
   const progress = new AttemptProgress(deps.store, ready, controller);
   const outcome = await call(
     deps,
@@ -125,7 +132,7 @@ export async function runCall(
   return settleAttempt(deps, progress.effect, policy, controller, outcome);
 }
 
-/** Run an operator's lookup, or the attempt of a call that has a key policy. All its requests share one permit. */
+/** Run an operator's lookup, or the attempt of a call whose key needs a decision. All its requests share one permit. */
 async function runGuarded(
   deps: CallRunDependencies,
   attempt: Omit<GuardedAttempt, "send" | "isLast">,

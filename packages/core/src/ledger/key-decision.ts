@@ -2,10 +2,8 @@
 
 import type { Found } from "../ports/key-notes.ts";
 import type { KeyFacts } from "../projects/declared-keys.ts";
+import { DEFAULT_KEY_LIFETIME_MS } from "../sagas/key-lifetime.ts";
 import type { KeyHistory } from "./key-history.ts";
-
-/** Many providers keep a key for this long. It is the age of an old key if its step declares no lifetime. */
-const OLD_KEY_MS = 24 * 60 * 60 * 1_000;
 
 /**
  * What an attempt does with a key that has been sent before.
@@ -34,13 +32,13 @@ export interface Asked {
 
 /** Decide an attempt's next move. After `ask`, decide again with the reply. */
 export function decideKey(history: KeyHistory, policy: KeyFacts, asked?: Asked): KeyDecision {
-  const { hasLookup, lifetimeMs = Infinity } = policy;
+  const { hasLookup, lifetimeMs = DEFAULT_KEY_LIFETIME_MS } = policy;
   const { mayHaveTakenEffect, isRefused } = history;
   const isExpiredAt = (elapsedMs = 0): boolean => history.lifeMs + elapsedMs >= lifetimeMs;
   const isExpired = isExpiredAt(asked?.endedMs);
   if (asked === undefined) {
     if (history.hasResult && (isExpired || hasLookup || history.isFound)) return "use-result";
-    if (hasLookup && (mayHaveTakenEffect || isRefused || isOld(history, policy))) return "ask";
+    if (hasLookup && (mayHaveTakenEffect || isRefused || history.ageMs >= lifetimeMs)) return "ask";
   } else if (isFinal(asked.found) || (asked.found === "pending" && !history.isAccepted))
     return "use-reply";
   if (isRefused) return "stop-refused";
@@ -96,12 +94,7 @@ export function needsAnswer(history: KeyHistory, policy: KeyFacts): boolean {
   return needsOperator(history, policy) && !history.hasSucceeded;
 }
 
-/** Whether the provider may have forgotten the key. */
-export function isOld({ ageMs }: KeyHistory, { lifetimeMs = OLD_KEY_MS }: KeyFacts): boolean {
-  return ageMs >= lifetimeMs;
-}
-
 /** Whether a lookup would find the call if it had taken effect. */
-export function isNothingTrusted({ hasReference, hasSucceeded, isAccepted }: KeyHistory): boolean {
+function isNothingTrusted({ hasReference, hasSucceeded, isAccepted }: KeyHistory): boolean {
   return hasReference && !hasSucceeded && !isAccepted;
 }

@@ -355,7 +355,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   ignored: "the chart has no transition for it in this state",
   evidence_changed:
     "its evidence has changed since it was selected, so it stays open: review it again",
-  old_key: "its idempotency key is old, and may have taken effect: check its provider",
+  old_key: "its idempotency key has expired, and may have taken effect: check its provider",
   cancelled: "it was cancelled before its outcome was known",
   lost: "the command or its instance was deleted before the result was recorded",
   became_unknown: "the call may have taken effect, and has a new dead letter",

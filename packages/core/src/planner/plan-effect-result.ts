@@ -16,7 +16,7 @@ import { buildStepCommit, eventsOf } from "./build-step-commit.ts";
 import { concluded, concludedAudit, doneSettlements, resolved } from "./conclude-call.ts";
 import { deadLetterCallPlan } from "./dead-letter-call.ts";
 import { effectError, isUnstorable } from "./effect-error.ts";
-import { endsAttempts, LookupRefusedError } from "./errors.ts";
+import { endsAttempts, KeyExpiredError, LookupRefusedError } from "./errors.ts";
 import { handlesError, type MachineRuntime, versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -95,6 +95,9 @@ function failedPlan(
   const declared = runtime.saga?.calls.get(effect.ref);
   // A result that cannot be stored is not a failure of the call, so the chart must not compensate for it.
   if (work.mustGiveUp || (isUnstorable(error) && declared?.continueOn !== "any-error"))
+    return deadLetterCallPlan(env, work, runtime, instance, error);
+  // A machine has no ledger, so its `onError` would hide that an earlier attempt may have taken effect.
+  if (runtime.saga === undefined && error instanceof KeyExpiredError)
     return deadLetterCallPlan(env, work, runtime, instance, error);
   const { earlier, record } = errorsOf(env, work, declared, error);
   const { name, message, code, retryAfterMs, child, isKeyRefused } = record;

@@ -1,11 +1,8 @@
 import type { CallRetries } from "../charts/logic.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { ServicePolicy } from "../projects/project.ts";
+import { BACKOFF_CAP_MS, DEFAULT_BACKOFF_MS, DEFAULT_TIMEOUT_MS } from "../sagas/retry-policy.ts";
 
-/** The timeout of a call that declares none. */
-const DEFAULT_TIMEOUT_MS = 30_000;
-const DEFAULT_BACKOFF_MS = 500;
-const BACKOFF_CAP_MS = 60_000;
 const DOUBLINGS_MAX = 20;
 /** Default attempts for side-effect actions, and for calls whose failure the chart does not handle. */
 const UNHANDLED_ATTEMPTS_MAX = 5;

@@ -82,7 +82,7 @@ export interface JobSettings {
   /** Only report the predicted outcome of each dead letter. */
   readonly dryRun: boolean;
   readonly force: boolean;
-  /** Also repeat idempotency keys that may have taken effect and are more than 24 hours old. Default: leave them out. */
+  /** Answer that the calls whose keys are past the default lifetime had no effect, and send those keys again. Default: leave them out. */
   readonly includeOldKeys?: boolean;
   readonly reason?: string;
   readonly actor: string;

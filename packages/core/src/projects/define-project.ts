@@ -2,6 +2,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { checkedSources } from "./checked-sources.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
+import { requireRetriesWithinLifetime } from "./declared-keys.ts";
 import { requireSharedLimits, withDeclaredLimits } from "./declared-limits.ts";
 import { requireDirectSinks } from "./direct-sink.ts";
 import { requireDocumentSettings } from "./document-settings.ts";
@@ -85,6 +86,7 @@ export function defineProject(options: ProjectOptions<MachineOptions>): Project 
   const machines = definition.machines.map((one, index) => {
     const field = `machines[${index}]`;
     const limited = withDeclaredLimits(field, definition.name, withValidPrevious(field, one));
+    requireRetriesWithinLifetime(field, limited);
     return withSharedSettings(limited, definition.redaction);
   });
   requireSharedLimits(machines);

@@ -2,6 +2,7 @@ import {
   findRedactionSettingsProblem,
   type RedactionSettings,
 } from "../kernel/redaction/redaction-settings.ts";
+import { findLifetimeProblem } from "../sagas/key-lifetime.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
 import type { MachineDefinition, ServicePolicy } from "./project.ts";
@@ -18,6 +19,9 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
     requireCount(`${field}.services.${name}.concurrency`, policy.concurrency);
     if (typeof (policy.readOnly ?? false) !== "boolean")
       throw new InvalidProjectError(`${field}.services.${name}.readOnly`, "must be true or false");
+    const ofLifetime = findLifetimeProblem(policy.keyLifetimeMs);
+    if (ofLifetime !== undefined)
+      throw new InvalidProjectError(`${field}.services.${name}.keyLifetimeMs`, ofLifetime);
     requireOnePolicy(`${field}.services.${name}`, policy);
     requireLimits(`${field}.services.${name}`, policy);
   }

@@ -206,6 +206,11 @@ export interface ServicePolicy {
   readonly retry?: CallRetries;
   /** Declares that a machine's service changes nothing, so that an abandoned call never needs an operator. Default false. */
   readonly readOnly?: boolean;
+  /**
+   * How long the provider keeps an idempotency key, in milliseconds, or `Infinity`. After that time, a key that may have
+   * taken effect is sent again only on an operator's answer. Default 23 hours, and unlimited with `readOnly`.
+   */
+  readonly keyLifetimeMs?: number;
   /** Maximum concurrent calls across all workers; further calls wait, oldest first. Default no limit. */
   readonly concurrency?: number;
   /** Maximum attempts started per time window, across all workers. Default no limit. */

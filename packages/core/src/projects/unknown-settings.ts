@@ -53,6 +53,7 @@ const OF_SERVICE = fieldsOf<ServicePolicy>({
   backoffMs: true,
   retry: true,
   readOnly: true,
+  keyLifetimeMs: true,
   concurrency: true,
   rate: true,
   perKey: true,

@@ -1,15 +1,21 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { KeyPolicy, LookupResult } from "../charts/logic.ts";
 import { InvalidSagaError } from "./errors.ts";
+import {
+  describeOutlasting,
+  findLifetimeProblem,
+  outlastsDefaultLifetime,
+} from "./key-lifetime.ts";
 import { type PendingOptions, pendingPoliciesOf } from "./pending-options.ts";
+import { RetryPolicy } from "./retry-policy.ts";
 import { COMPENSATION_PREFIX } from "./saga-names.ts";
 
 /** How long the providers of a step and of its compensation keep idempotency keys. */
 export interface KeyLifetimes {
   /**
    * How long the provider keeps an idempotency key, in milliseconds, or `Infinity`. After that time, a key that may have
-   * taken effect is sent again only if `lookup` or an operator finds that it has not. Default: none, so keys are
-   * always sent again, and a dry run warns after 24 hours.
+   * taken effect is sent again only if `lookup` or an operator finds that it has not. Retries that can outlast
+   * the default need this option or a `lookup`. Default: 23 hours, and unlimited for a `readOnly` step.
    */
   readonly keyLifetimeMs?: number;
   /** How long the compensation's provider keeps an idempotency key. Default: `keyLifetimeMs`. */
@@ -30,6 +36,7 @@ export interface Lookups<Call, Result, CompensationCall> extends PendingOptions<
 /** The options of a step that {@link keyPoliciesOf} reads. They have not been validated. */
 type KeyOptions = KeyLifetimes &
   PendingOptions<never> &
+  Partial<Record<"retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs", unknown>> &
   Partial<
     Record<
       "invoke" | "compensate" | "lookup" | "compensateLookup" | "keyPerAttempt" | "readOnly",
@@ -39,10 +46,8 @@ type KeyOptions = KeyLifetimes &
 
 /** @throws {InvalidSagaError} unless the lifetime is absent, a positive integer or `Infinity` */
 export function checkLifetime(option: string, lifetimeMs: unknown): void {
-  const isWhole = Number.isInteger(lifetimeMs) || lifetimeMs === Infinity;
-  if (lifetimeMs === undefined || (isWhole && Number(lifetimeMs) > 0)) return;
-  const given = typeof lifetimeMs === "string" ? `'${lifetimeMs}'` : String(lifetimeMs);
-  throw new InvalidSagaError(`${option} must be a positive integer or Infinity, got ${given}`);
+  const problem = findLifetimeProblem(lifetimeMs);
+  if (problem !== undefined) throw new InvalidSagaError(`${option} ${problem}`);
 }
 
 /**
@@ -59,7 +64,9 @@ export function keyPoliciesOf(
   checkKeyOptions(step, options);
   const later = pendingPoliciesOf(step, options);
   const { invoke, compensate, keyLifetimeMs, compensateKeyLifetimeMs, readOnly } = options;
-  if (readOnly || childOf(invoke) !== undefined) return {};
+  if (childOf(invoke) !== undefined) return {};
+  // The chart of a running instance may be older than this declaration.
+  if (readOnly) return { [step]: { lifetimeMs: Infinity } };
   const inherited = keyLifetimeMs ?? defaults.keyLifetimeMs;
   const calls = [
     [invoke, step, keyLifetimeMs, options.lookup, later.invoke],
@@ -71,11 +78,34 @@ export function keyPoliciesOf(
       later.compensate,
     ],
   ] as const;
-  return Object.fromEntries(
+  const policies = Object.fromEntries(
     calls.flatMap(([code, id, lifetimeMs, lookup, pending]) =>
       code && (lifetimeMs ?? lookup) ? [[id, { lifetimeMs, lookup, pending } as KeyPolicy]] : [],
     ),
   );
+  checkRetries(step, options, policies);
+  return policies;
+}
+
+/** A retry after the default lifetime would stop for an operator, which its author cannot have meant. */
+function checkRetries(
+  step: string,
+  options: KeyOptions,
+  policies: Readonly<Record<string, KeyPolicy>>,
+): void {
+  const outlasts = (id: string, retry: unknown, timeoutMs: unknown): boolean =>
+    !Object.hasOwn(policies, id) &&
+    retry instanceof RetryPolicy &&
+    outlastsDefaultLifetime(retry, typeof timeoutMs === "number" ? timeoutMs : undefined);
+  if (options.invoke && !options.keyPerAttempt && outlasts(step, options.retry, options.timeoutMs))
+    throw new InvalidSagaError(
+      `step '${step}' ${describeOutlasting("keyLifetimeMs", "add a lookup")}`,
+    );
+  const { compensate, compensateRetry, compensateTimeoutMs } = options;
+  if (compensate && outlasts(COMPENSATION_PREFIX + step, compensateRetry, compensateTimeoutMs))
+    throw new InvalidSagaError(
+      `the compensation of step '${step}' ${describeOutlasting("compensateKeyLifetimeMs", "add a compensateLookup")}`,
+    );
 }
 
 function checkKeyOptions(step: string, options: KeyOptions): void {

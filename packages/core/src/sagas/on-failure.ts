@@ -1,4 +1,5 @@
 import type { MachineLogic, Service } from "../charts/logic.ts";
+import { servicePolicyId } from "./key-lifetime.ts";
 import type { StepDefaults } from "./step-defaults.ts";
 
 /** The name of an action, or its code. */
@@ -30,4 +31,15 @@ export function failureLogic(
     ...(retry && { retries: byName(() => retry) }),
     ...(timeoutMs && { timeouts: byName(() => timeoutMs) }),
   };
+}
+
+/** The key policies of the actions, which have the saga's default lifetime. */
+export function failureKeysOf(
+  actions: readonly FailureAction[],
+  { keyLifetimeMs: lifetimeMs }: StepDefaults,
+): NonNullable<MachineLogic["keys"]> {
+  if (lifetimeMs === undefined) return {};
+  return Object.fromEntries(
+    failureActionsOf(actions).map((name) => [servicePolicyId(name), { lifetimeMs }]),
+  );
 }

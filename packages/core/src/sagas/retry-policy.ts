@@ -2,6 +2,12 @@ import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
 import { InvalidRetryPolicyError } from "./errors.ts";
 
+/** The timeout of a call that declares none. */
+export const DEFAULT_TIMEOUT_MS = 30_000;
+/** The first delay and the longest delay of a service that has no retry policy. */
+export const DEFAULT_BACKOFF_MS = 500;
+export const BACKOFF_CAP_MS = 60_000;
+
 const JITTERS = ["none", "full", "equal", "decorrelated"] as const;
 
 /**

@@ -22,7 +22,7 @@ import {
 } from "./for-each.ts";
 import { describeInput } from "./input-schema.ts";
 import { keyPoliciesOf } from "./key-options.ts";
-import { type FailureAction, failureActionsOf, failureLogic } from "./on-failure.ts";
+import { type FailureAction, failureActionsOf, failureKeysOf, failureLogic } from "./on-failure.ts";
 import { withPendingMarks } from "./pending-options.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
 import { checkPublishedResults, PUBLISHED_RESULTS_LOGIC } from "./published-results.ts";
@@ -319,7 +319,7 @@ function createBuilder(
       for (const action of actions)
         if (typeof action !== "function") checkText("onFailure", action);
       declared = { ...declared, onFailure: [...declared.onFailure, ...actions] };
-      return builder;
+      return addKeys(failureKeysOf(declared.onFailure, defaults));
     },
     branch: (ownName = name, options: Pick<SagaOptions, "version" | "publishResults"> = {}) =>
       createBuilder(

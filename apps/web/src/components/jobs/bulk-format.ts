@@ -139,7 +139,7 @@ export function bulkDisabledReason(form: {
     }
     if (dryRunJob.succeeded === 0) {
       if (dryRunJob.outcomes?.old_key)
-        return "Their keys are old, so they are left out. Open each one, and check its provider.";
+        return "Their keys have expired, so they are left out. Check their provider first.";
       return dryRunJob.state === "done"
         ? "Nothing to do: none would succeed."
         : "None would succeed in the dry run so far.";

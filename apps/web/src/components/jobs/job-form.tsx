@@ -233,7 +233,7 @@ export function JobForm(props: JobFormProps) {
       )}
       {(includeOldKeys || dryRunJob?.outcomes.old_key !== undefined) && (
         <Checkbox
-          label="Also repeat keys that are more than 24 hours old. A provider that has forgotten one applies its call twice. A key past its declared lifetime is still left out."
+          label="The provider has no record of the calls with expired keys: send them again. One that did take effect is applied twice. A key past a declared keyLifetimeMs is still left out."
           checked={includeOldKeys}
           onChange={(event) => give({ includeOldKeys: event.target.checked })}
         />

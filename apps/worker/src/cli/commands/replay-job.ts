@@ -125,7 +125,7 @@ export const replayJobStart = defineCommand({
     "pause-at": decimal("pause automatically when the failure rate exceeds this percentage", 0),
     force: flag("replay even if the chart changed or only the redacted payload is stored"),
     "include-old-keys": flag(
-      "also repeat idempotency keys that may have taken effect and are more than 24 hours old",
+      "answer that the calls whose keys are past the default lifetime of 23 hours had no effect, and send those keys again",
     ),
     wait: parsed(
       "how long to wait for the job to finish (default: do not wait)",

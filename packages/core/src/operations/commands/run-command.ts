@@ -52,7 +52,7 @@ async function planAndCommit(
   for (let tries = 0; tries < CONFLICT_ATTEMPTS_MAX; tries += 1) {
     const facts = await loadFacts(deps, command, planned);
     planned ??= facts.letter;
-    const plan = withoutOldKeys(command, await planCommand({ ...deps, facts }, command));
+    const plan = await planWithOldKeys({ ...deps, facts }, command);
     if (plan.isUnderWay) return NOTHING;
     if (plan.commit === undefined) {
       const { outcome } = plan.report;
@@ -86,14 +86,20 @@ function planCommand(deps: Planning, command: CommandRecord): Promise<CommandPla
     : planInstanceCommand(deps, command, kind);
 }
 
-/** Nobody reads the warning of one item in a job, so a job leaves out what would repeat an old key, unless it was asked. */
-function withoutOldKeys({ parameters, target }: CommandRecord, plan: CommandPlan): CommandPlan {
+/** A job leaves out what would repeat an expired key, unless `includeOldKeys` answers that those calls had no effect. */
+async function planWithOldKeys(deps: Planning, command: CommandRecord): Promise<CommandPlan> {
+  const { kind, parameters, target } = command;
+  const plan = await planCommand(deps, command);
   const { report } = plan;
   const old = report.checks.filter(({ code }) => code === "old_key").map(({ detail }) => detail);
   if (parameters.jobId === undefined || old.length === 0) return plan;
-  const isExpired = report.refusals.length > 0;
-  const isOnlyReason = report.refusals.every((refusal) => old.includes(refusal));
-  if (!isOnlyReason || (target.includeOldKeys && !isExpired)) return plan;
+  if (!report.refusals.every((refusal) => old.includes(refusal))) return plan;
+  if (target.includeOldKeys && (kind === "resume" || kind === "replay")) {
+    const withAnswer = { ...command, parameters: { ...parameters, answer: "no-effect" } };
+    const answered = await planCommand(deps, withAnswer);
+    if (answered.report.refusals.length === 0) return answered;
+  }
+  if (target.includeOldKeys && report.refusals.length === 0) return plan;
   const nothing = { effects: [], publications: [], branches: [], after: undefined, refusals: [] };
   return {
     report: { ...report, ...nothing, outcome: "old_key", warnings: old },

@@ -1,10 +1,11 @@
 // How a step's key lifetime and lookup change the advice. The conditions are those of the dry run.
 
 import { needsOperator } from "../../ledger/key-decision.ts";
-import { findKeyHistory } from "../../ledger/key-history.ts";
-import { callIdOf } from "../../ports/item-groups.ts";
+import { keyFactsOfCall } from "../../ledger/key-facts.ts";
+import { findKeyHistory, keyHistoryOf } from "../../ledger/key-history.ts";
 import type { PastCall } from "../../ports/records.ts";
-import type { KeyFacts } from "../../projects/declared-keys.ts";
+import type { DeclaredKeys, KeyFacts } from "../../projects/declared-keys.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { type Repairing, targetsOf } from "../commands/seen-facts.ts";
 import { stoppedIn } from "../instances/deepest-cause.ts";
@@ -27,8 +28,16 @@ export function withKeyAdvice(
   actions: readonly SuggestedAction[],
 ): readonly SuggestedAction[] {
   const instance = facts.instances.find(isAt(at));
-  const policyOf = instance && policiesOf(facts, instance);
-  if (!instance?.reading || !policyOf) return actions;
+  if (instance === undefined) return actions;
+  const policyOf = policiesOf(facts, instance);
+  const dead = facts.letters.find(({ id }) => id === problem.letterId)?.deadCall;
+  // A ledger has neither a machine's calls nor a saga's actions.
+  if (dead && !instance.reading?.records.calls.some(({ id }) => id === dead.id)) {
+    const history = keyHistoryOf([dead]);
+    const keys = history ? [{ history, policy: policyOf({ src: dead.src }) }] : [];
+    return withExpiredKeys(keys, actions, problem, at);
+  }
+  if (instance.reading === undefined) return actions;
   const { records, ledger } = instance.reading;
   const keys = keysOf(facts, instance, repeatedCallOf(records.calls, problem));
   const others = actions.filter(({ kind }) => kind !== "resume" && kind !== "replay");
@@ -42,17 +51,9 @@ export function withKeyAdvice(
   const isUndone = ledger.every(({ step, state }) => step !== problem.step || state === "undone");
   if (isExpired && isUndone && problem.kind === "compensation-failed")
     return others.map(({ kind, request }) => ({ kind, request }));
-  // The answer that an expired key needs would contradict an earlier one, or a success whose result was not stored.
-  const tookEffect = keys
-    .filter(isExpiredKey)
-    .some(({ history }) => history.isKept || history.hasSucceeded);
-  const advised = isExpired
-    ? withExpiredKey(actions, problem, at).filter(
-        ({ isKeyExpired }) => !(isKeyExpired && tookEffect),
-      )
-    : actions;
+  const advised = withExpiredKeys(keys, actions, problem, at);
   const asked = problem.letterId ? findAskable(instance.reading, problem.letterId) : "";
-  if (typeof asked === "string" || !policyOf(asked.call.ref).hasLookup) return advised;
+  if (typeof asked === "string" || !policyOf(asked.call).hasLookup) return advised;
   if (problem.kind === "stopped" && !problem.isInDoubt) return advised;
   if (problem.kind === "unknown-outcome" && problem.isRefused) return advised;
   const lookup = onLetter("lookup", problem.letterId ?? "");
@@ -68,7 +69,6 @@ export function reachesExpiredKey(
   instance: InstanceFacts,
   repair: Repairing,
 ): boolean {
-  if (facts.machines.every(({ keys }) => keys === undefined)) return false;
   const stopped = instance.reading
     ? targetsOf(instance.reading, repair).flatMap(({ child, isPending }) =>
         child ? stoppedIn(child, isPending === true) : [],
@@ -93,11 +93,14 @@ function keysOf(
   call: PastCall | undefined,
 ): readonly Key[] {
   const { reading } = instance;
-  const policy = call && policiesOf(facts, instance)?.(call.ref);
-  if (!reading || !call || !policy) return [];
-  return keysOfCall(reading.records.calls, call).flatMap((key) => {
+  if (!reading || !call) return [];
+  const { calls } = reading.records;
+  const policyOf = policiesOf(facts, instance);
+  return keysOfCall(calls, call).flatMap((key) => {
     const history = findKeyHistory(reading.records, key, reading.instance.snapshot);
-    return history ? { history, policy } : [];
+    // An item has another service than its group.
+    const sent = calls.find(({ idempotencyKey }) => idempotencyKey === key) ?? call;
+    return history ? { history, policy: policyOf(sent) } : [];
   });
 }
 
@@ -108,13 +111,12 @@ function isExpiredKey({ history, policy }: Key): boolean {
 function policiesOf(
   { machines }: SubjectFacts,
   { machineId, chart, version }: InstanceFacts,
-): ((ref: string) => KeyFacts) | undefined {
+): (call: Parameters<typeof keyFactsOfCall>[2]) => KeyFacts {
   const machine = machines.find((one) => one.machineId === machineId);
-  if (machine?.keys === undefined) return undefined;
-  const { current, previous } = machine.keys;
-  const isKept = machine.chart !== chart && Object.hasOwn(previous, version);
-  const byCall = new Map(Object.entries((isKept && previous[version]) || current));
-  return (ref) => byCall.get(callIdOf(ref)) ?? {};
+  const { current = {}, previous = {} }: Partial<DeclaredKeys> = machine?.keys ?? {};
+  const isKept = machine?.chart !== chart && Object.hasOwn(previous, version);
+  const declared = (isKept && previous[version]) || current;
+  return (call) => keyFactsOfCall(declared, sagaModelOf(chart), call);
 }
 
 /** The call that a resume or replay of the problem would make again. */
@@ -136,8 +138,23 @@ function repeatedCallOf(
   }
 }
 
+function withExpiredKeys(
+  keys: readonly Key[],
+  actions: readonly SuggestedAction[],
+  problem: Explanation["problem"],
+  at: Explanation["at"],
+): readonly SuggestedAction[] {
+  const expired = keys.filter(isExpiredKey);
+  if (expired.length === 0) return actions;
+  // The answer that an expired key needs would contradict an earlier one, or a success whose result was not stored.
+  const tookEffect = expired.some(({ history }) => history.isKept || history.hasSucceeded);
+  return withAnswerAndSkip(actions, problem, at).filter(
+    ({ isKeyExpired }) => !(isKeyExpired && tookEffect),
+  );
+}
+
 /** Repeating the call needs an answer, and a step that turns out to have taken effect needs its result. */
-function withExpiredKey(
+function withAnswerAndSkip(
   actions: readonly SuggestedAction[],
   problem: Explanation["problem"],
   at: Explanation["at"],

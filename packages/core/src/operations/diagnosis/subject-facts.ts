@@ -9,6 +9,7 @@ import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { LastLookup } from "../../ports/last-lookup.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PendingTimes } from "../../ports/pending-calls.ts";
+import type { PastCall } from "../../ports/records.ts";
 import type { DeclaredKeys } from "../../projects/declared-keys.ts";
 import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
@@ -170,6 +171,8 @@ export interface LetterFacts {
   readonly errorName?: string | undefined;
   /** If `error` reports that a transition failed: what the chart's code threw. */
   readonly thrown?: string | undefined;
+  /** Its call, while that is dead-lettered, if it sends a key. Not masked, and never shown. */
+  readonly deadCall?: PastCall | undefined;
   /** Set while an operator's retry of its call is running. */
   readonly isRetrying?: boolean | undefined;
   /** For an unknown outcome: its step or item, such as `pay[2]`. */

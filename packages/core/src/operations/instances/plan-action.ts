@@ -3,6 +3,7 @@ import { activeTreeActors } from "../../instances/actors/active-tree.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
+import { sendsKey } from "../../ledger/key-facts.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { ChartRecord, EffectRecord } from "../../ports/records.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
@@ -11,7 +12,7 @@ import type { RepairFacts } from "../commands/repair-facts.ts";
 import { type ChildRestart, checkRestartOfCall } from "../failures/child-restart.ts";
 import { planRestart } from "../failures/plan-restart.ts";
 import type { Finding } from "../findings.ts";
-import { checkKeys, isChecked } from "../keys/check-keys.ts";
+import { checkKeys, repeatByCall } from "../keys/check-keys.ts";
 import { keysOfCall } from "../keys/repeated-keys.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { followCutCalls } from "./accepted-calls.ts";
@@ -122,10 +123,10 @@ function checkResumedKeys(
   { instance, command, past }: Situation,
   repeated: readonly EffectRecord[],
 ): readonly Finding[] {
-  const own = repeated.filter(({ call }) => call.child === undefined);
+  const own = repeated.filter(({ call }) => sendsKey(call));
   const hasGroup = own.some(({ ref, src }) => serviceOfGroup(src) === ref);
   const keys = own.flatMap((call) => keysOfCall((hasGroup && past?.calls) || [], call));
-  return checkKeys(facts, [{ ...instance, keys }], { by: "call", isChecked: isChecked(command) });
+  return checkKeys(facts, [{ ...instance, keys }], repeatByCall(command));
 }
 
 async function loadStep(

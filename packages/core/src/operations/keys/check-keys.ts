@@ -1,10 +1,10 @@
 import { groupBy } from "../../kernel/group-by.ts";
+import { keyFactsOfCall } from "../../ledger/key-facts.ts";
 import { keyHistoryOf } from "../../ledger/key-history.ts";
-import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import type { CommandRecord } from "../../ports/records.ts";
 import type { ReplayOrigin } from "../../ports/step-commit.ts";
-import { keyFactsOf } from "../../projects/declared-keys.ts";
+import { keyFactsByCallOf } from "../../projects/declared-keys.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { callsOf, type Member, type RepairFacts } from "../commands/repair-facts.ts";
 import type { Finding } from "../findings.ts";
@@ -33,17 +33,26 @@ function repeatedKeysOf(
   const answers = { letters: member.past?.letters, snapshot: member.instance.snapshot };
   return [...new Set(keys)].flatMap((key) => {
     const own = byKey.get(key) ?? [];
-    const { ref = "", src = "" } = own[0] ?? {};
+    const [first] = own;
     const history = keyHistoryOf(own, answers);
-    if (history === undefined || runtime.saga?.calls.get(callIdOf(ref))?.isReadOnly) return [];
-    const name = callLabel(runtime.saga ? callIdOf(ref) : src);
-    return { name, history, policy: keyFactsOf(keyPolicyOf(runtime, ref)) };
+    if (first === undefined || history === undefined) return [];
+    const { ref, src } = first;
+    if (runtime.saga?.calls.get(callIdOf(ref))?.isReadOnly) return [];
+    const call = member.actions?.includes(first) ? { src } : first;
+    const policy = keyFactsOfCall(keyFactsByCallOf(runtime.definition), runtime.saga, call);
+    return { name: callLabel(runtime.saga ? callIdOf(ref) : src), history, policy };
   });
 }
 
 /** Whether a resume or replay has the answer that its call had no effect. */
 export function isChecked({ parameters }: CommandRecord): boolean {
   return parameters.answer === "no-effect";
+}
+
+/** How a resume or replay repeats its keys. */
+export function repeatByCall(command: CommandRecord): Repeat {
+  const isOfJob = command.parameters.jobId !== undefined;
+  return { by: "call", isChecked: isChecked(command), isOfJob };
 }
 
 /** What a repeated call stores of that answer. */

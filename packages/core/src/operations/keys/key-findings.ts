@@ -1,7 +1,7 @@
 // What a repair says about the idempotency keys that it repeats.
 
 import { TIME_UNITS } from "../../kernel/time-units.ts";
-import { isNothingTrusted, isOld, needsAnswer, predictKey } from "../../ledger/key-decision.ts";
+import { needsAnswer, predictKey } from "../../ledger/key-decision.ts";
 import type { KeyHistory } from "../../ledger/key-history.ts";
 import type { KeyFacts } from "../../projects/declared-keys.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -20,6 +20,8 @@ export interface Repeat {
   readonly by: "call" | "restart" | "retry";
   /** Whether the operator has answered that the call had no effect. */
   readonly isChecked?: boolean | undefined;
+  /** A job's answer does not cover a key that is past a lifetime which its author has declared. */
+  readonly isOfJob?: boolean | undefined;
 }
 
 /** When each call's oldest key was first sent, and what its age means. Keys that were turned away need neither, and pending ones are not sent. */
@@ -49,7 +51,7 @@ function ageFinding({ name, history: { ageMs, firstSentAtMs } }: RepeatedKey): F
   return finding("Key age", "fine", detail);
 }
 
-function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undefined {
+function verdictOf(key: RepeatedKey, { by, isChecked, isOfJob }: Repeat): Finding | undefined {
   const { name, history, policy } = key;
   const { asks, decision } = predictKey(history, policy);
   if (decision === "stop-refused")
@@ -58,6 +60,9 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
       "warning",
       `a lookup has found that the provider refused '${name}' for good, so its key is not sent again and the call fails: do it by hand if it is still needed, and skip the call`,
     );
+  const expired = `the idempotency key of '${name}' has expired, and may have taken effect`;
+  if (isChecked && isOfJob && policy.lifetimeMs !== undefined && decision === "stop-expired")
+    return finding("Old key", "refusal", `${expired}: ${adviceOf(history)}`);
   if (isChecked) return checkFinding(key);
   if (decision === "wait")
     return finding(
@@ -71,19 +76,10 @@ function verdictOf(key: RepeatedKey, { by, isChecked }: Repeat): Finding | undef
       "fine",
       `'${name}' has succeeded before, so its stored result is used`,
     );
-  if (decision === "send") {
-    const isCovered = policy.lifetimeMs !== undefined || (asks && isNothingTrusted(history));
-    if (isOld(history, policy) && !isCovered)
-      return finding(
-        "Old key",
-        "warning",
-        `the idempotency key of '${name}' is more than 24 hours old, and may have taken effect: a provider that has forgotten the key applies the call twice, so check the provider first`,
-      );
+  if (decision === "send")
     return asks
       ? finding("Lookup", "fine", `'${name}' is sent only if its lookup finds nothing`)
       : undefined;
-  }
-  const expired = `the idempotency key of '${name}' has expired, and may have taken effect`;
   if (by === "call" && (needsAnswer(history, policy) || !asks))
     return finding("Old key", "refusal", `${expired}: ${adviceOf(history)}`);
   const when = history.hasReference ? "" : ", before its lookup was declared or on code without it";

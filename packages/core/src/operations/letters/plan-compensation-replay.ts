@@ -13,7 +13,7 @@ import { callLabel } from "../../sagas/call-labels.ts";
 import type { ModelCompensation } from "../../sagas/saga-model.ts";
 import { SAGA_STATES } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
-import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
+import { checkedFieldOf, checkKeys, isChecked, repeatByCall } from "../keys/check-keys.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { loadAbandonedCall } from "./abandoned-call.ts";
@@ -61,10 +61,7 @@ export async function planCompensationReplay(
   const undoing = { ...target, call: withResultToUndo(call, replayKey, found) };
   const twice = undoFindings(found);
   const keys = undoing.call.call.child ? [] : [replayKey.key];
-  const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], {
-    by: "call",
-    isChecked: isChecked(command),
-  });
+  const ofKeys = checkKeys(deps.facts, [{ ...key, keys }], repeatByCall(command));
   return {
     findings: [
       ...findings,

@@ -1,6 +1,7 @@
 import type { CheckName } from "../../dead-letters/check-codes.ts";
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { sendsKey } from "../../ledger/key-facts.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { endsDeadCall } from "../../planner/saga/end-dead-calls.ts";
 import { type PauseRule, pauseRuleOf } from "../../planner/saga/pause-saga.ts";
@@ -25,7 +26,7 @@ import {
 } from "../findings.ts";
 import { type Family, parentIn, unawaitedFindings } from "../instances/family.ts";
 import { predictEnding } from "../instances/predict-ending.ts";
-import { checkedFieldOf, checkKeys, isChecked } from "../keys/check-keys.ts";
+import { checkedFieldOf, checkKeys, isChecked, repeatByCall } from "../keys/check-keys.ts";
 import { contradictionFindings, holdOf } from "../ledger/contradiction-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
@@ -62,8 +63,8 @@ export function planEffectReplay(
     read: member.read,
     parent: instance && parentIn(deps.facts, instance),
   };
-  const keys = [{ ...member, keys: effect.call.child ? [] : [effect.idempotencyKey] }];
-  const ofKeys = checkKeys(deps.facts, keys, { by: "call", isChecked: isChecked(command) });
+  const keys = [{ ...member, keys: sendsKey(effect.call) ? [effect.idempotencyKey] : [] }];
+  const ofKeys = checkKeys(deps.facts, keys, repeatByCall(command));
   const { findings, branches, isMade } = predictRepeat(lookup.runtime, repeat);
   const { kind, src, ref, idempotencyKey } = effect;
   const ofLedger = kind === "action" ? [] : contradictionFindings(member.read, "refusal");

@@ -1,8 +1,10 @@
 import type { KeyPolicy } from "../../charts/logic.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import { keyFactsOfCall, sendsKey } from "../../ledger/key-facts.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
+import { type KeyFacts, keyFactsByCallOf } from "../../projects/declared-keys.ts";
 import {
   type MachineCatalog,
   type MachineRuntime,
@@ -34,6 +36,18 @@ export function keyPolicyOfCall(
   return lookup.kind === "found" && isService
     ? keyPolicyOf(lookup.runtime, call.asks?.ref ?? ref)
     : undefined;
+}
+
+/** What decides whether a stored call's key is sent again. */
+export function keyFactsOfEffect(machines: MachineCatalog, effect: EffectRecord): KeyFacts {
+  const { kind, ref, src, call } = effect;
+  if (!sendsKey(call)) return { lifetimeMs: Infinity };
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing") return {};
+  const { definition, saga } = lookup.runtime;
+  const isAction = kind === "action" && (call.replays ?? call.asks) === undefined;
+  const asked = isAction ? { src } : { ref: call.asks?.ref ?? ref, src };
+  return keyFactsOfCall(keyFactsByCallOf(definition), saga, asked);
 }
 
 /** The field of a new call that records that its code has a lookup. */

@@ -108,7 +108,7 @@ export function adviceOf(part: Part): string | undefined {
   if (work.reason === "unknown_outcome" || !isInDoubt) return undefined;
   const repeat = lookup
     ? "Each is looked up first, and sent again only if the provider does not find it."
-    : "Calls with an old key are left out.";
+    : "Calls with an expired key are left out.";
   return `An earlier attempt may have taken effect. ${repeat}`;
 }
 

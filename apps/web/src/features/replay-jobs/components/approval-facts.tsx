@@ -72,7 +72,7 @@ function optionWords(options: Approval["options"]): string {
   const { force, canary, canaryWaitMs, ratePerSecond, parallel, pauseShare = 1 } = options;
   return [
     force && "forced",
-    options.includeOldKeys && "repeats old keys",
+    options.includeOldKeys && "answers that calls with expired keys had no effect",
     canary ? `canary size ${canary}` : "no canary",
     canaryWaitMs !== undefined &&
       `canary wait ${canaryWaitMs ? formatDuration(canaryWaitMs) : "off"}`,

@@ -43,7 +43,7 @@ const previewInput = z.strictObject({
 const startInput = z.object({
   selectionId: id,
   hash: z.string().length(64),
-  /** Also repeat old idempotency keys that may have taken effect. */
+  /** Answer that the calls whose keys are past the default lifetime had no effect. */
   includeOldKeys: z.boolean().optional(),
   parallel: z.int().optional(),
   ratePerSecond: z.number().optional(),

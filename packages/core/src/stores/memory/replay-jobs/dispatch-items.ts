@@ -46,7 +46,7 @@ function command(db: MemoryDatabase, job: ReplayJobRecord, item: JobItemRow): st
     id,
     project,
     kind: job.kind,
-    target: { letterId: item.letterId },
+    target: { letterId: item.letterId, ...(job.includeOldKeys && { includeOldKeys: true }) },
     parameters: { jobId: job.id },
     dryRun,
     force,

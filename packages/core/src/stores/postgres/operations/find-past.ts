@@ -43,7 +43,7 @@ export interface SagaRecordsRow {
 const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
 
 /** A call is read whole, because a JSON operator fails on a context that holds a NUL. */
-const CALL_COLUMNS = `
+export const CALL_COLUMNS = `
   e.id::text, e.revision, e.ref, e.src, e.status, e.idempotency_key AS "idempotencyKey", e.attempts, e.deaths,
   e.errors, e.late, e.items -> 'isSupplied' IS NOT NULL AS "isSupplied", e.items ->> 'answer' AS answer, e.found, e.notes,
   ${STARTED_AT_MS} AS "startedAtMs", ${AGE_MS} AS "ageMs", ${PENDING_STATE} AS pending,

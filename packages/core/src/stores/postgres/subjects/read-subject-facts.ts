@@ -1,6 +1,7 @@
 import { findRejectedBy } from "../../../dead-letters/failed-consumer.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { sendsKey } from "../../../ledger/key-facts.ts";
 import { isLate } from "../../../operations/diagnosis/late-events.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
@@ -33,11 +34,14 @@ import {
 import { type StoryScope, scopeOf } from "../../../operations/story/story-scope.ts";
 import { maskLastLookup } from "../../../ports/last-lookup.ts";
 import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.ts";
+import type { PastCall } from "../../../ports/records.ts";
+import type { EffectCall } from "../../../ports/step-commit.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
+import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { listReceivers } from "../projects/receivers.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
@@ -87,7 +91,10 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       readonly deaths: number;
     })[];
   })[];
-  readonly letters: readonly (WithErrors<Omit<LetterFacts, keyof LetterDetails | "rejectedBy">> & {
+  readonly letters: readonly (WithErrors<
+    Omit<LetterFacts, keyof LetterDetails | "rejectedBy" | "deadCall">
+  > & {
+    readonly dead: (PastCallRow & { readonly wholeCall: EffectCall }) | null;
     readonly failedConsumer: string | null;
     readonly title: string;
     readonly workKey: string;
@@ -139,8 +146,9 @@ export async function readSubjectFacts(
   const receivers = row.letters.some((one) => one.failedConsumer) ? await listReceivers(sql) : [];
   const names = [...row.observers, ...receivers, ...services].map(({ name }) => name);
   const allLetters = row.letters.map(
-    ({ errors, title, workKey, occurrences, failedConsumer, ...letter }) => ({
+    ({ errors, title, workKey, occurrences, failedConsumer, dead, ...letter }) => ({
       ...letter,
+      deadCall: deadCallOf(dead),
       rejectedBy: findRejectedBy(letter.consumer, failedConsumer, names),
       ...letterDetailsOf(
         { errors, title, workKey, occurrences, reason: letter.reason },
@@ -221,6 +229,12 @@ export async function readSubjectFacts(
       error: thrownText(errors, redaction.of(delivery.machineId)),
     })),
   };
+}
+
+function deadCallOf(dead: Row["letters"][number]["dead"]): PastCall | undefined {
+  if (dead === null) return undefined;
+  const { wholeCall, ...row } = dead;
+  return sendsKey(wholeCall) ? toPastCall(row) : undefined;
 }
 
 async function readRow(

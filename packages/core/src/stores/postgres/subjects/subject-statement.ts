@@ -5,7 +5,7 @@ import { childOfCall } from "../instances/family-sql.ts";
 import { isInLife, isOwnEvent, isOwnStep } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { STOP_OF_CHILD } from "../instances/stop-sql.ts";
-import { FOLLOW_UPS, IS_CANCELLATION } from "../operations/find-past.ts";
+import { CALL_COLUMNS, FOLLOW_UPS, IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
@@ -91,7 +91,10 @@ const INSTANCES = `
 const LETTERS = `
   SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
          failed_consumer AS "failedConsumer", work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt",
-         EXISTS (SELECT FROM sagascope.effect e WHERE e.id = d.effect_id AND e.status = 'pending') AS "isRetrying"
+         EXISTS (SELECT FROM sagascope.effect e WHERE e.id = d.effect_id AND e.status = 'pending') AS "isRetrying",
+         (SELECT to_json(r) FROM (
+            SELECT ${CALL_COLUMNS}, sagascope.whole(e.call) AS "wholeCall" FROM sagascope.effect e
+            WHERE e.id = d.effect_id AND e.status = 'dead') r) AS dead
   FROM sagascope.dead_letter d WHERE resolved_at IS NULL AND id = ANY ($6::text[] || ARRAY(
     SELECT l.id FROM (SELECT subject FROM subjects UNION SELECT unnest($5::text[])) s CROSS JOIN LATERAL (
       SELECT id FROM sagascope.dead_letter WHERE subject = s.subject AND resolved_at IS NULL
