@@ -99,7 +99,7 @@ export { isReleaseBefore, KEY_TAG_RELEASE, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";
 export { findRequestTraceparent } from "./kernel/request-trace.ts";
 export { isTracing, outsideTrace } from "./kernel/tracing.ts";
-export { describeUnknownOptions, fieldsOf } from "./kernel/unknown-options.ts";
+export { describeUnknownOption, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
 export { maskLedger, ownerOfCall } from "./ledger/entries/ledger-of.ts";

@@ -44,40 +44,40 @@ describe("a saga's defaults", () => {
   });
 });
 
-describe("an unknown option gets a warning with the nearest name", () => {
+describe("an unknown option is refused with the nearest name", () => {
   const saga = (options: object = {}, step: object = {}) =>
     sagaBuilder("order", options)
       .step("a", { invoke, ...step })
       .machine();
+  const withMachine = (settings: object) => warningsOf({ ...saga(), ...settings });
+  const withProject = (settings: object) => warningsOf(saga(), settings);
   const route = { topic: "in", type: "go", machine: "order" };
+  const timeout = { timeout: 5 };
 
-  it.each<[string, MachineDefinition, object?]>([
-    ["compensate", saga({}, { compensation: invoke })],
-    ["timeoutMs", saga({}, { timeout: 5 })],
-    [
-      "timeoutMs",
-      sagaBuilder("order")
-        .waitFor("answer", { event: "YES", ...{ timeout: 5 } })
-        .machine(),
-    ],
-    ["readOnly", saga({}, { readonly: true })],
-    ["maxAttempts", saga({}, { retry: new RetryPolicy({ attempts: 3 } as object) })],
-    ["defaults.retry", saga({ retry: new RetryPolicy() })],
-    ["unrecognizedErrors", saga({ unrecognisedErrors: "unknown" })],
-    ["previous", { ...saga(), ...{ previus: [] } }],
-    ["attemptsMax", { ...saga(), services: { a: { attempts: 3 } as object } }],
-    ["schedules", saga(), { schedule: [] }],
-    ["validate", saga(), { routes: [{ ...route, validated: true }] }],
-  ])("%s", (nearest, machine, options = {}) => {
-    expect(warningsOf(machine, options)).toEqual([
-      expect.stringContaining(`did you mean '${nearest}'?`),
-    ]);
+  it.each<[string, () => unknown]>([
+    ["compensate", () => saga({}, { compensat: invoke })],
+    ["compensate", () => saga({}, { compensation: invoke })],
+    ["timeoutMs", () => sagaBuilder("order").parallel("all", { a: { invoke, ...timeout } })],
+    ["timeoutMs", () => sagaBuilder("order").waitFor("answer", { event: "YES", ...timeout })],
+    ["readOnly", () => saga({}, { readonly: true })],
+    ["maxAttempts", () => new RetryPolicy({ attempts: 3 } as object)],
+    ["defaults.retry", () => saga({ retry: new RetryPolicy() })],
+    ["unrecognizedErrors", () => saga({ unrecognisedErrors: "unknown" })],
+    ["version", () => sagaBuilder("order").branch("other", { versoin: "2" } as object)],
+    ["previous", () => withMachine({ previus: [] })],
+    ["attemptsMax", () => withMachine({ services: { a: { attempts: 3 } } })],
+    ["services", () => withMachine({ previous: [{ ...saga({ version: "0" }), service: {} }] })],
+    ["schedules", () => withProject({ schedule: [] })],
+    ["validate", () => withProject({ routes: [{ ...route, validated: true }] })],
+    ["keyFrom", () => withProject({ topics: [{ name: "in", keyfrom: "data.id" }] })],
+    ["types", () => withProject({ relays: [{ name: "out", topic: "events", type: "a" }] })],
+    ["resolvedMs", () => withProject({ letterRetention: { resolved: 5 } })],
+  ])("%s (%#)", (nearest, declare) => {
+    expect(declare).toThrow(`did you mean '${nearest}'?`);
   });
 
   it("or else with all names", () => {
-    expect(warningsOf(saga({}, { owner: "me" }))).toEqual([
-      expect.stringContaining("'owner'; its options are invoke, "),
-    ]);
+    expect(() => saga({}, { owner: "me" })).toThrow("'owner'; its options are invoke, ");
   });
 });
 

@@ -387,25 +387,14 @@ describe("a failed call", () => {
 describe("step options", () => {
   const invoke = async () => 1;
 
-  it("cause a type error if they are unknown, and are also logged at run time", () => {
-    const lines: string[] = [];
-    const saga = sagaBuilder("order")
-      // @ts-expect-error misspelling of `timeoutMs`
-      .step("a", { invoke, timeout: 5 })
-      // @ts-expect-error misspelling of `retry`
-      .parallel("b", { c: { invoke, retries: 3 } })
-      // @ts-expect-error `retry` applies to steps, not to waits
-      .waitFor("d", { event: "PAID", retry });
-    sagaBench(
-      () => saga.machine(),
-      jsonLogger((line) => lines.push(line)),
-    );
-
-    expect(lines.map((line) => /unknown option '(\w+)'/.exec(line)?.[1])).toEqual([
-      "timeout",
-      "retries",
-      "retry",
-    ]);
+  it("cause a type error if they are unknown, and are also refused at run time", () => {
+    const saga = sagaBuilder("order");
+    // @ts-expect-error misspelling of `timeoutMs`
+    expect(() => saga.step("a", { invoke, timeout: 5 })).toThrow("option 'timeout'");
+    // @ts-expect-error misspelling of `retry`
+    expect(() => saga.parallel("b", { c: { invoke, retries: 3 } })).toThrow("option 'retries'");
+    // @ts-expect-error `retry` applies to steps, not to waits
+    expect(() => saga.waitFor("d", { event: "PAID", retry })).toThrow("option 'retry'");
   });
 
   it("are rejected if they configure a compensation that the step does not have", () => {

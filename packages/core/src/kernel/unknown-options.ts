@@ -1,20 +1,22 @@
-/**
- * One sentence for each option that is not among `known`, with the nearest valid name.
- *
- * @param owner - what has the options, such as `step 'pay'`
- */
-export function describeUnknownOptions(
-  owner: string,
+/** The first option that is not among `known`, with advice that names the nearest valid one. */
+export function findUnknownOption(
   options: object,
   known: readonly string[],
-): string[] {
-  return Object.keys(options)
-    .filter((option) => !known.includes(option))
-    .map((option) => {
-      const nearest = findNearest(option, known);
-      const advice = nearest ? `did you mean '${nearest}'?` : `its options are ${known.join(", ")}`;
-      return `${owner} has the unknown option '${option}'; ${advice}`;
-    });
+): { readonly option: string; readonly advice: string } | undefined {
+  const option = Object.keys(options).find((name) => !known.includes(name));
+  if (option === undefined) return undefined;
+  const nearest = findNearest(option, known);
+  const advice = nearest ? `did you mean '${nearest}'?` : `its options are ${known.join(", ")}`;
+  return { option, advice };
+}
+
+/** {@link findUnknownOption} as the words that follow the name of what has the options. */
+export function describeUnknownOption(
+  options: object,
+  known: readonly string[],
+): string | undefined {
+  const found = findUnknownOption(options, known);
+  return found && `has the unknown option '${found.option}'; ${found.advice}`;
 }
 
 /** The names of a type's fields. The type checker keeps the list complete. */

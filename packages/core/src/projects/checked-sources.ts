@@ -1,6 +1,7 @@
 import { deadLetterAdapterOfUrl } from "../brokers/dead-letter-adapter-of-url.ts";
 import { problemOfField } from "../brokers/message-field.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
+import { findUnknownOption } from "../kernel/unknown-options.ts";
 import { type DeadLetterSourceDefinition, openDeadLetterQueue } from "./dead-letter-source.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
@@ -67,8 +68,8 @@ function isText(value: unknown): boolean {
 function problemOfSettings(source: Source): Problem {
   // Reject unknown settings, because a misspelt `paused`, `copy` or `allowedDestinations` would otherwise switch a
   // safeguard off.
-  const unknown = Object.keys(source).find((name) => !SETTINGS.includes(name));
-  if (unknown !== undefined) return [unknown, `is not a setting; use ${SETTINGS.join(", ")}`];
+  const unknown = findUnknownOption(source, SETTINGS);
+  if (unknown !== undefined) return [unknown.option, `is not a setting; ${unknown.advice}`];
   const wrong = (names: readonly (keyof Source)[], fits: (value: unknown) => boolean) =>
     names.find((name) => source[name] !== undefined && !fits(source[name]));
   const text = wrong(TEXTS, isText);

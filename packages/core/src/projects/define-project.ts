@@ -28,6 +28,7 @@ import { requireIntakes } from "./require-intakes.ts";
 import { requireSchedules } from "./schedule.ts";
 import { requireSearchable } from "./searchable-fields.ts";
 import { withSharedSettings } from "./shared-settings.ts";
+import { refuseUnknownSettings } from "./unknown-settings.ts";
 
 export { machineIdOf, outboundTopicOf };
 
@@ -49,6 +50,7 @@ export interface Project extends ProjectDefinition {
  */
 export function defineProject(options: ProjectOptions<MachineOptions>): Project {
   const definition = withDefaults({ ...options, ...checkedSources(options) });
+  refuseUnknownSettings(definition);
   const { observers = [] } = definition;
   const topics = topicsOf(definition);
   const machineIds = definition.machines.map(machineIdOf);

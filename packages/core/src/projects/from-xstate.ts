@@ -5,7 +5,7 @@ import { loadMachine } from "../charts/xstate/load-machine.ts";
 import { actorLogicOf } from "../instances/actors/actor-services.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { type AnyClass, KnownClasses } from "../kernel/stored-class.ts";
-import { fieldsOf } from "../kernel/unknown-options.ts";
+import { fieldsOf, findUnknownOption } from "../kernel/unknown-options.ts";
 import type { TypedMachine, XStateMachine, XStateTypes } from "./machine-types.ts";
 import type { MachineDefinition } from "./project.ts";
 import { MACHINE_SETTINGS } from "./unknown-settings.ts";
@@ -91,10 +91,7 @@ function requireClasses(classes: unknown): void {
 }
 
 function requireKnownOptions(options: XStateOptions): void {
-  const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
-  if (unknown === undefined) return;
-  throw new InvalidConfigError(
-    unknown,
-    `is not an option of fromXState(); use ${OPTIONS.join(", ")}`,
-  );
+  const found = findUnknownOption(options, OPTIONS);
+  if (found !== undefined)
+    throw new InvalidConfigError(found.option, `is not an option of fromXState(); ${found.advice}`);
 }

@@ -13,7 +13,6 @@ import { scheduleInputWarningsOf } from "./schedule-input.ts";
 import { maskedInputWarningsOf } from "./searchable-fields.ts";
 import { renamedLimitsOf, replacedSettingsOf } from "./shared-settings.ts";
 import { ANY_TYPE } from "./subscriptions.ts";
-import { unknownSettingsOf } from "./unknown-settings.ts";
 
 /** The wildcards of XState and globs (`*`), RabbitMQ (`#`) and NATS (`>`). */
 const WILDCARD = /\*|(^|\.)[#>](\.|$)/;
@@ -29,7 +28,6 @@ export function projectWarningsOf(project: ProjectDefinition): readonly string[]
     ...omittedEventWarningsOf(project, machine),
   ]);
   return [
-    ...unknownSettingsOf(project),
     ...ofMachines,
     ...wildcardWarningsOf(project),
     ...maskedInputWarningsOf(project),

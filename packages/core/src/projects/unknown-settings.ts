@@ -1,7 +1,19 @@
-import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
-import { unknownPolicyOptionsOf } from "../sagas/unknown-options.ts";
-import { machineIdOf } from "./machine-names.ts";
-import type { MachineDefinition, ProjectDefinition, Route, ServicePolicy } from "./project.ts";
+import { describeUnknownOption, fieldsOf } from "../kernel/unknown-options.ts";
+import type { DirectSinkDefinition } from "./direct-sink.ts";
+import { InvalidProjectError } from "./errors.ts";
+import type { FeedDefinition } from "./feed.ts";
+import type { IntakeDefinition } from "./intake.ts";
+import type {
+  LetterRetention,
+  MachineDefinition,
+  ObserverDefinition,
+  ProjectDefinition,
+  ReceiverDefinition,
+  RelayDefinition,
+  Route,
+  ServicePolicy,
+  TopicDefinition,
+} from "./project.ts";
 
 const OF_PROJECT = fieldsOf<ProjectDefinition>({
   name: true,
@@ -61,35 +73,92 @@ const OF_SERVICE = fieldsOf<ServicePolicy>({
   limitProject: true,
 });
 
-const OF_ROUTE = fieldsOf<Route>({
-  topic: true,
-  type: true,
-  machine: true,
-  event: true,
-  validate: true,
-  parse: true,
-  keyFrom: true,
-  starts: true,
-});
+const OF_RETENTION = fieldsOf<LetterRetention>({ resolvedMs: true, unresolvedMs: true });
 
-/** A warning for each unknown setting of a project, its machines, their services and its routes. */
-export function unknownSettingsOf(project: ProjectDefinition): readonly string[] {
-  return [
-    ...describeUnknownOptions("the project", project, OF_PROJECT),
-    ...project.machines.flatMap(unknownMachineSettingsOf),
-    ...project.routes.flatMap((route) =>
-      describeUnknownOptions(`the route of '${route.type}'`, route, OF_ROUTE),
-    ),
-  ];
+/** The settings of the entries of each list. Schedules and dead-letter sources are checked with their own rules. */
+const OF_ENTRIES = {
+  routes: fieldsOf<Route>({
+    topic: true,
+    type: true,
+    machine: true,
+    event: true,
+    validate: true,
+    parse: true,
+    keyFrom: true,
+    starts: true,
+  }),
+  topics: fieldsOf<TopicDefinition>({ name: true, onUnknown: true, keyFrom: true }),
+  relays: fieldsOf<RelayDefinition>({
+    name: true,
+    topic: true,
+    types: true,
+    publish: true,
+    attemptsMax: true,
+    countsNetworkErrors: true,
+    timeoutMs: true,
+    concurrency: true,
+  }),
+  observers: fieldsOf<ObserverDefinition>({
+    name: true,
+    topic: true,
+    source: true,
+    types: true,
+    finalTypes: true,
+  }),
+  receivers: fieldsOf<ReceiverDefinition>({ name: true, topic: true, types: true }),
+  feeds: fieldsOf<FeedDefinition>({
+    name: true,
+    topic: true,
+    sink: true,
+    types: true,
+    startAt: true,
+    partitions: true,
+    batchSize: true,
+    leaseMs: true,
+    renewMs: true,
+    requireLease: true,
+    pollMs: true,
+    retryMinMs: true,
+    retryMaxMs: true,
+    timeoutMs: true,
+    onPoison: true,
+  }),
+  directSinks: fieldsOf<DirectSinkDefinition>({
+    name: true,
+    publish: true,
+    topics: true,
+    waitingMax: true,
+  }),
+  intakes: fieldsOf<IntakeDefinition>({
+    broker: true,
+    from: true,
+    topic: true,
+    decode: true,
+    holdTimersMs: true,
+  }),
+} as const;
+
+/** @throws {InvalidProjectError} with the nearest name, if a project or one of its parts has an unknown setting */
+export function refuseUnknownSettings(project: ProjectDefinition): void {
+  refuseUnknown("definition", project, OF_PROJECT);
+  refuseUnknown("letterRetention", project.letterRetention, OF_RETENTION);
+  for (const [index, machine] of project.machines.entries())
+    refuseInMachine(`machines[${index}]`, machine);
+  for (const [list, known] of Object.entries(OF_ENTRIES))
+    for (const [index, entry] of (project[list as keyof typeof OF_ENTRIES] ?? []).entries())
+      refuseUnknown(`${list}[${index}]`, entry, known);
 }
 
-function unknownMachineSettingsOf(machine: MachineDefinition): readonly string[] {
-  const owner = `machine '${machineIdOf(machine)}'`;
-  return [
-    ...describeUnknownOptions(owner, machine, OF_MACHINE),
-    ...Object.entries(machine.services ?? {}).flatMap(([service, policy]) => [
-      ...describeUnknownOptions(`service '${service}' of ${owner}`, policy, OF_SERVICE),
-      ...unknownPolicyOptionsOf(`service '${service}' of ${owner}`, policy),
-    ]),
-  ];
+function refuseInMachine(field: string, machine: MachineDefinition): void {
+  refuseUnknown(field, machine, OF_MACHINE);
+  for (const [service, policy] of Object.entries(machine.services ?? {}))
+    refuseUnknown(`${field}.services.${service}`, policy, OF_SERVICE);
+  for (const [index, version] of (machine.previous ?? []).entries())
+    refuseInMachine(`${field}.previous[${index}]`, version);
+}
+
+function refuseUnknown(field: string, settings: unknown, known: readonly string[]): void {
+  if (typeof settings !== "object" || settings === null) return;
+  const problem = describeUnknownOption(settings, known);
+  if (problem !== undefined) throw new InvalidProjectError(field, problem);
 }

@@ -18,9 +18,7 @@ import type {
   Stored,
   UndoKeys,
 } from "./saga-types.ts";
-import { optionsOf } from "./step-options.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
-import { refuseUnknownOptions } from "./unknown-options.ts";
 
 const CONCURRENCY_MAX = 1_000;
 
@@ -132,7 +130,6 @@ export type ForEachLogic = Required<
  */
 export function declareForEach(name: string, options: AnyForEachOptions) {
   checkIdentifier("step", name);
-  refuseUnknownOptions(`step '${name}'`, options, optionsOf("forEach"));
   const { items, invoke, compensate, concurrency = 1, compensateOnFailure, tolerate } = options;
   checkTolerance(name, tolerate);
   if (tolerate !== undefined && compensateOnFailure) {

@@ -1,5 +1,5 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
-import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
+import { describeUnknownOption, fieldsOf } from "../kernel/unknown-options.ts";
 import { InvalidRetryPolicyError } from "./errors.ts";
 
 /** The timeout of a call that declares none. */
@@ -56,13 +56,6 @@ const OPTIONS = fieldsOf<RetryPolicyOptions>({
   rng: true,
 });
 
-const warnings = new WeakMap<RetryPolicy, readonly string[]>();
-
-/** A warning for each unknown option that a policy was given. */
-export function warningsOfPolicy(policy: RetryPolicy): readonly string[] {
-  return warnings.get(policy) ?? [];
-}
-
 /** Exponential backoff with jitter, bounded by attempts or by time. Immutable. */
 export class RetryPolicy {
   readonly maxAttempts: number;
@@ -73,8 +66,10 @@ export class RetryPolicy {
   readonly jitter: Jitter;
   readonly rng: (() => number) | undefined;
 
-  /** @throws {InvalidRetryPolicyError} if a setting is out of range */
+  /** @throws {InvalidRetryPolicyError} if a setting is unknown or out of range */
   constructor(options: RetryPolicyOptions = {}) {
+    const unknown = describeUnknownOption(options, OPTIONS);
+    if (unknown !== undefined) refuse(`the RetryPolicy ${unknown}`);
     const { maxElapsedMs } = options;
     if (maxElapsedMs !== undefined) this.maxElapsedMs = maxElapsedMs;
     this.maxAttempts = options.maxAttempts ?? (maxElapsedMs === undefined ? 5 : Infinity);
@@ -84,7 +79,6 @@ export class RetryPolicy {
     this.jitter = options.jitter ?? "full";
     this.rng = options.rng;
     checkPolicy(this);
-    warnings.set(this, describeUnknownOptions("the RetryPolicy", options, OPTIONS));
     Object.freeze(this);
   }
 

@@ -2,7 +2,7 @@ import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
-import { describeUnknownOptions, fieldsOf } from "../kernel/unknown-options.ts";
+import { fieldsOf } from "../kernel/unknown-options.ts";
 import type {
   BuilderOfSchema,
   OptionsWithSchema,
@@ -47,7 +47,7 @@ import { type SleepDeclaration, sleepStage } from "./sleep-stage.ts";
 import { checkDefaults, DEFAULTABLE_OPTIONS, withDefaults } from "./step-defaults.ts";
 import { type ServiceLimits, withStageLimits } from "./step-limits.ts";
 import { optionsOf, type StepKind } from "./step-options.ts";
-import { unknownPolicyOptionsOf } from "./unknown-options.ts";
+import { refuseUnknownOptions } from "./unknown-options.ts";
 import { type WaitDeclaration, waitStage } from "./wait-stage.ts";
 
 const SAGA_OPTIONS = [
@@ -140,6 +140,7 @@ function createBuilder(
   const { startEvent, version, stepEvents = true, defaults = {}, input } = sagaOptions;
   const { publishResults } = sagaOptions;
   checkIdentifier("saga", name);
+  refuseUnknownOptions(`saga '${name}'`, sagaOptions, SAGA_OPTIONS);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
   if (version !== undefined) checkText("version", version);
   if (typeof stepEvents !== "boolean")
@@ -148,11 +149,6 @@ function createBuilder(
     );
   checkDefaults(defaults);
   const described = describeInput(name, input);
-  const ownWarnings = [
-    ...describeUnknownOptions(`saga '${name}'`, sagaOptions, SAGA_OPTIONS),
-    ...unknownPolicyOptionsOf(`the defaults of saga '${name}'`, defaults),
-    ...described.warnings,
-  ];
   const policies = {
     ...pauseLogic(sagaOptions.pauseOn),
     ...unrecognizedErrorLogic(sagaOptions.unrecognizedErrors),
@@ -163,15 +159,10 @@ function createBuilder(
   let isBuilt = false;
 
   const allSteps = (): SagaStep[] => declared.stages.flatMap(({ steps }) => steps);
-  const warn = (warnings: readonly string[]): void => {
-    declared = { ...declared, warnings: [...declared.warnings, ...warnings] };
-  };
   /** The options with which a step is declared. The types reject unknown ones, but a project is loaded without them. */
   const prepare = <Options extends object>(kind: StepKind, step: string, given: Options) => {
     const options = withChildCalls(step, given, findPivot(declared.stages) !== undefined);
-    const owner = `step '${step}' of saga '${name}'`;
-    if (kind !== "forEach") warn(describeUnknownOptions(owner, options, optionsOf(kind)));
-    warn(unknownPolicyOptionsOf(owner, options));
+    refuseUnknownOptions(`step '${step}'`, options, optionsOf(kind));
     return withDefaults(kind === "step" ? withContinueOn(step, options) : options, defaults);
   };
   const addKeys = (keys: Declared["keys"]): object => {
@@ -244,16 +235,17 @@ function createBuilder(
     const compensations = compensationsOf(stages);
     for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
     const limits = withStageLimits(declared.limits, stage, given);
-    if (isBuilt) warn([sharedStepsWarning(name, declared.stages, stage)]);
+    const shared = isBuilt ? [sharedStepsWarning(name, declared.stages, stage)] : [];
     isBuilt = false;
     const functions = { ...declared.functions, ...services };
-    declared = { ...declared, stages, conditions, limits, functions };
+    const warnings = [...declared.warnings, ...shared];
+    declared = { ...declared, stages, conditions, limits, functions, warnings };
     return builder;
   };
   const logic = (): MachineLogic => {
     const { stages, conditions, functions, limits, keys, itemLogic } = declared;
     const dropped = describeDroppedRetries(name, sagaOptions, stages);
-    const warnings = [...ownWarnings, ...declared.warnings, ...dropped];
+    const warnings = [...described.warnings, ...declared.warnings, ...dropped];
     const parts = [
       failureLogic(declared.onFailure, defaults),
       ...(publishResults ? [PUBLISHED_RESULTS_LOGIC] : []),
@@ -310,7 +302,6 @@ function createBuilder(
     },
     request(stepName: string, options: RequestDeclaration & When) {
       const stage = requestStage(stepName, options);
-      warn(unknownPolicyOptionsOf(`step '${stepName}' of saga '${name}'`, options));
       return push(stage, {}, { [stepName]: options });
     },
     sleep: (stepName: string, options: SleepDeclaration & When = {}) =>

@@ -1,5 +1,5 @@
 import { defineProject, sagaBuilder } from "@sagascope/core";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { readWorkerOptions } from "./worker-options.ts";
 
 const saga = sagaBuilder("order").step("pay", { invoke: async () => null });
@@ -11,11 +11,9 @@ it.each([
   ["startWorker", { timeLimitMs: 1 }, "'timeLimitMs'; its options are databaseUrl, "],
   ["runOnce", { timeLimitMs: 1 }, undefined],
   ["runOnce", { timeLimit: 1 }, "'timeLimit'; did you mean 'timeLimitMs'?"],
-] as const)("%s accepts %j, and warns only of an unknown option", (caller, more, advice) => {
-  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-  readWorkerOptions(caller, project, { databaseUrl: "postgresql:///a", env: {}, logger, ...more });
-  const problem = expect.stringContaining(`${caller}() has the unknown option ${advice}`);
-  expect(logger.warn.mock.calls).toEqual(
-    advice === undefined ? [] : [["the worker may be misconfigured", { problem }]],
-  );
+] as const)("%s takes %j, and refuses only an unknown option", (caller, more, advice) => {
+  const read = () =>
+    readWorkerOptions(caller, project, { databaseUrl: "postgresql:///a", env: {}, ...more });
+  if (advice === undefined) expect(read().project).toBe(project);
+  else expect(read).toThrow(`${caller}() has the unknown option ${advice}`);
 });

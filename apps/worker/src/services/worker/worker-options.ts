@@ -1,7 +1,7 @@
 import { env as processEnv } from "node:process";
 import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { describeUnknownOptions, fieldsOf } from "@sagascope/core/internal";
+import { describeUnknownOption, fieldsOf } from "@sagascope/core/internal";
 import { readShare, shareProblem } from "@sagascope/core/internal/share";
 import type { DatabasePassword } from "@sagascope/core/postgres";
 import { parseEnv } from "../../env.ts";
@@ -56,7 +56,7 @@ const OPTIONS = fieldsOf<WorkerOptions>({
 const OPTIONS_OF = { startWorker: OPTIONS, runOnce: [...OPTIONS, "timeLimitMs"] };
 
 /**
- * Check the options, and log a warning for each unknown one.
+ * Check the options.
  *
  * @throws {SagascopeError} naming the argument, variable or chart that cannot be used
  */
@@ -68,6 +68,8 @@ export function readWorkerOptions(
   if (typeof project?.name !== "string" || !Array.isArray(project.machines)) {
     throw new InvalidConfigError("project", "must be the result of defineProject(…)");
   }
+  const unknown = describeUnknownOption(options ?? {}, OPTIONS_OF[caller]);
+  if (unknown !== undefined) throw new InvalidConfigError(`${caller}()`, unknown);
   const { directDatabaseUrl, password, sealKeys, migrate, logger, env } = options ?? {};
   const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
   if (directDatabaseUrl) requirePostgresUrl("directDatabaseUrl", directDatabaseUrl);
@@ -81,9 +83,6 @@ export function readWorkerOptions(
   compileProject(project);
   const level = settings.debug ? "debug" : "info";
   const log = logger ?? jsonLogger(readProcessFacts().writeLine, { level });
-  for (const problem of describeUnknownOptions(`${caller}()`, options ?? {}, OPTIONS_OF[caller])) {
-    log.warn("the worker may be misconfigured", { problem });
-  }
   return {
     project,
     logger: log,
