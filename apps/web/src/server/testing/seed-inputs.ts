@@ -1,3 +1,4 @@
+import { RELEASE } from "@sagascope/core/internal";
 import type pg from "pg";
 
 /**
@@ -14,7 +15,7 @@ export async function seedInputs(
   ]);
   await pool.query(
     `INSERT INTO sagascope.worker (id, project, host, pid, version, release, machines, inputs, inputs_at, heartbeat_at)
-     VALUES ('ops-1', 'ops', 'h', 1, '1', '0.7.0', '[]', $1, now(), now() + interval '1 hour')`,
+     VALUES ('ops-1', 'ops', 'h', 1, '1', '${RELEASE}', '[]', $1, now(), now() + interval '1 hour')`,
     [JSON.stringify(reports)],
   );
 }

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { RELEASE } from "@sagascope/core/internal";
 import type { Prisma, PrismaClient } from "@sagascope/database";
 
 /** The columns that a test must provide. The rest get simple defaults. */
@@ -197,7 +198,7 @@ export async function seedWorker(
       host: "localhost",
       pid: 1,
       version: "0.1.0",
-      release: "0.7.0",
+      release: RELEASE,
       machines: [],
       ...row,
     },
