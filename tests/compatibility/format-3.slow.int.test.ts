@@ -108,8 +108,13 @@ describe("after upgrading a database written by an older Sagascope version (form
     expect(await findCommand("express.credit")).toMatchObject({ compensates: requestid });
   });
 
-  it("replaying a paused step repeats it with the same key", async () => {
-    await replay("paused");
+  it("replaying a paused step repeats it with the same key, which needs an answer once it has expired", async () => {
+    await rows(
+      "UPDATE sagascope.effect SET first_started_at = now() - interval '1 day' WHERE subject = 'paused'",
+    );
+    const id = await fixture.letterOf("paused");
+    await expect(cli("dlq", "replay", id, ...FOR_REAL)).rejects.toThrow();
+    await cli("dlq", "replay", id, "--answer", "no-effect", ...FOR_REAL);
     await resultOf("order", "paused");
     expect(callsOf("paused")[0]).toBe("charge order/paused/charge/2");
   });

@@ -16,6 +16,11 @@ import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import type { TestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { FOR_REAL, restoreDatabase, runCommand, SETTINGS } from "./released-database.ts";
 
+/** A dump ages, so its keys are made two hours old: within the default lifetime, and past those that its project declares. */
+const RENEW_KEYS = `
+  UPDATE sagascope.effect SET first_started_at = greatest(coalesce(first_started_at, created_at), now() - interval '2 hours')
+  WHERE started_at IS NOT NULL AND id IN (SELECT min(id) FROM sagascope.effect GROUP BY machine_id, subject, idempotency_key)`;
+
 export const SOON = { timeout: 50_000 };
 
 /**
@@ -73,6 +78,7 @@ export function useFormat(format: string, booksVariable?: string) {
 
     /** Start a worker of this release on the format's project. */
     async startWorker(settings: Readonly<Record<string, string>> = {}): Promise<void> {
+      await rows(RENEW_KEYS);
       worker = startWorker(database.url, "", new URL(`${format}/project.ts`, import.meta.url), {
         ...SETTINGS,
         ...(booksVariable && { [booksVariable]: books }),

@@ -13,7 +13,10 @@ import {
 it("on PostgreSQL, a restart reuses an item's key, and the replay of the last item publishes .compensated", async () => {
   const held = new Set<string>();
   const errors = [new Error("garbled"), undefined, new TypeError("a bug")];
-  const saga = sagaBuilder("payroll", { startEvent: "START" }).forEach("pay", {
+  const saga = sagaBuilder("payroll", {
+    unrecognizedErrors: "assume-no-effect",
+    startEvent: "START",
+  }).forEach("pay", {
     items: () => [1, 2].map((payee) => ({ payee, changing: errors.length })),
     async invoke({ idempotencyKey }) {
       held.add(idempotencyKey);

@@ -117,11 +117,16 @@ export function buildMachine(
         });
   const options = { version: `${own}.0.0`, stepEvents: !saga.omitsStepEvents };
   const retry = retryOf(DEFINED_STEP.attempts);
+  // The default is enough, unless a child saga must inherit it.
+  const isParent = (saga.layouts ?? [saga.stages])
+    .flat()
+    .some(({ steps }) => steps.some(({ child }) => child));
+  const distrust = isParent ? "unknown" : undefined;
   const builder = saga.isDefined
     ? defineSaga(saga.name, { ...options, defaults: { retry, compensateRetry: retry } })
     : sagaBuilder(saga.name, {
         ...options,
-        unrecognizedErrors: saga.distrustsErrors ? "unknown" : "assume-no-effect",
+        unrecognizedErrors: saga.distrustsErrors ? distrust : "assume-no-effect",
         ...(saga.pausesOnBugs ? { pauseOn: "programming-error" } : {}),
       });
   const stages = saga.layouts?.[own] ?? saga.stages;

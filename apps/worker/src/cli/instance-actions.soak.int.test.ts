@@ -59,7 +59,9 @@ const machine = (chart: object) => ({
 const ledger: string[] = [];
 const logged = (name: string) => async () => void ledger.push(name);
 
-const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip")
+const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip", {
+  unrecognizedErrors: "assume-no-effect",
+})
   .step("book", {
     invoke: async ({ context: { input } }) => {
       if (input.fault === "reset")
@@ -75,7 +77,7 @@ const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip")
   .waitFor("payment", { event: "PAID" })
   .machine();
 
-const booking = sagaBuilder("booking")
+const booking = sagaBuilder("booking", { unrecognizedErrors: "assume-no-effect" })
   .request("book", {
     service: "hotel",
     command: "book",

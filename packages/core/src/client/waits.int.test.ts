@@ -9,7 +9,7 @@ import {
 import { eventually, startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
 import type { Client } from "./client.ts";
 
-const order = sagaBuilder("order")
+const order = sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
   .step("charge", { invoke: () => Promise.reject(new Error("declined")) })
   .machine();
 

@@ -27,7 +27,7 @@ const record = (name: string, answer: () => string) => async (call: { subject: s
   return answer();
 };
 
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
   .step("reserve", { invoke: "reserveStock", compensate: "releaseStock", timeoutMs: 5_000 })
   .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
   .step("ship", { invoke: "ship" });

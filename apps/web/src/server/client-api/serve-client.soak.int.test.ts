@@ -63,7 +63,9 @@ const receipt = createMachine({
   output: ({ context }) => context,
 });
 
-const payment = sagaBuilder<{ password: string }>("payment")
+const payment = sagaBuilder<{ password: string }>("payment", {
+  unrecognizedErrors: "assume-no-effect",
+})
   .step("reserve", { invoke: async () => null, compensate: async () => null })
   .step("charge", {
     invoke: ({ context }) =>

@@ -211,7 +211,10 @@ it("a bulk job needs approval even when started by the CLI with direct database 
 
 it("a bulk restart of failed sagas runs only after approval, and only with the approved size of its trial batch (canary)", async () => {
   let calls = 0;
-  const saga = sagaBuilder("booking", { startEvent: "BOOK" })
+  const saga = sagaBuilder("booking", {
+    unrecognizedErrors: "assume-no-effect",
+    startEvent: "BOOK",
+  })
     .step("book", {
       async invoke() {
         if (++calls === 1) throw new Error("sold out");

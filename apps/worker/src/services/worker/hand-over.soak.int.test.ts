@@ -19,7 +19,9 @@ const request = new AsyncLocalStorage<string>();
 async function setUp() {
   const database = await createTestDatabase();
   const charges: { subject: string; request: string | undefined }[] = [];
-  const order = sagaBuilder<{ isDeclined?: boolean; note?: string }>("order")
+  const order = sagaBuilder<{ isDeclined?: boolean; note?: string }>("order", {
+    unrecognizedErrors: "assume-no-effect",
+  })
     .step("charge", {
       invoke: async ({ subject, context }) => {
         charges.push({ subject, request: request.getStore() });

@@ -40,7 +40,9 @@ describe("two shares", () => {
       compensate: { command: "bank.refund", success: "bank.refunded" },
     })
     .machine();
-  const order = sagaBuilder<{ isOutOfStock?: boolean }>("order")
+  const order = sagaBuilder<{ isOutOfStock?: boolean }>("order", {
+    unrecognizedErrors: "assume-no-effect",
+  })
     .step("pay", { invoke: payment, input: () => ({}) })
     .step("ship", {
       limit: { concurrency: 5 },

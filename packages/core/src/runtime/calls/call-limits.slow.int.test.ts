@@ -50,7 +50,7 @@ it("limits on service calls apply across workers, retries and restarts, and a wa
   const answered = new Promise<void>((resolve) => {
     answer = resolve;
   });
-  const saga = sagaBuilder("bill")
+  const saga = sagaBuilder("bill", { unrecognizedErrors: "assume-no-effect" })
     .step("charge", {
       async invoke({ subject, attempt }) {
         requests.push(subject);

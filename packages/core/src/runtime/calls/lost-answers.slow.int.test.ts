@@ -21,7 +21,7 @@ import type { Engine } from "../engine.ts";
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" });

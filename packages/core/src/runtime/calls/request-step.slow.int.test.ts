@@ -194,6 +194,7 @@ it("the diagnosis of a waiting request step reports no delivery problem if a fee
 
 it("a request step passes the id from a late success reply to its compensation, and accepts a late reply to the compensation", async () => {
   const saga = sagaBuilder<object, { type: "charged"; chargeId: string }>("late", {
+    unrecognizedErrors: "assume-no-effect",
     startEvent: "START",
   })
     .request("charge", {

@@ -27,7 +27,7 @@ const BYTES_PER_SAGA_MAX = 100;
 const TIMEOUT_MS = 600_000;
 
 const answer = (name: string) => async () => `${name} answers`;
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: TIMEOUT_MS })
   .step("charge", { invoke: "charge", compensate: "refund", timeoutMs: TIMEOUT_MS })
   .step("ship", { invoke: "ship", timeoutMs: TIMEOUT_MS });

@@ -26,7 +26,10 @@ const world = {
   mailDelay: Promise.resolve(),
 };
 
-const fulfil = sagaBuilder<{ readonly password: string }>("fulfil", { startEvent: "START" })
+const fulfil = sagaBuilder<{ readonly password: string }>("fulfil", {
+  unrecognizedErrors: "assume-no-effect",
+  startEvent: "START",
+})
   .step("charge", {
     async invoke({ idempotencyKey, subject, context }) {
       if (subject === "declined") throw new Error(`declined, code ${context.input.password} QX7Z`);

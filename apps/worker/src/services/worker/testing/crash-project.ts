@@ -14,7 +14,7 @@ const remote =
     return (await response.json()) as JsonValue;
   };
 
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" });

@@ -42,7 +42,7 @@ const payment = sagaBuilder<Order>("payment")
   })
   .machine();
 
-const order = sagaBuilder<Order>("order")
+const order = sagaBuilder<Order>("order", { unrecognizedErrors: "assume-no-effect" })
   .step("reserve", { invoke: callBank("reserve"), compensate: callBank("reserve") })
   .step("pay", { invoke: payment, input: ({ context }) => context.input })
   .step("ship", {
