@@ -27,6 +27,7 @@ const GUIDANCE = {
     "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/find-instances.md#trace-a-conversation) and break the cycle, then resolve the dead letter.",
   missing_machine:
     "This release creates no dead letters with this reason. If you have one, deploy a project that has the machine, then replay.",
+  missed_runs: "See [recurring schedules](../how-to/schedule-events.md#recurring-schedules).",
   imported:
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:

@@ -10,7 +10,7 @@ import {
   INSTANCE_ACTIONS,
   type InstanceAction,
 } from "../../../packages/core/src/operations/instances/instance-action.ts";
-import type { DueSchedules } from "../../../packages/core/src/ports/schedule-store.ts";
+import type { DueSchedules, PlanLetters } from "../../../packages/core/src/ports/schedule-store.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { Schedule } from "../../../packages/core/src/projects/schedule.ts";
 import { createOnceRunner } from "../../../packages/core/src/runtime/single-runs/run-once.ts";
@@ -49,13 +49,19 @@ export interface ScheduleBackend extends Backend {
   readListing(): Promise<Pick<ScheduleState, "runs" | "skipped"> | undefined>;
 }
 
-type Settings = Timetable & Pick<Schedule, "missed" | "overlap"> & { readonly machine: string };
+type Settings = Timetable &
+  Pick<Schedule, "overlap"> & {
+    readonly missed: Schedule["missed"] | undefined;
+    readonly machine: string;
+  };
 
 interface Occurrence {
   readonly atMs: number;
   readonly local: string;
   readonly wasPaused: boolean;
   fate?: "started" | SkipReason;
+  /** For one that was missed while `missed` was not set: its dead letter, and how far that has got. */
+  repair?: { readonly letterId: string; stage: "open" | "replayed" | "started" | "abandoned" };
 }
 
 interface World {
@@ -91,7 +97,17 @@ export async function judgeSchedule(
   let work = await deploy(world, settings);
 
   for (let step = 0; step < STEPS && world.violations.length === 0; step++) {
-    const kind = dice.pick(["time", "time", "time", "deploy", "deploy", "schedule", "run", "run"]);
+    const kind = dice.pick([
+      "time",
+      "time",
+      "time",
+      "deploy",
+      "deploy",
+      "schedule",
+      "run",
+      "run",
+      "replay",
+    ]);
     if (kind === "time") {
       await passTime(world, dice);
     } else if (kind === "deploy") {
@@ -107,17 +123,22 @@ export async function judgeSchedule(
       const [target, action] = [dice.pick(world.runs.slice(-4)), drawAction(dice)];
       note(`${action.kind} ${target.subject}`);
       await actOnRun(world, target, action);
+    } else if (kind === "replay") {
+      note(kind);
+      await replayMissedRuns(world);
     }
-    if (kind !== "run" && dice.chance(0.5)) continue; // no worker runs
+    if (kind !== "run" && kind !== "replay" && dice.chance(0.5)) continue; // no worker runs
     note("work");
     await work();
   }
 
   note("every run ends");
   if (world.settings === undefined) work = await deploy(world, settings);
+  if (world.isPaused) await actOnSchedule(world, "resume");
   for (let before = -1; before < world.runs.length && world.violations.length === 0; ) {
     before = world.runs.length;
     await work();
+    await replayMissedRuns(world);
     for (const run of await listActive(world)) await actOnRun(world, run, { kind: "cancel" });
     await work();
     await work();
@@ -130,7 +151,7 @@ function drawSettings(dice: Dice): Settings {
   return {
     cron: dice.pick(Object.keys(CRONS) as Settings["cron"][]),
     timeZone: dice.pick(Object.keys(ZONES) as Settings["timeZone"][]),
-    missed: dice.pick(["all", "all", "latest", "skip"] as const),
+    missed: dice.pick(["all", "all", "latest", "skip", undefined, undefined, undefined] as const),
     overlap: dice.pick(["allow", "skip", "wait"] as const),
     machine: dice.pick(["billing", "billing", "billing", "invoicing"]),
   };
@@ -173,11 +194,16 @@ async function deploy(
   const charts = await backend.register(project);
   world.settings = settings;
   await judgeSkips(world, false);
+  for (const { repair } of settings ? [] : world.occurrences)
+    if (repair?.stage === "replayed") repair.stage = "abandoned";
   const leases = { leaseMs: 1_000 * HOUR_MS, effectLeaseMs: 1_000 * HOUR_MS };
   const own = backend.storesOf({ project: PROJECT, workerId: "worker", ...leases });
   await own.workers.register({ host: "judge", pid: 0, version: "0", machines: [] });
-  const runDueSchedules = (): Promise<DueSchedules> =>
-    judgeChange(world, async () => (await own.schedule.runDueSchedules?.()) as DueSchedules);
+  const runDueSchedules = (lettersOf?: PlanLetters): Promise<DueSchedules> =>
+    judgeChange(
+      world,
+      async () => (await own.schedule.runDueSchedules?.(lettersOf)) as DueSchedules,
+    );
   return createOnceRunner({
     project,
     charts,
@@ -210,6 +236,16 @@ function actOnRun(
   return backend.request({ ...who, kind: "instance", target, action, dryRun: false });
 }
 
+/** Request the replay of each open dead letter, twice. It is refused while the project does not declare the schedule. */
+async function replayMissedRuns({ backend, occurrences, settings }: World): Promise<void> {
+  const open = occurrences.flatMap(({ repair }) => (repair?.stage === "open" ? repair : []));
+  const who = { project: PROJECT, actor: "operator", reason: "test" };
+  const letterIds = new Set(open.map(({ letterId }) => letterId));
+  for (const letterId of [...letterIds, ...letterIds])
+    await backend.request({ ...who, kind: "replay", target: { letterId }, dryRun: false });
+  if (settings !== undefined) for (const repair of open) repair.stage = "replayed";
+}
+
 /** A run without an instance has yet to start. */
 async function listActive({ backend, runs }: World): Promise<World["runs"]> {
   const found = await Promise.all(
@@ -233,12 +269,16 @@ async function judgeChange<Result>(world: World, change: () => Promise<Result>):
     active.push({ machineId, subject });
     if (subject.includes("-manual-")) continue;
     const occurrence = occurrences.find(({ atMs }) => atMs === Date.parse(data.scheduledFor));
+    const repair = occurrence?.repair;
     if (occurrence === undefined) violations.push(`${subject} is not an occurrence`);
-    else if (occurrence.fate) violations.push(`${subject} was already ${occurrence.fate}`);
+    else if (repair && world.isPaused) violations.push(`${subject} started during a pause`);
+    else if (occurrence.fate && repair?.stage !== "replayed")
+      violations.push(`${subject} was already ${occurrence.fate}`);
     else if (occurrence.wasPaused) violations.push(`${subject} came due during a pause`);
     else if (!data.scheduledFor.startsWith(occurrence.local))
       violations.push(`${subject} should have the local time ${occurrence.local}`);
-    if (occurrence) occurrence.fate = "started";
+    if (repair) repair.stage = "started";
+    else if (occurrence) occurrence.fate = "started";
   }
   await judgeSkips(world, active.length > 0);
   return result;
@@ -247,6 +287,7 @@ async function judgeChange<Result>(world: World, change: () => Promise<Result>):
 /** Require a reason that holds for each occurrence that is newly listed as skipped. */
 async function judgeSkips(world: World, isRunning: boolean): Promise<void> {
   const { backend, settings, occurrences, violations } = world;
+  const unreported: Occurrence[] = [];
   for (const run of (await backend.readListing())?.runs ?? []) {
     if (run.kind !== "skipped") continue;
     for (const occurrence of occurrences) {
@@ -256,7 +297,7 @@ async function judgeSkips(world: World, isRunning: boolean): Promise<void> {
       const isSpared =
         settings?.missed === "all" ||
         nowOf(world) - atMs <= MINUTE_MS ||
-        (settings?.missed === "latest" && occurrence === occurrences.at(-1));
+        ((settings?.missed ?? "latest") === "latest" && occurrence === occurrences.at(-1));
       const holds = {
         paused: world.isPaused,
         overlap: settings?.overlap === "skip" && isRunning,
@@ -265,13 +306,24 @@ async function judgeSkips(world: World, isRunning: boolean): Promise<void> {
       if (fate !== undefined || !holds[run.reason])
         violations.push(`${local} (${fate ?? "due"}) was wrongly skipped as ${run.reason}`);
       occurrence.fate = run.reason;
+      if (run.reason === "missed" && settings && !settings.missed) unreported.push(occurrence);
     }
   }
+  const known = new Set(occurrences.map(({ repair }) => repair?.letterId));
+  const letters = (await backend.openLetters()).filter(
+    ({ id, reason }) => reason === "missed_runs" && !known.has(id),
+  );
+  if (letters.length !== Math.min(unreported.length, 1))
+    violations.push(`${unreported.length} runs were left out, with ${letters.length} dead letters`);
+  for (const occurrence of unreported)
+    occurrence.repair = { letterId: letters[0]?.id ?? "", stage: "open" };
 }
 
 async function judgeEnd({ backend, occurrences, violations }: World): Promise<void> {
   const counts: Record<string, number> = {};
-  for (const { local, fate } of occurrences) {
+  for (const { local, fate, repair } of occurrences) {
+    if (repair?.stage === "open" || repair?.stage === "replayed")
+      violations.push(`${local} was not started by the replay of its dead letter`);
     if (fate === undefined) violations.push(`${local} neither ran nor was listed as skipped`);
     else counts[fate] = (counts[fate] ?? 0) + 1;
   }

@@ -8,7 +8,7 @@ import { PROJECT } from "../simulation/project.ts";
 import { judgeSchedule, SCHEDULE } from "./judge.ts";
 
 it.each(fc.sample(fc.noBias(fc.nat()), sized(3, 60)))(
-  "on PostgreSQL, every occurrence runs or is listed as skipped, and only `allow` starts a run beside another (history %i)",
+  "on PostgreSQL, every occurrence runs or is listed as skipped, a replay starts those that were missed, and only `allow` starts a run beside another (history %i)",
   async (seed) => {
     const backend = await openPostgresBackend();
     onTestFinished(backend.close);

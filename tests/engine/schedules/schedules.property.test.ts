@@ -32,7 +32,7 @@ async function openBackend(): Promise<ScheduleBackend> {
 }
 
 it.each(fc.sample(fc.noBias(fc.nat()), sized(10, 1_000)))(
-  "every occurrence runs or is listed as skipped, and only `allow` starts a run beside another (history %i)",
+  "every occurrence runs or is listed as skipped, a replay starts those that were missed, and only `allow` starts a run beside another (history %i)",
   async (seed) => {
     expect((await judgeSchedule(seed, await openBackend())).join("\n")).toBe("");
   },

@@ -15,6 +15,7 @@ export type DeadLetterReason =
   | "dead_letter_state"
   | "causation_depth"
   | "missing_machine"
+  | "missed_runs"
   | "unstorable_result"
   | "too_late"
   | "paused"

@@ -49,6 +49,17 @@ export const REASON_TEXTS = {
   },
   causation_depth: { ...RETRIED, label: "the causation chain is too long" },
   missing_machine: { ...RETRIED, label: "the machine is not registered" },
+  missed_runs: {
+    label: "a schedule missed runs",
+    isFailure: false,
+    advice: {
+      situation: "no worker ran, or an earlier run was still active, so these runs never started",
+      action:
+        "replay to start them, or resolve if the later run has done their work. To decide in advance, set the schedule's missed option",
+    },
+    replay: null,
+    resolving: { risk: "the runs never started", warning: "does not start the missed runs" },
+  },
   imported: { ...RETRIED, label: "another service dead-lettered it" },
   instance_done: { ...RETRIED, label: "the instance had already finished", advice: INSTANCE_ENDED },
   too_late: {

@@ -1,8 +1,10 @@
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { newId } from "../kernel/ids.ts";
 import { isDate } from "../kernel/realm.ts";
 import type { SchedulePlan } from "../schedules/plan-runs.ts";
+import type { Timetable } from "../schedules/schedule-state.ts";
 
 /** When a scheduled event is published: after a delay or at a time. Both are measured by the store's clock. */
 export type ScheduleTime =
@@ -44,9 +46,17 @@ export interface ScheduleStore {
    * @param limit - the maximum number of due events to examine
    */
   promoteDue(limit: number): Promise<Promotion>;
-  /** Start or skip due occurrences of the project's recurring schedules, each exactly once among any number of callers. */
-  runDueSchedules?(): Promise<DueSchedules>;
+  /**
+   * Start or skip due occurrences of the project's recurring schedules, each exactly once among any number of callers.
+   *
+   * @param lettersOf - the dead letters to store together with a plan
+   */
+  runDueSchedules?(lettersOf?: PlanLetters): Promise<DueSchedules>;
+  /** Have `runDueSchedules` start occurrences that the schedule has missed. */
+  catchUp?: (schedule: string, missed: readonly Timetable[]) => Promise<void>;
 }
+
+export type PlanLetters = (plan: SchedulePlan) => readonly NewDeadLetter[];
 
 /** What one call of `runDueSchedules` stored. More may be due unless `plans` is empty. */
 export interface DueSchedules {

@@ -21,7 +21,10 @@ export type ScheduleDefinition = {
   readonly timeZone?: string;
   /** The machine's input or the event's data. `scheduledFor` is added: the occurrence in ISO 8601, in the schedule's time zone. */
   readonly input?: JsonObject;
-  /** Which missed occurrences run: the `latest` (default), `all` or none (`skip`). */
+  /**
+   * Which missed occurrences run: the `latest`, `all` or none (`skip`). By default the latest runs, and the others become
+   * a dead letter, whose replay runs them.
+   */
   readonly missed?: (typeof MISSED)[number];
   /** How late an occurrence must be to count as missed; default 60,000. */
   readonly missedAfterMs?: number;

@@ -79,6 +79,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     keys,
     timers,
     intake: stores.intake,
+    schedule: stores.schedule,
     share: options.share,
   });
   const sources = createProjectSources(project);
@@ -99,7 +100,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
       findSource: sources.find,
     },
     relays,
-    runSchedules: () => runSchedules(stores.schedule, project, logger),
+    runSchedules: () => runSchedules(stores.schedule, project, env, logger),
   };
 }
 

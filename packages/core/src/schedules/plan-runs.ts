@@ -12,6 +12,7 @@ import {
   type ScheduleRun,
   type ScheduleState,
   type SkipReason,
+  type Timetable,
   timetablesOf,
   withRun,
 } from "./schedule-state.ts";
@@ -31,6 +32,19 @@ export interface SchedulePlan {
   readonly events: readonly { readonly topic: string; readonly envelope: Envelope }[];
   /** The runs that were started or skipped, oldest first. */
   readonly runs: readonly ScheduleRun[];
+  readonly missed?: readonly MissedRuns[];
+}
+
+/** Consecutive occurrences that were skipped as missed. */
+export interface MissedRuns {
+  readonly schedule: string;
+  /** Each has at least one of the occurrences, and no other. */
+  readonly timetables: readonly Timetable[];
+  /** Undefined if there are too many to count. */
+  readonly count: number | undefined;
+  /** The first and the last occurrence, in the schedule's time zone. */
+  readonly first: string;
+  readonly last: string;
 }
 
 /** The inputs that a store reads along with the state, while it holds the schedule's lock. */
@@ -47,7 +61,7 @@ export interface ScheduleFacts {
 
 /**
  * Start or skip the occurrences that are due. With `overlap: "wait"`, an occurrence stays due while another run is
- * active.
+ * active. Replayed occurrences follow.
  */
 export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
   const { schedule, isPaused } = state;
@@ -57,20 +71,50 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
     const { nextAtMs } = plan.state;
     if (nextAtMs === undefined || nextAtMs > nowMs) break;
     const missedUntilMs = isPaused ? undefined : lastToSkipAsMissed(plan.state, nextAtMs, nowMs);
-    const overlaps =
-      schedule.overlap !== "allow" && (facts.activeRun !== undefined || plan.events.length > 0);
     if (isPaused) plan = skip(plan, "paused", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
-    else if (missedUntilMs !== undefined) plan = skip(plan, "missed", nextAtMs, missedUntilMs);
-    else if (!overlaps) plan = advance(start(plan, facts, "scheduled", nextAtMs), nextAtMs);
+    else if (missedUntilMs !== undefined) plan = miss(plan, nextAtMs, missedUntilMs);
+    else if (!overlaps(plan, facts))
+      plan = advance(
+        start(plan, facts, "scheduled", localOccurrence(plan.state, nextAtMs)),
+        nextAtMs,
+      );
     else if (schedule.overlap === "wait") break;
     else plan = skip(plan, "overlap", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
+  }
+  return isPaused ? plan : startReplayed(plan, facts);
+}
+
+function overlaps({ state, events }: SchedulePlan, { activeRun }: ScheduleFacts): boolean {
+  return state.schedule.overlap !== "allow" && (activeRun !== undefined || events.length > 0);
+}
+
+/** A replayed occurrence is never skipped: it waits for an active run, also with `overlap: "skip"`. */
+function startReplayed(before: SchedulePlan, facts: ScheduleFacts): SchedulePlan {
+  let plan = before;
+  while (plan.runs.length < OCCURRENCES_MAX && !overlaps(plan, facts)) {
+    const [oldest, ...others] = plan.state.catchUp ?? [];
+    const atMs = oldest && findFirst(oldest);
+    if (oldest === undefined || atMs === undefined) break;
+    const catchUp = [{ ...oldest, floorMs: atMs }, ...others].filter(hasOccurrence);
+    const scheduledFor = localTime(atMs, oldest.timeZone);
+    plan = start({ ...plan, state: { ...plan.state, catchUp } }, facts, "scheduled", scheduledFor);
   }
   return plan;
 }
 
+function findFirst(timetable: Timetable): number | undefined {
+  const atMs = cronOf(timetable).nextRun(new Date(timetable.floorMs))?.getTime();
+  return atMs !== undefined && atMs <= timetable.untilMs ? atMs : undefined;
+}
+
+function hasOccurrence(timetable: Timetable): boolean {
+  return findFirst(timetable) !== undefined;
+}
+
 /** Plan an extra run, which does not affect the scheduled occurrences. */
 export function planManualRun(state: ScheduleState, facts: ScheduleFacts): SchedulePlan {
-  return start({ state, events: [], runs: [] }, facts, "manual", facts.nowMs);
+  const scheduledFor = localOccurrence(state, facts.nowMs);
+  return start({ state, events: [], runs: [] }, facts, "manual", scheduledFor);
 }
 
 /** The states to store when a project declares `definitions`. The schedules that it no longer declares end. */
@@ -82,7 +126,7 @@ export function planDeclarations(
   const ended = stored
     .filter(({ nextAtMs }) => nextAtMs !== undefined)
     .filter(({ schedule }) => !definitions.some(({ name }) => name === schedule.name))
-    .map((state) => ({ ...skipAllDue(state, nowMs), nextAtMs: undefined }));
+    .map((state) => ({ ...skipAllDue(state, nowMs), nextAtMs: undefined, catchUp: [] }));
   const declared = definitions.map(scheduleOf).map((schedule) => {
     const before = stored.find((state) => state.schedule.name === schedule.name);
     return declareSchedule(before, schedule, nowMs);
@@ -132,6 +176,25 @@ function localOccurrence(state: ScheduleState, atMs: number): string {
   return localTime(atMs, timeZone);
 }
 
+function miss(plan: SchedulePlan, firstMs: number, lastMs: number): SchedulePlan {
+  const { state } = plan;
+  const count = countOccurrences(state, firstMs, lastMs);
+  const missed: MissedRuns = {
+    schedule: state.schedule.name,
+    timetables: timetablesOf(state)
+      .map((one) => ({
+        ...one,
+        floorMs: Math.max(one.floorMs, firstMs - 1),
+        untilMs: Math.min(one.untilMs, lastMs),
+      }))
+      .filter(hasOccurrence),
+    count: count < COUNTED_MAX ? count : undefined,
+    first: localOccurrence(state, firstMs),
+    last: localOccurrence(state, lastMs),
+  };
+  return { ...skip(plan, "missed", firstMs, lastMs), missed: [...(plan.missed ?? []), missed] };
+}
+
 function skip(
   plan: SchedulePlan,
   reason: SkipReason,
@@ -163,10 +226,9 @@ function start(
   plan: SchedulePlan,
   { project, nowMs, share }: ScheduleFacts,
   kind: "scheduled" | "manual",
-  atMs: number,
+  scheduledFor: string,
 ): SchedulePlan {
   const { name, target, input } = plan.state.schedule;
-  const scheduledFor = localOccurrence(plan.state, atMs);
   const subject = ownSubject(share, `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`);
   const { topic, type } =
     "machine" in target ? { topic: directTopicOf(target.machine), type: START_EVENT } : target;

@@ -47,6 +47,8 @@ export interface ScheduleState {
   readonly floorMs: number;
   /** The expressions that deploys replaced while occurrences were due, oldest first. */
   readonly replaced?: readonly Timetable[] | undefined;
+  /** The missed occurrences that a replay has released and that have not started, oldest first. */
+  readonly catchUp?: readonly Timetable[] | undefined;
   readonly isPaused: boolean;
   /** The subject of the last run. */
   readonly lastSubject: string | undefined;
@@ -77,6 +79,13 @@ export function advanceSchedule(state: ScheduleState, handledMs: number): Schedu
       return { ...state, floorMs, nextAtMs, replaced: timetables.slice(at, -1) };
   }
   return { ...state, floorMs, nextAtMs: undefined, replaced: [] };
+}
+
+/** The state with missed occurrences to start. Those that are already pending are not added again. */
+export function withCatchUp(state: ScheduleState, missed: readonly Timetable[]): ScheduleState {
+  const { catchUp = [] } = state;
+  const added = missed.filter((one) => !catchUp.some(({ untilMs }) => untilMs === one.untilMs));
+  return { ...state, catchUp: [...catchUp, ...added].sort((a, b) => a.untilMs - b.untilMs) };
 }
 
 /** The next few occurrences in the schedule's time zone, which show its author how the expression was read. */

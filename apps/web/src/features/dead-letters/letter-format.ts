@@ -44,7 +44,8 @@ export function letterMachineLabel(letter: {
   readonly source?: string;
 }): string {
   const { reason, project, consumer, subject, source } = letter;
-  const isUnrouted = reason === "unknown_event" || subject === "" || source === "intake";
+  const isUnrouted =
+    ["unknown_event", "missed_runs"].includes(reason) || subject === "" || source === "intake";
   return isUnrouted && consumer === project ? "none" : consumer;
 }
 

@@ -7,7 +7,7 @@ import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding } from "../findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import type { Performed, Proposal } from "./conclude.ts";
-import type { ReplayDestination } from "./replay-destination.ts";
+import { isFoundByReason, type ReplayDestination } from "./replay-destination.ts";
 import { unconfirmedSend, unconfirmedSendFindings, wasNotDelivered } from "./unconfirmed-send.ts";
 
 type Found = Extract<ReplayDestination, { readonly kind: "found" }>;
@@ -95,8 +95,8 @@ function planFailedRedelivery(
     const refusals = [`${destination.name} cannot be reached: ${error.message}`];
     return { failure: { outcome: "refused", error, refusals } };
   }
-  // Another occurrence would replace the reason, by which the next replay finds the owner.
-  if (letter.reason === "foreign_subject") {
+  // Another occurrence would replace the reason, by which the next replay finds the destination.
+  if (isFoundByReason(letter.reason)) {
     const refusals = [`the event was not sent to ${destination.name}: ${error.message}`];
     return { failure: { outcome: "refused", error, refusals } };
   }

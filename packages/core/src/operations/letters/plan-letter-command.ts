@@ -135,8 +135,8 @@ async function planReplay(
   }
   if (letter.source === "external") return planReplayOnce(deps, command, letter);
   if (hasDestination(letter)) {
-    const kind =
-      letter.source === "envelope" ? "another share's subject" : `source '${letter.source}'`;
+    const ofEnvelope = letter.reason === "missed_runs" ? "missed runs" : "another share's subject";
+    const kind = letter.source === "envelope" ? ofEnvelope : `source '${letter.source}'`;
     const why = `dead letters of ${kind} cannot be edited: replay this one unchanged, or resolve it`;
     return command.parameters.edit === undefined
       ? planDestinationReplay(deps, command, letter)

@@ -2,10 +2,15 @@ import type { LetterRecord } from "../../ports/records.ts";
 
 /** Whether a dead letter is replayed to a {@link ReplayDestination}. */
 export function hasDestination({ source, reason }: LetterRecord): boolean {
-  return ["relay", "feed", "intake"].includes(source) || reason === "foreign_subject";
+  return ["relay", "feed", "intake"].includes(source) || isFoundByReason(reason);
 }
 
-/** The destination for replaying a relay's, feed's or intake's dead letter, or another share's event. */
+/** Whether the reason decides the destination, although the dead letter's source is an envelope. */
+export function isFoundByReason(reason: string): boolean {
+  return reason === "foreign_subject" || reason === "missed_runs";
+}
+
+/** The destination for replaying a relay's, feed's or intake's dead letter, another share's event, or missed runs. */
 export type ReplayDestination =
   | {
       readonly kind: "found";

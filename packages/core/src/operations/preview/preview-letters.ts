@@ -4,6 +4,7 @@ import type { CommandRecord, InstanceRecord } from "../../ports/records.ts";
 import { conclude } from "../letters/conclude.ts";
 import { openOriginal } from "../letters/open-original.ts";
 import { planStoredReplay } from "../letters/plan-letter-command.ts";
+import { isFoundByReason } from "../letters/replay-destination.ts";
 import type { ReplayReport } from "../letters/replay-report.ts";
 import type { Preview } from "./prepare-preview.ts";
 import type { LetterCount, LetterPage, OpenLetter } from "./preview-source.ts";
@@ -120,7 +121,7 @@ export async function previewLetters(
   let replayed: Replayed | undefined;
   await source.readLetters(startedAt, async (page) => {
     for (const letter of page.letters) {
-      if (letter.reason === "foreign_subject") {
+      if (isFoundByReason(letter.reason)) {
         countUnpredictable(letter, 1, "destination");
         continue;
       }

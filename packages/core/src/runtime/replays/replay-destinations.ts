@@ -11,8 +11,10 @@ import type {
 } from "../../operations/letters/replay-destination.ts";
 import type { LaneStore } from "../../ports/engine-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
+import type { ScheduleStore } from "../../ports/schedule-store.ts";
 import { feedSettingsOf } from "../../projects/feed-settings.ts";
 import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
+import { findMissedRunsReplay } from "./missed-runs-replay.ts";
 import { findOwnerReplay } from "./owner-replay.ts";
 
 const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
@@ -21,6 +23,7 @@ const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
 export interface ReplayDestinationParts extends IntakeReplayParts {
   readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly feeds: FeedStores | undefined;
+  readonly schedule?: Pick<ScheduleStore, "catchUp">;
   readonly timers: Timers;
   readonly share?: Share | undefined;
 }
@@ -34,6 +37,8 @@ export function createReplayDestinations(parts: ReplayDestinationParts): ReplayD
     async find(letter) {
       if (letter.source === "intake") return findIntakeReplay(parts, letter);
       if (letter.reason === "foreign_subject") return findOwner(parts, letter);
+      if (letter.reason === "missed_runs")
+        return findMissedRunsReplay(parts.project, parts.schedule ?? {}, letter);
       return letter.source === "relay" ? findRelay(parts, letter) : findFeed(parts, letter);
     },
   };

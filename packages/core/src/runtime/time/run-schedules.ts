@@ -1,5 +1,7 @@
+import { missedRunsLetter } from "../../dead-letters/missed-runs-letter.ts";
 import type { Logger } from "../../kernel/logger.ts";
-import type { ScheduleStore } from "../../ports/schedule-store.ts";
+import type { PlanEnvironment } from "../../planner/plan-environment.ts";
+import type { PlanLetters, ScheduleStore } from "../../ports/schedule-store.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { nextOccurrences } from "../../schedules/schedule-state.ts";
 
@@ -11,20 +13,28 @@ export function logSchedules({ schedules = [] }: Project, now: Date, logger: Log
 }
 
 /**
- * Start or skip all occurrences of the project's schedules that are due.
+ * Start or skip all occurrences of the project's schedules that are due. Missed ones become a dead letter, unless their
+ * schedule sets `missed`.
  *
  * @returns how long until the next one, if that is known
  */
 export async function runSchedules(
   store: ScheduleStore,
   { schedules = [] }: Project,
+  { project, clock, capture }: Pick<PlanEnvironment, "project" | "clock" | "capture">,
   logger: Logger,
 ): Promise<number | undefined> {
   if (schedules.length === 0) return undefined;
   if (store.runDueSchedules === undefined)
     throw new Error("the project has schedules, but its store has no runDueSchedules method");
+  // The stored definition cannot say whether `missed` was set, because a worker of release 0.10 may have written it.
+  const lettersOf: PlanLetters = ({ state: { schedule }, missed = [] }) =>
+    schedule.missed === "latest" &&
+    schedules.find(({ name }) => name === schedule.name)?.missed === undefined
+      ? missed.map((runs) => missedRunsLetter(project, runs, clock.now(), capture))
+      : [];
   for (;;) {
-    const { plans, nextDueInMs } = await store.runDueSchedules();
+    const { plans, nextDueInMs } = await store.runDueSchedules(lettersOf);
     if (plans.length === 0) return nextDueInMs;
     for (const { state, runs } of plans) {
       for (const run of runs) {

@@ -1,4 +1,5 @@
 import type { EngineStores, UpkeepStore, WakeUps } from "../../ports/engine-stores.ts";
+import { hasExpired } from "./commit/write-receipt.ts";
 import { purgeLetters } from "./dead-letters/purge-letters.ts";
 import { memoryEffectStore } from "./effects/memory-effect-store.ts";
 import { memoryLaneStore } from "./lanes/memory-lane-store.ts";
@@ -7,7 +8,7 @@ import type { MemoryWorker } from "./memory-worker.ts";
 import { memoryCommandStore } from "./operations/memory-command-store.ts";
 import { memoryIntakeStore } from "./outbox/memory-intake-store.ts";
 import { memoryScheduleStore } from "./outbox/schedule-events.ts";
-import { runDueSchedules } from "./projects/schedules.ts";
+import { catchUp, runDueSchedules } from "./projects/schedules.ts";
 import { memoryReplayJobStore } from "./replay-jobs/memory-replay-job-store.ts";
 import { keyOf } from "./table.ts";
 import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
@@ -38,7 +39,8 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
     },
     schedule: {
       ...memoryScheduleStore(db),
-      runDueSchedules: async () => runDueSchedules(db, worker.project),
+      runDueSchedules: async (lettersOf) => runDueSchedules(db, worker.project, lettersOf),
+      catchUp: async (name, missed) => catchUp(db, worker.project, name, missed),
     },
     intake: memoryIntakeStore(db, worker.project),
     upkeep: memoryUpkeepStore(db, worker),

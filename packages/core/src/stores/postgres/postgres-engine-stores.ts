@@ -13,7 +13,7 @@ import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { listRunningCharts } from "./projects/list-versions-in-use.ts";
 import { advanceJob } from "./replay-jobs/advance-job.ts";
-import { runDueSchedules } from "./schedules/run-due-schedules.ts";
+import { catchUp, runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { keepPartitions } from "./shares/topic-partitions.ts";
 import { fromPgPool } from "./sql.ts";
 import { HOLD_KEY_PREFIX } from "./timers/timer-holds.ts";
@@ -95,7 +95,8 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     checkSealKeys: (ring) => checkSealKeys(sql, owner, ring),
     schedule: {
       ...postgresScheduleStore(sql),
-      runDueSchedules: () => runDueSchedules(sql, project),
+      runDueSchedules: (lettersOf) => runDueSchedules(sql, project, lettersOf),
+      catchUp: (name, missed) => catchUp(sql, project, name, missed),
     },
     intake: {
       ...postgresIntakeStore(sql),

@@ -233,7 +233,7 @@ function closesLetter(answer: CommandAnswer | undefined): boolean {
  * message.
  */
 function isEditable({ source, reason, envelope, resolvedAt }: LetterCardProps["letter"]): boolean {
-  if (reason === "foreign_subject") return false;
+  if (reason === "foreign_subject" || reason === "missed_runs") return false;
   return ["envelope", "external"].includes(source) && envelope !== null && resolvedAt === null;
 }
 

@@ -1,4 +1,4 @@
-import { EVIDENCE_TEXTS, REASON_TEXTS, UNUSED_REASONS } from "@sagascope/core/internal/reasons";
+import { EVIDENCE_TEXTS, reasonTextsOf, UNUSED_REASONS } from "@sagascope/core/internal/reasons";
 import { ANSWERS, withoutYes } from "@/components/command/answer-field.tsx";
 import { actionTitle, type Worded } from "@/components/jobs/job-words.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -14,6 +14,9 @@ export interface Choice extends Worded {
   /** Whether a wrong choice cannot be corrected by choosing again, so that a smaller count has to be typed. */
   readonly isFinal?: boolean;
 }
+
+/** The reasons whose own advice says whether to replay or to resolve. */
+const SELF_EXPLAINED: readonly string[] = ["foreign_subject", "missed_runs"];
 
 /**
  * What a part's sagas or messages are, and the list of exactly those.
@@ -75,7 +78,7 @@ function failsUnchanged(part: Part): boolean {
   const { source, reason } = part.work;
   const dependsOnOthers = [
     "no_instance",
-    "foreign_subject",
+    ...SELF_EXPLAINED,
     "paused",
     "unknown_outcome",
     ...UNUSED_REASONS,
@@ -93,10 +96,9 @@ export function adviceOf(part: Part): string | undefined {
   const { work, filter, isInDoubt, lookup } = part;
   if (UNUSED_REASONS.includes(work.reason))
     return "Their instances can no longer take these events. Handle them another way first.";
-  if (work.reason === "foreign_subject") {
-    const { situation, action } = REASON_TEXTS.foreign_subject.advice;
-    return `${sentence(situation)}. ${sentence(action)}.`;
-  }
+  const { advice } = reasonTextsOf(work.reason);
+  if (advice && SELF_EXPLAINED.includes(work.reason))
+    return `${sentence(advice.situation)}. ${sentence(advice.action)}.`;
   if (part.sharedTopic)
     return "The other projects get their own copy of each event. Deploy that change, then resolve the dead letters that this project does not need.";
   if (failsUnchanged(part))
@@ -132,7 +134,8 @@ export function choicesOf(part: Part): readonly Choice[] {
       choice("resolve", { isFinal: true }),
       choice("replay", { label: "Replay after a fix" }),
     ];
-  if (reason === "foreign_subject") return [choice("replay"), choice("resolve", { isFinal: true })];
+  if (SELF_EXPLAINED.includes(reason))
+    return [choice("replay"), choice("resolve", { isFinal: true })];
   if (source === "state")
     return [choice("resume", { filter: step && { failedCompensation: name } })];
   const asking = lookup === undefined ? [] : [choice("lookup")];

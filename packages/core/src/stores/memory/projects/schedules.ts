@@ -1,4 +1,4 @@
-import type { DueSchedules } from "../../../ports/schedule-store.ts";
+import type { DueSchedules, PlanLetters } from "../../../ports/schedule-store.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import {
   planDeclarations,
@@ -6,7 +6,12 @@ import {
   RUN_SUFFIX,
   type ScheduleFacts,
 } from "../../../schedules/plan-runs.ts";
-import type { ScheduleState } from "../../../schedules/schedule-state.ts";
+import {
+  type ScheduleState,
+  type Timetable,
+  withCatchUp,
+} from "../../../schedules/schedule-state.ts";
+import { writeLetter } from "../commit/write-letters.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { insertEvents } from "../outbox/publish-events.ts";
 import { keyOf } from "../table.ts";
@@ -21,18 +26,38 @@ export function registerSchedules(
 }
 
 /** Start or skip the occurrences that are due. */
-export function runDueSchedules(db: MemoryDatabase, project: string): DueSchedules {
+export function runDueSchedules(
+  db: MemoryDatabase,
+  project: string,
+  lettersOf?: PlanLetters,
+): DueSchedules {
   return db.transaction(() => {
     const nowMs = db.nowMs();
     const plans = statesOf(db, project)
-      .filter(({ nextAtMs = Number.POSITIVE_INFINITY }) => nextAtMs <= nowMs)
+      .filter(
+        ({ nextAtMs = Number.POSITIVE_INFINITY, catchUp }) => nextAtMs <= nowMs || catchUp?.length,
+      )
       .map((state) => planDueRuns(state, readScheduleFacts(db, project, state)))
       .filter(({ runs }) => runs.length > 0);
-    for (const { state, events } of plans) {
-      write(db, project, state);
-      insertEvents(db, events, "received");
+    for (const plan of plans) {
+      write(db, project, plan.state);
+      insertEvents(db, plan.events, "received");
+      for (const letter of lettersOf?.(plan) ?? []) writeLetter(db, letter);
     }
     return { plans, nextDueInMs: undefined };
+  });
+}
+
+export function catchUp(
+  db: MemoryDatabase,
+  project: string,
+  name: string,
+  missed: readonly Timetable[],
+): void {
+  db.transaction(() => {
+    const state = db.schedules.get(keyOf(project, name));
+    if (state?.nextAtMs === undefined) throw new Error(`schedule '${name}' is no longer declared`);
+    write(db, project, withCatchUp(state, missed));
   });
 }
 

@@ -9,12 +9,16 @@ import type { Sql } from "../sql.ts";
 
 const epochMs = (time: string): string => `floor(extract(epoch FROM ${time}) * 1000)::float8`;
 
+/** When a schedule next has work. Replayed occurrences are due at once. */
+export const DUE_AT =
+  "CASE WHEN catch_up IS NULL OR is_paused OR next_at IS NULL THEN next_at ELSE to_timestamp(0) END";
+
 /** Every caller locks in the same order, to avoid deadlocks. */
 const LOCK = `
   SELECT definition, ${epochMs("next_at")} AS "nextAtMs", ${epochMs("floor_at")} AS "floorMs",
-         is_paused AS "isPaused", last_subject AS "lastSubject", runs, skipped
+         is_paused AS "isPaused", last_subject AS "lastSubject", runs, skipped, coalesce(catch_up, '[]') AS "catchUp"
   FROM sagascope.schedule
-  WHERE project = $1 AND (NOT $2::boolean OR next_at <= clock_timestamp()) AND name = coalesce($3::text, name)
+  WHERE project = $1 AND (NOT $2::boolean OR ${DUE_AT} <= clock_timestamp()) AND name = coalesce($3::text, name)
   ORDER BY name FOR UPDATE`;
 
 /**
@@ -45,11 +49,12 @@ const FACTS = `
          (SELECT ${ACTIVE_RUN_SQL} FROM sagascope.schedule s WHERE s.project = $1 AND s.name = $2) AS "activeRun"`;
 
 const WRITE = `
-  INSERT INTO sagascope.schedule (project, name, definition, next_at, floor_at, is_paused, last_subject, runs, skipped)
-  VALUES ($1, $2, $3::json, $4::timestamptz, $5::timestamptz, $6, $7, $8::json, $9::json)
+  INSERT INTO sagascope.schedule (project, name, definition, next_at, floor_at, is_paused, last_subject, runs, skipped, catch_up)
+  VALUES ($1, $2, $3::json, $4::timestamptz, $5::timestamptz, $6, $7, $8::json, $9::json, $10::json)
   ON CONFLICT (project, name) DO UPDATE
     SET definition = excluded.definition, next_at = excluded.next_at, floor_at = excluded.floor_at,
-        is_paused = excluded.is_paused, last_subject = excluded.last_subject, runs = excluded.runs, skipped = excluded.skipped`;
+        is_paused = excluded.is_paused, last_subject = excluded.last_subject, runs = excluded.runs, skipped = excluded.skipped,
+        catch_up = excluded.catch_up`;
 
 /** The column `definition`. Releases before 0.9.0 ignore `replaced`. */
 export type StoredDefinition = Schedule & Pick<ScheduleState, "replaced">;
@@ -114,6 +119,7 @@ export async function writeSchedule(
     lastSubject,
     runs,
     skipped = {},
+    catchUp = [],
   } = state;
   await sql.query("write schedule", WRITE, [
     project,
@@ -125,6 +131,7 @@ export async function writeSchedule(
     lastSubject ?? null,
     JSON.stringify(runs),
     JSON.stringify(skipped),
+    catchUp.length === 0 ? null : JSON.stringify(catchUp),
   ]);
   await insertEvents(sql, events, "received");
 }
