@@ -107,7 +107,7 @@ const schema = z.object({
   SAGASCOPE_KEEP_HISTORY: optionalAge,
   /** How long to keep finished instances and their service calls. */
   SAGASCOPE_KEEP_INSTANCES: optionalAge,
-  /** The deduplication window of machines without `receiptTtlMs`. If unset, 7 days. */
+  /** The deduplication window of machines without `receiptTtlMs`. If unset, 7 days, or as long as the instance runs. */
   SAGASCOPE_KEEP_RECEIPTS: optionalAge,
   /** How long to keep finished operator commands, bulk jobs and frozen selections. */
   SAGASCOPE_KEEP_OPERATIONS: optionalAge,

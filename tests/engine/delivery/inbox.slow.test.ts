@@ -70,8 +70,17 @@ describe("the inbox", () => {
     },
   );
 
-  it("keeps receipts for seven days by default [INB-10]", async () => {
+  it("by default remembers an id for as long as its instance runs [INB-10]", async () => {
     const engine = counterEngine();
+    const envelope = command("ADD", 1);
+    await engine.handle(envelope);
+    await engine.advance(400 * DAY_MS);
+    expect(await engine.handle(envelope)).toBe("duplicate");
+    expect(await seenBy(engine)).toEqual([1]);
+  });
+
+  it("keeps the receipt of a custom dedupKey for seven days by default [INB-10]", async () => {
+    const engine = counterEngine({ dedupKey: () => "weekly" });
     const envelope = command("ADD", 1);
     await engine.handle(envelope);
     await engine.advance(7 * DAY_MS - 1);

@@ -8,6 +8,8 @@ export interface Receipt {
   readonly result: ReceiptResult;
   /** How long the receipt deduplicates its envelope; null means forever. */
   readonly ttlMs: number | null;
+  /** If true, it outlasts `ttlMs` for as long as its instance runs, or has failed and can be resumed. */
+  readonly lastsWithInstance?: boolean;
 }
 
 /** The instance's state after handling the envelope. */
@@ -19,6 +21,9 @@ export interface ReceiptResult {
 
 /** The default deduplication window, for machines that do not set their own: 7 days. */
 export const DEFAULT_RECEIPT_TTL_MS = 7 * 24 * 60 * 60 * 1000;
+
+/** How often upkeep checks whether the instance of a lasting receipt has ended. Each check rewrites the receipt. */
+export const RECEIPT_REVIEW_MS = 30 * 24 * 60 * 60 * 1000;
 
 /** The value that replaces a receipt's fingerprint when its data is erased within the deduplication window. */
 export const ERASED_FINGERPRINT = "erased";

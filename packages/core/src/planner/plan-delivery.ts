@@ -315,7 +315,10 @@ function receiptOf(
 ): Receipt | undefined {
   if (work.dedup.kind !== "key") return undefined;
   const { scope, key } = work.dedup.key;
-  const { receiptTtlMs: ttlMs = env.receiptTtlMs ?? DEFAULT_RECEIPT_TTL_MS } = runtime.definition;
+  const { dedupKey = "id", receiptTtlMs: ttlMs = env.receiptTtlMs } = runtime.definition;
   const result = { revision: (work.instance?.revision ?? 0) + 1, states };
-  return { scope, key, fingerprint, result, ttlMs };
+  if (ttlMs !== undefined) return { scope, key, fingerprint, result, ttlMs };
+  // An id names one event forever, whereas a project's own key may be meant to recur.
+  const lastsWithInstance = dedupKey === "id";
+  return { scope, key, fingerprint, result, ttlMs: DEFAULT_RECEIPT_TTL_MS, lastsWithInstance };
 }

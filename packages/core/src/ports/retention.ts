@@ -17,7 +17,8 @@ export type Retained = (typeof RETAINED)[number];
  * - `history`: instance steps, from when they were taken
  * - `instances`: finished instances and their calls, from when they finished
  * - `receipts`: inbox receipts, from when they were written. A later redelivery is handled again. For an engine this is
- *   the deduplication window of machines without `receiptTtlMs`, and 7 days when absent
+ *   the deduplication window of machines without `receiptTtlMs`, and when absent, 7 days or as long as the
+ *   instance runs
  * - `operations`: operator commands and bulk jobs, from when they ended, and frozen selections without a retained job,
  *   from when they were created. Their audit entries are kept
  */

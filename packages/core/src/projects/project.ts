@@ -158,7 +158,7 @@ export interface MachineDefinition {
   readonly dedupKey?: DedupKey;
   /**
    * How long receipts are kept to detect duplicates; null keeps them forever. Default `SAGASCOPE_KEEP_RECEIPTS`, or 7
-   * days.
+   * days. If neither this, that variable nor a `dedupKey` is set, they also last while their instance runs.
    */
   readonly receiptTtlMs?: number | null;
   /** Attempts before an envelope, or a timer that crashes workers, is dead-lettered; default 5. */

@@ -81,6 +81,7 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
                       {formatRetention(
                         policy[what] ?? (what === "receipts" ? DEFAULT_RECEIPTS_MS : undefined),
                       )}
+                      {what === "receipts" && policy[what] === undefined && ", or while running"}
                     </Td>
                   ))}
                   <Td end>{formatRetention(letters.resolvedMs)}</Td>

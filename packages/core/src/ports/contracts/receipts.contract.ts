@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { commitOf, receiptOf } from "../../testing/fixtures/stores/commit-makers.ts";
+import { RECEIPT_REVIEW_MS } from "../../inbox/receipt.ts";
+import { inboxScope } from "../../inbox/scope.ts";
+import { commitOf, instanceWrite, receiptOf } from "../../testing/fixtures/stores/commit-makers.ts";
 import {
   contractBench,
   type EngineContractOptions,
@@ -33,6 +35,29 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await bench().stores.upkeep.forgetExpiredReceipts()).toBe(0);
       expect(await find()).toMatchObject({ fingerprint: "first" });
       await expect(write("second")).rejects.toThrow(CommitConflictError);
+    });
+
+    it("can last while their instance runs or has failed, and are deleted after it ends [INB-10]", async () => {
+      const { stores, under, chartId } = bench();
+      const subject = "o/1%2F";
+      const lasting = { scope: inboxScope("/shop", "order", subject), key: "e-1" };
+      const receipt = receiptOf("e-1", { ...lasting, ttlMs: TTL_MS, lastsWithInstance: true });
+      const lives = [
+        { status: "active", phase: "running", isKept: true },
+        { status: "done", phase: "failed", isKept: true },
+        { status: "done", phase: "completed", isKept: false },
+      ] as const;
+      for (const [at, { isKept, ...life }] of lives.entries()) {
+        const instance = instanceWrite(chartId, at + 1, life);
+        await stores.lanes.commit([
+          commitOf(subject, [], { instance, ...(at === 0 && { receipt }) }),
+        ]);
+        await under.passTime(RECEIPT_REVIEW_MS);
+        expect(await stores.upkeep.forgetExpiredReceipts()).toBe(isKept ? 0 : 1);
+        expect((await stores.lanes.load([], [lasting])).receipt(lasting) !== undefined).toBe(
+          isKept,
+        );
+      }
     });
 
     it("can be overwritten once they have expired", async () => {

@@ -59,7 +59,7 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     groupFailures: async () => false,
     forgetExpiredReceipts: async () =>
       db.transaction(() => {
-        const expired = db.receipts.rows().filter(({ expiresAtMs }) => expiresAtMs <= db.nowMs());
+        const expired = db.receipts.rows().filter((row) => hasExpired(db, row));
         for (const { scope, key } of expired) db.receipts.remove(keyOf(scope, key));
         return expired.length;
       }),

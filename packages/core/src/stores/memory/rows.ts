@@ -98,6 +98,8 @@ export interface ReceiptRow {
   readonly fingerprint: string;
   readonly result: string;
   readonly expiresAtMs: number;
+  /** Set if it does not expire while this instance runs or has failed. */
+  readonly instanceKey?: string | undefined;
 }
 
 export interface InstanceRow extends Omit<InstanceRecord, "snapshot"> {

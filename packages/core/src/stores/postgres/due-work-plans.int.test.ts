@@ -33,8 +33,8 @@ const WRITE = [
      (machine_id, subject, ref, project, shard, revision, event, label, state, cause_event_id, cause_depth, due_at)
    SELECT 'order', 'order-' || n, 'after', 'shop', n % 64, 1, 'after', 'after', 'placed', 'e', 0, ${LATER} ${EACH}`,
   WRITE_CALLS,
-  `INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at)
-   SELECT 'order-' || n, 'e', 'f', '{}', ${LATER} ${EACH}`,
+  `INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, expires_at, review_at)
+   SELECT 'order-' || n, 'e', 'f', '{}', ${LATER}, ${LATER} ${EACH}`,
   `INSERT INTO sagascope.delivery (project, shard, sink, kind, subject, topic, event_seq, event_at)
    SELECT 'shop', n % 64, 'order', 'queue', 'order-' || n, 'events', n, clock_timestamp() ${EACH}`,
   `INSERT INTO sagascope.scheduled_event

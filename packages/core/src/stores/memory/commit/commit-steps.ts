@@ -104,7 +104,7 @@ function writeStep(
   worker: MemoryWorker,
   commit: StepCommit,
 ): { readonly effects: readonly EffectRecord[]; readonly projects: readonly string[] } {
-  writeReceipt(db, commit.receipt);
+  writeReceipt(db, commit);
   writeInstance(db, worker, commit);
   writeHistory(db, worker, commit);
   const projects = insertStepEvents(db, commit.events);

@@ -1,6 +1,7 @@
-import type { Receipt } from "../../../inbox/receipt.ts";
 import { CommitConflictError } from "../../../ports/errors.ts";
+import type { StepCommit } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
+import type { ReceiptRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 
 /**
@@ -8,12 +9,15 @@ import { keyOf } from "../table.ts";
  *
  * @throws {CommitConflictError} if an unexpired receipt has the same key
  */
-export function writeReceipt(db: MemoryDatabase, receipt: Receipt | undefined): void {
+export function writeReceipt(
+  db: MemoryDatabase,
+  { receipt, machineId, subject }: StepCommit,
+): void {
   if (receipt === undefined) return;
   const { scope, key, fingerprint, result, ttlMs } = receipt;
   const nowMs = db.nowMs();
   const before = db.receipts.get(keyOf(scope, key));
-  if (before !== undefined && before.expiresAtMs > nowMs) {
+  if (before !== undefined && !hasExpired(db, before)) {
     throw new CommitConflictError("receipt", 1, 0);
   }
   db.receipts.put(keyOf(scope, key), {
@@ -22,5 +26,12 @@ export function writeReceipt(db: MemoryDatabase, receipt: Receipt | undefined): 
     fingerprint,
     result: JSON.stringify(result),
     expiresAtMs: ttlMs === null ? Number.POSITIVE_INFINITY : nowMs + ttlMs,
+    instanceKey: receipt.lastsWithInstance ? keyOf(machineId, subject) : undefined,
   });
+}
+
+export function hasExpired(db: MemoryDatabase, { expiresAtMs, instanceKey }: ReceiptRow): boolean {
+  if (expiresAtMs > db.nowMs()) return false;
+  const instance = instanceKey === undefined ? undefined : db.instances.get(instanceKey);
+  return instance?.status !== "active" && instance?.phase !== "failed";
 }

@@ -1,6 +1,7 @@
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
+import { hasExpired } from "../commit/write-receipt.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { InstanceRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -17,11 +18,10 @@ export function loadWork(
       return [key, db.instances.get(key)] as const;
     }),
   );
-  const nowMs = db.nowMs();
   const byReceipt = new Map(
     receipts.map(({ scope, key }) => {
       const row = db.receipts.get(keyOf(scope, key));
-      return [keyOf(scope, key), row !== undefined && row.expiresAtMs > nowMs ? row : undefined];
+      return [keyOf(scope, key), row !== undefined && !hasExpired(db, row) ? row : undefined];
     }),
   );
   return {

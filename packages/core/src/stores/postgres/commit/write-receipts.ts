@@ -9,11 +9,13 @@ const COLUMNS = {
   fingerprint: "text",
   receipt: "json",
   ttl_ms: "double precision",
+  review_ms: "double precision",
 } as const;
 
 const insertOf = (rows: string) => `
-  INSERT INTO sagascope.inbox AS i (scope, key, fingerprint, receipt, expires_at)
-  SELECT r.scope, r.key, r.fingerprint, r.receipt, clock_timestamp() + r.ttl_ms * interval '1 millisecond'
+  INSERT INTO sagascope.inbox AS i (scope, key, fingerprint, receipt, expires_at, review_at)
+  SELECT r.scope, r.key, r.fingerprint, r.receipt, clock_timestamp() + r.ttl_ms * interval '1 millisecond',
+         clock_timestamp() + r.review_ms * interval '1 millisecond'
   FROM ${rows} r`;
 
 /**
@@ -28,9 +30,9 @@ const replaceExpiredReceipts = overRows("write receipts", COLUMNS, (rows) =>
     `${insertOf(rows)}
   ON CONFLICT (scope, key) DO UPDATE
     SET fingerprint = excluded.fingerprint, receipt = excluded.receipt, recorded_at = clock_timestamp(),
-        expires_at = excluded.expires_at
+        expires_at = excluded.expires_at, review_at = excluded.review_at
     WHERE i.expires_at <= clock_timestamp()`,
-    6,
+    7,
   ),
 );
 
@@ -44,12 +46,13 @@ export function writeReceipts(
   replaceExpired: boolean,
 ): readonly Statement[] {
   if (receipts.length === 0) return [];
-  const rows = receipts.map(({ scope, key, fingerprint, result, ttlMs }) => [
+  const rows = receipts.map(({ scope, key, fingerprint, result, ttlMs, lastsWithInstance }) => [
     scope,
     key,
     fingerprint,
     JSON.stringify(result),
-    ttlMs,
+    lastsWithInstance ? null : ttlMs,
+    lastsWithInstance ? ttlMs : null,
   ]);
   return [replaceExpired ? replaceExpiredReceipts(rows, rows.length) : insertReceipts(rows)];
 }

@@ -11,11 +11,13 @@ import { wakeRemainingParents } from "./remaining-parents.ts";
 const ENSURE_SALT = `
   INSERT INTO sagascope.setting (key, value) VALUES ('erasure.salt', to_json(gen_random_uuid()::text)) ON CONFLICT DO NOTHING`;
 
-/** The longest deduplication window among the subjects' receipts, counted from now. */
+const DEFAULT_WINDOW_END = `clock_timestamp() + interval '${DEFAULT_RECEIPT_TTL_MS} milliseconds'`;
+
+/** The longest deduplication window among the subjects' receipts, counted from now. A lasting one ends with its instance. */
 const FIND_WINDOW_END = `
-  SELECT greatest(clock_timestamp() + interval '${DEFAULT_RECEIPT_TTL_MS} milliseconds',
+  SELECT greatest(${DEFAULT_WINDOW_END},
                   max(coalesce(clock_timestamp() + (expires_at - recorded_at), 'infinity')))::text AS until
-  FROM sagascope.inbox x WHERE ${IS_RECEIPT}`;
+  FROM sagascope.inbox x WHERE ${IS_RECEIPT} AND review_at IS NULL`;
 
 /**
  * A parent's start of its child is never redelivered. Its identity is not kept, because it would also match the start
@@ -33,7 +35,8 @@ const EVENT_DIGESTS = `
 const DIGESTS: Readonly<Record<string, string>> = {
   event: EVENT_DIGESTS,
   scheduled_event: EVENT_DIGESTS,
-  inbox: "(ARRAY['receipt', g.scope, g.key], coalesce(g.expires_at, 'infinity'))",
+  inbox: `(ARRAY['receipt', g.scope, g.key],
+    CASE WHEN g.review_at IS NULL THEN coalesce(g.expires_at, 'infinity') ELSE ${DEFAULT_WINDOW_END} END)`,
   dead_letter: `
     (CASE WHEN g.source = 'external' THEN ARRAY['import', g.consumer, g.work_key] END, :until),
     (CASE WHEN g.envelope_id IS NOT NULL THEN ARRAY['copy', g.subject, g.envelope_id] END, :until)`,

@@ -1,5 +1,6 @@
 import { SAGA_STATES } from "../../../sagas/saga-names.ts";
 import { IS_CANCELLATION } from "../operations/find-past.ts";
+import { RECEIPT_IS_IN_USE } from "../workers/forget-receipts.ts";
 
 /** Numbers of rows, by what needs them. */
 export type KeptFor = Readonly<Record<string, number>>;
@@ -41,6 +42,9 @@ const stepKeptFor = (remains: string): string => `coalesce(
     CASE WHEN EXISTS (SELECT 1 FROM sagascope.dead_letter l
                       WHERE l.resolved_at IS NULL AND l.machine_id = e.machine_id AND l.subject = e.subject) THEN 'open dead letters' END)`;
 
+const receiptKeptFor = (): string =>
+  `CASE WHEN e.review_at IS NOT NULL AND ${RECEIPT_IS_IN_USE} THEN 'running instances' END`;
+
 /** The time-partitioned tables. */
 export const PARTITIONED = {
   events: { table: "event", at: "recorded_at" },
@@ -52,7 +56,7 @@ export type Partitioned = keyof typeof PARTITIONED;
 const JUDGED = {
   events: { keptFor: eventKeptFor, joined: PENDING_CALLS },
   history: { keptFor: stepKeptFor, joined: "" },
-  receipts: { keptFor: () => "NULL::text", joined: "" },
+  receipts: { keptFor: receiptKeptFor, joined: "" },
 } as const;
 
 export type Judged = keyof typeof JUDGED;

@@ -334,6 +334,18 @@ describe("retention of data other than events", () => {
     expect(await count("inbox")).toBe(1);
   });
 
+  it("keeps the receipts that last for a running instance, but not those with a window", async () => {
+    await putInstance("running", "active");
+    await run(`INSERT INTO sagascope.inbox (scope, key, fingerprint, receipt, recorded_at, review_at)
+      SELECT 's/order/' || subject, key, 'f', '{}'::json, now() - interval '40 days', review_at
+      FROM unnest('{running,over}'::text[]) subject, (VALUES ('lasting', now()), ('window', NULL)) v (key, review_at)`);
+
+    const { purged } = await retention().purge({ receipts: 30 * DAY_MS });
+
+    expect(purged).toMatchObject([{ rows: 3, keptFor: { "running instances": 1 } }]);
+    expect(await count("inbox", "scope = 's/order/running' AND key = 'lasting'")).toBe(1);
+  });
+
   it("deletes expired instances in batches, even when many instances that must be kept precede them", async () => {
     await run(
       `INSERT INTO sagascope.instance (machine_id, subject, project, chart_id, revision, status, phase, states, snapshot,

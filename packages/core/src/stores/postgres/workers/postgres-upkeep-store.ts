@@ -6,25 +6,14 @@ import { expireErasures } from "../erasure/find-erasure.ts";
 import { recordDatabaseSize } from "../growth/database-size.ts";
 import { expireDeletionCounts } from "../instances/key-tags.ts";
 import { indexLeftEffects } from "../left-effects/index-left-effects.ts";
-import { NOW } from "../now.ts";
 import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
+import { forgetReceipts } from "./forget-receipts.ts";
 
 const PARTITION_DAYS_AHEAD = 14;
-/** Receipts deleted per statement; small, so that no lock is held for long. */
-const RECEIPTS_MAX = 5_000;
-
-const DELETE_RECEIPTS = `
-  WITH expired AS (
-    SELECT scope, key FROM sagascope.inbox WHERE expires_at <= ${NOW} ORDER BY expires_at LIMIT $1
-    FOR UPDATE SKIP LOCKED
-  ), forgotten AS (
-    DELETE FROM sagascope.inbox i USING expired e WHERE i.scope = e.scope AND i.key = e.key RETURNING 1
-  )
-  SELECT count(*)::int AS count FROM forgotten`;
 
 /** Adds pending changes to the dead-letter tallies. Usually there are none, and then no lock is taken. */
 const FOLD = `
@@ -52,17 +41,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       await expireErasures(sql);
       await expireApprovals(sql);
       await expireDeletionCounts(sql);
-      let deleted = 0;
-      for (;;) {
-        const [row] = await sql.query<{ count: number }>(
-          "delete expired receipts",
-          DELETE_RECEIPTS,
-          [RECEIPTS_MAX],
-        );
-        const count = row?.count ?? 0;
-        deleted += count;
-        if (count < RECEIPTS_MAX) return deleted;
-      }
+      return forgetReceipts(sql);
     },
     foldCounts: () => foldCounts(sql),
     forgetOldCounts: async () =>
