@@ -28,6 +28,8 @@ const GUIDANCE = {
   missing_machine:
     "This release creates no dead letters with this reason. If you have one, deploy a project that has the machine, then replay.",
   missed_runs: "See [recurring schedules](../how-to/schedule-events.md#recurring-schedules).",
+  possible_duplicate:
+    "To avoid these, set a message id or [`idFrom`](../how-to/use-existing-queues.md#plain-json).",
   imported:
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:

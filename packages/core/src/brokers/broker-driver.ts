@@ -1,6 +1,12 @@
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
-import type { BrokerCapabilities, BrokerInput, Endpoint, PublishOptions } from "./broker.ts";
+import type {
+  BrokerCapabilities,
+  BrokerInput,
+  DeliveryChannel,
+  Endpoint,
+  PublishOptions,
+} from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
 import type { ShareReading } from "./share-reading.ts";
 import type { TopicLayout } from "./topic-layout.ts";
@@ -104,6 +110,7 @@ export interface Arrival {
   readonly details?: () => Pick<RawMessage, "rawHeaders" | "properties">;
   /** Number of earlier deliveries; undefined if the broker does not count them. */
   readonly redeliveries: number | undefined;
+  readonly channel?: DeliveryChannel;
   /** Remove the message permanently. */
   ack(): Promise<void>;
   /**

@@ -124,8 +124,18 @@ export interface BrokerDelivery {
   raw?(): RawMessage;
   /** Number of earlier deliveries, as far as the broker knows. */
   readonly attempt: number;
+  readonly channel?: DeliveryChannel | undefined;
   ack(): Promise<void>;
   nack(options?: NackOptions): Promise<void>;
+}
+
+/** The channel of a broker that redelivers all unacknowledged messages when that channel closes. */
+export interface DeliveryChannel {
+  /** Unique among all processes. */
+  readonly id: string;
+  /** How many messages can be unacknowledged at once. */
+  readonly prefetch: number;
+  isClosed(): boolean;
 }
 
 export interface NackOptions {

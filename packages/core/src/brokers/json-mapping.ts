@@ -33,7 +33,7 @@ export interface JsonMapping {
   readonly subjectPrefix?: string;
   /**
    * The field that holds the event id. Default: the id of an EventBridge or SNS envelope, or else the broker's message id
-   * or position. A RabbitMQ message without an id gets a new one on every delivery, including redeliveries.
+   * or position. A RabbitMQ message without an id gets a new one, so its redelivery may become a dead letter.
    */
   readonly idFrom?: MessageField;
   /** Default: AMQP's correlation id. */
@@ -282,13 +282,17 @@ function missing(name: string, field: MessageField | undefined): never {
   throw new InvalidJsonError("value", `${name} found no text or number${where}`);
 }
 
+function brokerIdOf(message: RawMessage): string {
+  return findBrokerId(message) ?? newId();
+}
+
 /** An id that is stable across redeliveries, and differs between two messages with equal content. */
-function brokerIdOf({ properties, headers }: RawMessage): string {
+export function findBrokerId({ properties, headers }: RawMessage): string | undefined {
   const { messageId, MessageId, stream, topic, partition, id, sequence, offset, timestamp } =
     properties;
   const own = textOf(messageId ?? MessageId) ?? headers["Nats-Msg-Id"];
   const position = [stream ?? topic, partition, id ?? sequence ?? offset, timestamp].flatMap(
     (part) => textOf(part) ?? [],
   );
-  return own ?? ((stream ?? topic) === undefined ? newId() : position.join(":"));
+  return own ?? ((stream ?? topic) === undefined ? undefined : position.join(":"));
 }

@@ -257,6 +257,7 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
       isStructured: held.isStructured,
       raw: () => rawMessageOf(held.arrival),
       attempt,
+      channel: held.arrival.channel,
       ack: () => settle(delivery, { kind: "ack" }),
       nack: ({ requeue = true, delayMs = 0 } = {}) =>
         settle(delivery, requeue ? { kind: "requeue", delayMs } : { kind: "ack" }),

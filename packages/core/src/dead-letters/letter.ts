@@ -19,6 +19,7 @@ export type DeadLetterReason =
   | "unstorable_result"
   | "too_late"
   | "paused"
+  | "possible_duplicate"
   | "unknown_outcome"
   | "unused_event"
   | "imported";

@@ -60,6 +60,17 @@ export const REASON_TEXTS = {
     replay: null,
     resolving: { risk: "the runs never started", warning: "does not start the missed runs" },
   },
+  possible_duplicate: {
+    label: "a redelivered message without an id may be a duplicate",
+    isFailure: false,
+    advice: {
+      situation: "an equal message was already stored, and this one was not processed",
+      action:
+        "ask the producer's records. If it sent the message once, resolve this dead letter. If it sent it twice, replay",
+    },
+    replay: "a replay processes the message as a new event",
+    resolving: null,
+  },
   imported: { ...RETRIED, label: "another service dead-lettered it" },
   instance_done: { ...RETRIED, label: "the instance had already finished", advice: INSTANCE_ENDED },
   too_late: {

@@ -1,3 +1,4 @@
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 
 /** An envelope that arrived from outside. */
@@ -49,6 +50,28 @@ export interface IntakeRecord {
   readonly keys: readonly (readonly [key: string, listedMs: number])[];
 }
 
+/** The last messages without an id that an intake stored, by the broker's channel. */
+export type RecentMessages = Readonly<
+  Record<
+    string,
+    {
+      readonly messages: readonly (readonly [digest: string, eventId: string])[];
+      /** When a message of another channel was first stored after them, by the store's clock. */
+      readonly replacedAtMs?: number | undefined;
+    }
+  >
+>;
+
+/** Decides what to store for a batch, given the store's time. */
+export type PlanReception = (
+  stored: RecentMessages | undefined,
+  nowMs: number,
+) => {
+  readonly recent: RecentMessages;
+  readonly events: readonly ReceivedEvent[];
+  readonly deadLetters: readonly NewDeadLetter[];
+};
+
 /** Stores external envelopes, both from brokers and from `handle`. */
 export interface IntakeStore {
   /**
@@ -58,6 +81,12 @@ export interface IntakeStore {
    * @throws {StoreUnavailableError} if the store is unreachable; any other error is caused by the envelopes
    */
   receive(events: readonly ReceivedEvent[], storedAtMs?: number): Promise<ReceivedCounts>;
+  /** Like `receive`, for messages without an id. Stores all of the plan atomically, and one plan of an intake at a time. */
+  receiveUnidentified?(
+    intake: string,
+    storedAtMs: number | undefined,
+    plan: PlanReception,
+  ): Promise<void>;
   /** The types that any project routes, relays or optionally feeds from a topic, with `*` if one takes all. */
   listConsumedTypes?(topic: string, includesFeeds?: boolean): Promise<readonly string[]>;
   /** The types of a topic's recent events that have a subject. */

@@ -68,7 +68,12 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     await closed;
   };
 
-  const toArrival = (from: Channel, queue: string, message: ConsumeMessage): Arrival => {
+  const toArrival = (
+    from: Channel,
+    id: string,
+    queue: string,
+    message: ConsumeMessage,
+  ): Arrival => {
     const { properties } = message;
     let redeliveries = redeliveriesOf(message);
     /** Stop tracking the message; false if it was already settled or lost. */
@@ -102,6 +107,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
         };
       },
       redeliveries,
+      channel: { id, prefetch, isClosed: () => channels.get(queue) !== from },
       async ack() {
         if (!untrack()) return;
         from.ack(message);
@@ -136,12 +142,13 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       onGone();
     });
     channels.set(queue, channel);
+    const id = crypto.randomUUID();
     await channel.prefetch(prefetch);
     await channel.consume(queue, (message) => {
       if (message === null) return void channel.close().catch(() => undefined); // the queue was deleted
       arrived += 1;
       if (signal.aborted || channels.get(queue) !== channel) return; // drop the message; it is requeued when its channel closes
-      const arrival = toArrival(channel, queue, message);
+      const arrival = toArrival(channel, id, queue, message);
       unacked.set(queue, (unacked.get(queue) ?? new Set<Arrival>()).add(arrival));
       inflow.push([arrival]);
     });

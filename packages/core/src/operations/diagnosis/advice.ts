@@ -247,6 +247,7 @@ function letterActions(
   // Only a person knows whether it applies to this run too, so a program that takes the first action does not deliver it.
   if (problem.isFromEarlierRun && at.awaitedEvents?.includes(defaultEventName(problem.work)))
     return [resolve, onLetter("replay", letterId)];
+  if (reason === "possible_duplicate") return [resolve, onLetter("replay", letterId)];
   if (UNUSED_REASONS.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const resume = onInstance("resume", at, { kind: "resume", letterId });

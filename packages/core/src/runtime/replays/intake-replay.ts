@@ -2,6 +2,7 @@ import { readArrival } from "../../brokers/read-arrival.ts";
 import { messageView } from "../../dead-letters/message-view.ts";
 import { unpackMessage } from "../../dead-letters/stored-message.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
+import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { findStoredMessage } from "../../intake/message-keys.ts";
 import { receivedEventOf } from "../../intake/received-event.ts";
 import { redactorOf } from "../../kernel/redaction/redaction-settings.ts";
@@ -10,6 +11,7 @@ import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import { errorMessage } from "../../kernel/thrown.ts";
 import { ReplayRefusedError } from "../../operations/errors.ts";
 import type { ReplayDestination } from "../../operations/letters/replay-destination.ts";
+import type { LaneStore } from "../../ports/engine-store.ts";
 import type { IntakeStore, ReceivedEvent } from "../../ports/intake-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { Project } from "../../projects/define-project.ts";
@@ -18,18 +20,26 @@ import { fromName, intakeTopic } from "../../projects/intake.ts";
 export interface IntakeReplayParts {
   readonly project: Project;
   readonly intake: IntakeStore;
+  readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly keys: SealKeyRing | undefined;
 }
 
 /** Decode a dead letter's sealed message with the intake's current settings. A replay records the event as newly received. */
-export function findIntakeReplay(
-  { project, intake, keys }: IntakeReplayParts,
+export async function findIntakeReplay(
+  { project, intake, lanes, keys }: IntakeReplayParts,
   letter: LetterRecord,
-): ReplayDestination {
-  if (letter.sealed === undefined || keys === undefined)
-    return { kind: "none", why: "the message cannot be unsealed without SAGASCOPE_SEAL_KEYS" };
+): Promise<ReplayDestination> {
+  const { sealed, envelopeId } = letter;
+  // A possible duplicate that could not be sealed was stored as an event without consumers.
+  const text =
+    sealed === undefined && envelopeId ? await lanes.findEnvelope(envelopeId) : undefined;
   try {
-    const event = decodeAgain(project, letter, unseal(keys, letter.sealed, letter.id));
+    const event: ReceivedEvent | undefined =
+      text === undefined
+        ? sealed && keys && decodeAgain(project, letter, unseal(keys, sealed, letter.id))
+        : { topic: letter.topic ?? "", envelope: readEnvelope(text) };
+    if (event === undefined)
+      return { kind: "none", why: "the message cannot be unsealed without SAGASCOPE_SEAL_KEYS" };
     const { topic, envelope } = event;
     if (!project.topics.some(({ name }) => name === topic))
       return { kind: "none", why: `topic '${topic}' is no longer declared` };
@@ -45,14 +55,16 @@ export function findIntakeReplay(
       kind: "found",
       name: `topic '${topic}'`,
       detail: `decodes as '${envelope.type}' for subject '${envelope.subject ?? ""}' on topic '${topic}', routed to ${machines.join(", ") || "no machine"}${also}; the dry run cannot determine which other projects get it`,
+      ...(letter.reason === "possible_duplicate" && {
+        warning: "they have already received an equal event, and would process this one too",
+      }),
       text: encodeEnvelope(envelope),
       deliver: async () => void (await intake.receive([event])),
     };
   } catch (error) {
     const stored = findStoredMessage(keys, letter);
-    const text = errorMessage(error);
     const known = stored && messageView(stored.message);
-    const problem = redactorOf(project.redaction).redactErrorText(text, known);
+    const problem = redactorOf(project.redaction).redactErrorText(errorMessage(error), known);
     return { kind: "none", why: `the message still cannot be read: ${problem}` };
   }
 }

@@ -9,7 +9,6 @@ import type {
   ReplayDestination,
   ReplayDestinations,
 } from "../../operations/letters/replay-destination.ts";
-import type { LaneStore } from "../../ports/engine-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { ScheduleStore } from "../../ports/schedule-store.ts";
 import { feedSettingsOf } from "../../projects/feed-settings.ts";
@@ -21,7 +20,6 @@ const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
 
 /** The dependencies needed to reach replay destinations. */
 export interface ReplayDestinationParts extends IntakeReplayParts {
-  readonly lanes: Pick<LaneStore, "findEnvelope">;
   readonly feeds: FeedStores | undefined;
   readonly schedule?: Pick<ScheduleStore, "catchUp">;
   readonly timers: Timers;

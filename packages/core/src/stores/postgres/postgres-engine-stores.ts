@@ -9,6 +9,7 @@ import { predictShard } from "./lanes/shard-of.ts";
 import { postgresCommandStore } from "./operations/postgres-command-store.ts";
 import { postgresIntakeStore } from "./outbox/postgres-intake-store.ts";
 import { postgresScheduleStore } from "./outbox/promote-scheduled.ts";
+import { receiveUnidentified } from "./outbox/receive-unidentified.ts";
 import { findChart, findVersion, listVersions } from "./projects/find-chart.ts";
 import { listSubscriptions } from "./projects/list-subscriptions.ts";
 import { listRunningCharts } from "./projects/list-versions-in-use.ts";
@@ -100,6 +101,8 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
     },
     intake: {
       ...postgresIntakeStore(sql),
+      receiveUnidentified: (intake, ...batch) =>
+        receiveUnidentified(sql, `recent.${project} ${intake}`, ...batch),
       keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
       updateHold: (intake, change) =>
         updateSetting(sql, `${HOLD_KEY_PREFIX}${project} ${intake}`, change),

@@ -72,7 +72,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
               masked field by field; any other is shown when it is unsealed.
             </p>
           )}
-          {source === "intake" && (
+          {source === "intake" && letter.reason !== "possible_duplicate" && (
             <p className="mb-2 text-12 text-ink-3">
               The body and headers are sealed. A replay decodes them again with the intake’s current{" "}
               <code>decode</code> and <code>maxBytes</code>.

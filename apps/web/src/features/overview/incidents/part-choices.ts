@@ -16,7 +16,7 @@ export interface Choice extends Worded {
 }
 
 /** The reasons whose own advice says whether to replay or to resolve. */
-const SELF_EXPLAINED: readonly string[] = ["foreign_subject", "missed_runs"];
+const SELF_EXPLAINED: readonly string[] = ["foreign_subject", "missed_runs", "possible_duplicate"];
 
 /**
  * What a part's sagas or messages are, and the list of exactly those.
@@ -134,6 +134,8 @@ export function choicesOf(part: Part): readonly Choice[] {
       choice("resolve", { isFinal: true }),
       choice("replay", { label: "Replay after a fix" }),
     ];
+  if (reason === "possible_duplicate")
+    return [choice("resolve", { isFinal: true }), choice("replay")];
   if (SELF_EXPLAINED.includes(reason))
     return [choice("replay"), choice("resolve", { isFinal: true })];
   if (source === "state")

@@ -1,4 +1,10 @@
-import type { HoldState, IntakeRecord, IntakeStore } from "../../../ports/intake-store.ts";
+import type {
+  HoldState,
+  IntakeRecord,
+  IntakeStore,
+  RecentMessages,
+} from "../../../ports/intake-store.ts";
+import { writeLetter } from "../commit/write-letters.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 import { insertEvents } from "./publish-events.ts";
@@ -6,6 +12,7 @@ import { insertEvents } from "./publish-events.ts";
 /** Not a table, because `MemoryDatabase` is a released interface. */
 const holdsOf = new WeakMap<MemoryDatabase, Map<string, HoldState>>();
 const recordsOf = new WeakMap<MemoryDatabase, Map<string, IntakeRecord>>();
+const recentOf = new WeakMap<MemoryDatabase, Map<string, RecentMessages>>();
 
 /** {@link IntakeStore} in process memory. */
 export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeStore {
@@ -19,6 +26,16 @@ export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeSt
     };
   return {
     receive: async (events, storedAtMs) => insertEvents(db, events, "received", storedAtMs),
+    async receiveUnidentified(intake, storedAtMs, plan) {
+      await updating(recentOf)(intake, (stored, nowMs) =>
+        db.transaction(() => {
+          const { recent, events, deadLetters } = plan(stored, nowMs);
+          insertEvents(db, events, "received", storedAtMs);
+          for (const letter of deadLetters) writeLetter(db, letter);
+          return recent;
+        }),
+      );
+    },
     listConsumedTypes: async (topic) =>
       db.subscriptions
         .rows()
