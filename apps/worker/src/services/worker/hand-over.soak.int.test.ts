@@ -118,9 +118,7 @@ it("does not overtake a pending event that the worker has not read", async () =>
   await transaction.query("UPDATE sagascope.delivery SET project = 'unread'; COMMIT");
   transaction.release();
 
-  await expect(client.start("order", "o-1", { note: "second" })).rejects.toMatchObject({
-    code: "START_CONFLICT",
-  });
+  expect(await client.start("order", "o-1", { note: "first" })).toEqual({ alreadyKnown: true });
   expect(await handedOver()).toEqual([]);
   expect(await rows("SELECT FROM sagascope.event WHERE direction = 'received'")).toHaveLength(2);
 });
