@@ -112,7 +112,7 @@ describe("an engine with feeds", () => {
     const delivered: string[] = [];
     const refusing = {
       name: "picky",
-      startAt: "earliest",
+      startAt: "earliest" as const,
       retryMinMs: 10,
       retryMaxMs: 10,
       onPoison: { kind: "dead_letter" as const, afterFailures: 2 },
