@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import { createEnvelope } from "../../packages/core/src/envelope/create-envelope.ts";
 import { fromPgPool, publishEvents } from "../../packages/core/src/stores/postgres/index.ts";
 import project from "./format-10-final/project.ts";
-import { expectLosslessMigration, FOR_REAL } from "./released-database.ts";
+import { expectLosslessMigration, FOR_REAL, SETTINGS } from "./released-database.ts";
 import { SOON, useFormat } from "./use-format.ts";
 
 const fixture = useFormat("format-10-final", "SHOP_BOOKS");
@@ -81,5 +82,12 @@ describe("after upgrading a database written by the final 0.10.0, and requiring 
   it("a step that was retrying goes on with its key", async () => {
     await resultOf("debit", "declined");
     expect(callsOf("declined")).toEqual(["charge debit/declined/charge/1"]);
+  });
+
+  it("a paused step does not send its old key again", async () => {
+    const env = { ...SETTINGS, DATABASE_URL: fixture.database.url };
+    const run = await runHere(env, ["instances", "resume", "order/paused", "--json", ...FOR_REAL]);
+    expect(JSON.parse(run.stdout)).toMatchObject({ outcome: "refused" });
+    expect(callsOf("paused")).toHaveLength(2);
   });
 });
