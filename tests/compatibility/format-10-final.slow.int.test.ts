@@ -29,8 +29,6 @@ describe("after upgrading a database written by the final 0.10.0, and requiring 
   });
 
   it("a worker builds the stored charts, and registers no new version", async () => {
-    // The calls that were in flight must not grow old with the dump.
-    await rows("UPDATE sagascope.effect SET started_at = now() WHERE status = 'pending'");
     await cli("migrate", "--require", "0.11.0");
     await fixture.startWorker();
     await fixture.expectStoredCharts(project);
@@ -85,6 +83,10 @@ describe("after upgrading a database written by the final 0.10.0, and requiring 
   });
 
   it("a paused step does not send its old key again", async () => {
+    // `startWorker` has renewed the dump's keys.
+    await rows(
+      "UPDATE sagascope.effect SET first_started_at = now() - interval '3 days' WHERE subject = 'paused'",
+    );
     const env = { ...SETTINGS, DATABASE_URL: fixture.database.url };
     const run = await runHere(env, ["instances", "resume", "order/paused", "--json", ...FOR_REAL]);
     expect(JSON.parse(run.stdout)).toMatchObject({ outcome: "refused" });
