@@ -3,6 +3,7 @@ import net from "node:net";
 import os from "node:os";
 import path from "node:path";
 import { getuid } from "node:process";
+import pg from "pg";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readPostmasterPid } from "../embedded-postgres/find-leftover.ts";
 import { isReachable } from "../embedded-postgres/reachable.ts";
@@ -64,6 +65,22 @@ describe("sagascope up", () => {
     expect(getPid("postgres")).toBe(postgres);
     expect(await stack.stop()).toMatchObject({ code: 0 });
     expect(runningParts()).toEqual([]);
+  });
+
+  it("requires 0.11.0 of an embedded database that an earlier release created", async () => {
+    const runOnStack = async (text: string) => {
+      const stack = startStack();
+      await stack.ready;
+      const running = readFileSync(path.join(dir, "data/running.json"), "utf8");
+      const pool = new pg.Pool({ connectionString: JSON.parse(running).databaseUrl });
+      const { rows } = await pool.query(text).finally(() => pool.end());
+      await stack.stop();
+      return rows;
+    };
+    await runOnStack(
+      "CREATE OR REPLACE VIEW sagascope.oldest_release AS SELECT '0.7.0'::text AS release",
+    );
+    expect(await runOnStack("TABLE sagascope.oldest_release")).toEqual([{ release: "0.11.0" }]);
   });
 
   it("starts again after both it and its Postgres were killed", async () => {
