@@ -175,6 +175,21 @@ describe.each([
   );
 });
 
+it("a restart after a weekend stops at a step that was only assumed to have had no effect", async () => {
+  const { engine, run, advice, provider } = await startKeyShop([], (one) =>
+    sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
+      .step("charge", {
+        invoke: (call) => one.invoke(call).then(() => Promise.reject(new Error("garbled"))),
+        compensate: done,
+      })
+      .machine(),
+  );
+  await engine.advance(WEEKEND_MS);
+  expect((await run("restart")).warnings).toContainEqual(expect.stringContaining("has expired"));
+  expect(provider.log).toEqual(["send"]);
+  expect(advice("resume")).toMatchObject({ isKeyExpired: true });
+});
+
 it("a callback that has failed is restarted days later without an answer", async () => {
   let starts = 0;
   const watch = fromCallback(() => {

@@ -56,7 +56,7 @@ const startInput = z.object({
   /** The preview's hash, which ensures that the job runs on the selection that the user saw. */
   hash: z.string().length(64),
   force: z.boolean().default(false),
-  /** Also repeat old idempotency keys that may have taken effect. */
+  /** Answer that the calls whose keys are past the default lifetime had no effect. */
   includeOldKeys: z.boolean().optional(),
   parallel: z.int().optional(),
   ratePerSecond: z.number().optional(),
