@@ -20,6 +20,8 @@ const GUIDANCE = {
     "If the schema is too strict, change it and replay. If the data is wrong, [edit and replay](../how-to/handle-an-incident.md#edit-and-replay). If the message is not an event at all, fix its producer and resolve the dead letter.",
   no_instance:
     "Check the event's subject. If the event only came too early, start the instance, then replay.",
+  early_event:
+    "To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
   foreign_subject: "See [Send events](../how-to/use-several-databases.md#send-events).",
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",

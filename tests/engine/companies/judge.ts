@@ -18,10 +18,9 @@ export interface Verdict {
   readonly exemption?: "behind" | "notice" | "alternative" | "unknown" | undefined;
 }
 
-/** An early event was recorded and ignored. No dead letter or failure marks it, so either status fits. */
 const STATUSES: Record<Obstacle["kind"], readonly Diagnosis["status"][]> = {
   withheld: ["waiting"],
-  early: ["unknown", "blocked"],
+  early: ["blocked"],
   premature: ["blocked"],
   invalid: ["blocked"],
   failing: ["blocked"],
@@ -51,7 +50,6 @@ export function judge(truth: Truth, answer: Answer): Verdict {
 function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle): boolean {
   const { kind, events, letterIds } = obstacle;
   if (!isSamePlace(at, obstacle.at)) return false;
-  // An XState machine dead-letters an early event that a chart ignores.
   if (letterIds.length > 0 && kind !== "retried")
     return status === "blocked" && letterIds.includes(letterId ?? "");
   if (!STATUSES[kind].includes(status)) return false;
@@ -62,7 +60,7 @@ function describes({ status, at, problem, letterId }: Cause, obstacle: Obstacle)
   return (
     problem.kind === "awaits-event" &&
     events.includes(problem.event) &&
-    problem.producer === (kind === "early" ? "missed" : "external")
+    problem.producer === "external"
   );
 }
 
@@ -82,9 +80,7 @@ function judgeFirstCause({ obstacles }: Truth, diagnosis: Diagnosis): Verdict {
   if (named !== undefined) {
     if (
       status === "waiting" &&
-      required.some(
-        ({ kind, isUntraceable }) => kind !== "withheld" && kind !== "early" && !isUntraceable,
-      )
+      required.some(({ kind, isUntraceable }) => kind !== "withheld" && !isUntraceable)
     )
       return fail("a wait hides a failure");
     return { findings: judgeChain(first, named), named, exemption: named.isAhead && "behind" };
@@ -163,7 +159,7 @@ function judgeLead({ lead = "", causes: [first] }: Diagnosis, named?: Obstacle):
       ? events.some((event) => lead.includes(event))
       : lead.includes(step) && lead.includes("the provider cannot serve")) &&
     /retrying/i.test(lead) === (kind === "retried") &&
-    (kind === "early" || /waiting|waited/.test(lead) === (kind === "withheld"));
+    /waiting|waited/.test(lead) === (kind === "withheld");
   return isTrue ? [] : fail("the lead does not state the planted fault");
 }
 

@@ -80,7 +80,7 @@ export async function runCompany(
         return;
       }
       providers.fixed.add(order);
-      if (kind === "withheld" || kind === "early" || kind === "invalid") {
+      if (kind === "withheld" || kind === "invalid") {
         await onLetters("resolve");
         await engine.send(partners.makeUp(order));
       } else if (offered !== undefined) await engine.request(offered.request);

@@ -10,7 +10,7 @@ import { type RunningCompany, runCompany } from "./run-company.ts";
 import { type Variant, variantsOf } from "./styles.ts";
 
 const REPAIRS = ["resume", "replay", "retry"];
-const NEEDS_REPAIR = ["premature", "failing", "retried", "paused-child"];
+const NEEDS_REPAIR = ["early", "premature", "failing", "retried", "paused-child"];
 
 export async function tryCompany(
   company: Company,

@@ -1,6 +1,7 @@
 import type { Chart } from "./chart.ts";
 import { statesEnteredBy } from "./enter-states.ts";
 import { type GraphTransition, graphTransitionsOf } from "./graph.ts";
+import { matchesEvent } from "./matches-event.ts";
 import { ancestorsOf, type IndexedState, indexStates, type StateIndex } from "./state-index.ts";
 import type { TransitionKind } from "./state-transitions.ts";
 
@@ -60,6 +61,40 @@ export function reachabilityOf(chart: Chart, activeStates: readonly string[]): R
     unreachable: pathsOf(rest.filter(({ kind }) => kind !== "history")),
     mayStillFail: alive.flatMap((state) => risksOf(chart, index, state, active.has(state))),
   };
+}
+
+/**
+ * Whether every way from the chart's start to these states has a transition on the event. Guards are assumed to pass.
+ */
+export function liesBehindEvent(chart: Chart, states: readonly string[], event: string): boolean {
+  const index = indexStates(chart);
+  const start = statesEnteredBy(index, index.root, { to: [index.root.path], reenter: true });
+  const initial = new Set([index.root, ...start]);
+  const isOther = (one: GraphTransition): boolean =>
+    one.kind !== "event" || !matchesEvent(event, one.event);
+  const entered = enterable(chart, index, initial, isOther);
+  return [...activeConfiguration(index, states)].some(
+    (state) => !initial.has(state) && !entered.has(state),
+  );
+}
+
+/**
+ * Whether no active state has a transition for an event, but a state that may follow has one with an effect. A transition
+ * without a target or an action only ignores its event.
+ */
+export function isEarlyEvent(chart: Chart, states: readonly string[], event: string): boolean {
+  const index = indexStates(chart);
+  const active = activeConfiguration(index, states);
+  const transitionsOf = (state: IndexedState): GraphTransition[] =>
+    graphTransitionsOf(chart, index, state).filter(
+      (one) => one.kind === "event" && matchesEvent(event, one.event),
+    );
+  if (isComplete(index.root, active) || [...active].flatMap(transitionsOf).length > 0) return false;
+  return [...enterable(chart, index, active)]
+    .flatMap(transitionsOf)
+    .some(
+      ({ to, actions, publishes }) => to.length + actions.length > 0 || publishes !== undefined,
+    );
 }
 
 function pathsOf(states: readonly IndexedState[]): string[] {
@@ -141,11 +176,14 @@ function enterable(
   chart: Chart,
   index: StateIndex,
   active: ReadonlySet<IndexedState>,
+  isUsable: (transition: GraphTransition) => boolean = () => true,
 ): Set<IndexedState> {
   const entered = new Set<IndexedState>();
   const alive = new Set(active);
   let waiting = index.all.flatMap((source) =>
-    graphTransitionsOf(chart, index, source).map((transition) => ({ source, transition })),
+    graphTransitionsOf(chart, index, source)
+      .filter(isUsable)
+      .map((transition) => ({ source, transition })),
   );
   for (let grew = true; grew; ) {
     const ready = new Set(

@@ -7,6 +7,7 @@ export type DeadLetterReason =
   | "max_attempts"
   | "unknown_event"
   | "corrupt"
+  | "early_event"
   | "instance_done"
   | "no_instance"
   | "foreign_subject"

@@ -26,6 +26,20 @@ export const REASON_TEXTS = {
   unknown_event: { ...RETRIED, label: "no route for this event type" },
   corrupt: { ...RETRIED, label: "the message is malformed or does not fit its schema" },
   no_instance: { ...RETRIED, label: "its instance was never started" },
+  early_event: {
+    label: "the event arrived before the state that takes it",
+    isFailure: false,
+    advice: {
+      situation: "the event arrived early, and was not processed",
+      action:
+        "replay it once its instance has reached the state that takes it. If it is a repeat, resolve this dead letter",
+    },
+    replay: null,
+    resolving: {
+      risk: "the instance has not received the event",
+      warning: "drops the event, so the instance may wait for it in vain",
+    },
+  },
   foreign_subject: {
     ...RETRIED,
     label: "the subject belongs to another database",

@@ -25,6 +25,7 @@ import { isTerminated } from "../sagas/saga-state.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
+import { refuseEarlyEvent } from "./early-event.ts";
 import {
   attemptsExhaustedPlan,
   attemptsMaxOf,
@@ -275,6 +276,9 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     isIgnored(step, event.type);
   const conflict = isSecondStart ? planSecondStart(handling, event) : undefined;
   if (conflict !== undefined) return conflict;
+  const early = refuseEarlyEvent(env, work, runtime, event.type, step);
+  const refused = early && refusedPlan(handling, early);
+  if (refused !== undefined && instance !== undefined) return refused;
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -300,6 +304,11 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
       keyTag: work.keyTag,
     },
   );
+  if (refused?.commit !== undefined) {
+    // An early event still starts its instance. With a receipt, its replay would be a duplicate.
+    const deadLetters = [...commit.deadLetters, ...refused.commit.deadLetters];
+    return { ...refused, step, commit: { ...commit, receipt: undefined, deadLetters } };
+  }
   return withAwaitedReply({ outcome: "processed", step, commit }, handling, event);
 }
 

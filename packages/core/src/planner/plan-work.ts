@@ -148,6 +148,7 @@ function deliveryWork(
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     firstStart: instance && loaded.firstStart?.(instance),
     keyTag: instance ? undefined : loaded.keyTag?.(lane),
+    isRepeat: loaded.isRepeat?.(lane),
     ledger: instance && loaded.ledger?.(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
     pastLetters: instance && loaded.pastLetters?.(instance),

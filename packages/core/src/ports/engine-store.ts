@@ -52,6 +52,8 @@ export interface LoadedWork {
   keyTag?(key: InstanceKey): string | undefined;
   /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
   isLeftOut?(key: InstanceKey): boolean;
+  /** Whether an event that only a later state takes repeats the one that led to the current state, under another id. */
+  isRepeat?(key: InstanceKey): boolean;
   /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
   firstStart?(key: InstanceKey): FirstStart | "unread" | undefined;
   /** Loaded only for a saga that has received a reply which it does not wait for. */
@@ -173,6 +175,9 @@ export interface LaneStore {
    * is returned if several still match. Without `use`, the first envelope is returned.
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
+
+  /** Whether any receipt of a scope has the fingerprint. Without this method, only an event's id shows that it is a repeat. */
+  hasFingerprint?(scope: string, fingerprint: string): Promise<boolean>;
 
   /** The event that gave an existing instance its input. Without this method, every second start is a duplicate. */
   findFirstStart?(key: InstanceKey, startEvent: string | undefined): Promise<FirstStart>;

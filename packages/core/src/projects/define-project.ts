@@ -171,6 +171,10 @@ function requireRoutes(
     if (!machines.has(route.machine)) {
       throw new InvalidProjectError(`${field}.machine`, `no machine '${route.machine}'`);
     }
+    if (![undefined, "dead_letter", "ignore"].includes(route.onEarly)) {
+      const problem = `must be 'dead_letter' or 'ignore', got '${String(route.onEarly)}'`;
+      throw new InvalidProjectError(`${field}.onEarly`, problem);
+    }
     if (route.type === "" || route.type === "*") {
       throw new InvalidProjectError(`${field}.type`, `must be an exact type, got '${route.type}'`);
     }

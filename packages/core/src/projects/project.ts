@@ -132,6 +132,8 @@ export interface Route {
    * dead letter.
    */
   readonly starts?: boolean;
+  /** What becomes of an event that only a later state of its instance takes; default `dead_letter`. */
+  readonly onEarly?: "dead_letter" | "ignore";
 }
 
 /** A chart, its implementation, and its execution settings. */

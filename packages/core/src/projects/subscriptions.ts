@@ -65,3 +65,18 @@ export function mayStartOf(routes: readonly Route[]): MayStart {
   );
   return (machine, topic, type) => never.size === 0 || !never.has(keyOf(machine, topic, type));
 }
+
+/** A question about the route of a machine, topic and event type. */
+export type RouteTest = (machine: string, topic: string, type: string) => boolean;
+
+/** False for an event without a route, such as one that a client sends to its instance. */
+export function keepsEarlyOf(routes: readonly Route[]): RouteTest {
+  return (machine, topic, type) =>
+    routes.some(
+      (route) =>
+        route.type === type &&
+        route.machine === machine &&
+        route.topic === topic &&
+        route.onEarly !== "ignore",
+    );
+}

@@ -86,6 +86,7 @@ const OF_ENTRIES = {
     parse: true,
     keyFrom: true,
     starts: true,
+    onEarly: true,
   }),
   topics: fieldsOf<TopicDefinition>({ name: true, onUnknown: true, keyFrom: true }),
   relays: fieldsOf<RelayDefinition>({

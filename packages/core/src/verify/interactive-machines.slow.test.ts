@@ -236,7 +236,7 @@ describe("verify, on a call that returns its refusal as a result", () => {
   });
 });
 
-describe("verify, on an event that is ignored if it arrives early", () => {
+describe("verify, on an event that is ignored or dead-lettered if it arrives early", () => {
   const waiting = (target: string) =>
     chartOf({ charging: call("charge", "waiting", "failed"), waiting: { on: { GO: target } } });
   const [single, looping] = [waiting("done"), waiting("charging")];

@@ -130,7 +130,7 @@ async function commit(
 /**
  * Replan, on fresh data, each outcome that writes no instance and that relied on a cached instance or skipped the
  * inbox. Only a step's commit checks revisions and receipts, so stale data would go undetected for those outcomes.
- * A second start is replanned too, because only a fresh read includes the first.
+ * A second start and an early event are replanned too, because only a fresh read includes what they may repeat.
  */
 async function replanUnverified(
   deps: BatchDependencies,
@@ -141,6 +141,7 @@ async function replanUnverified(
     plan.commit?.instance === undefined &&
     item.work.kind !== "relay-result" &&
     (plan.needsFirstStart ||
+      plan.reason === "early_event" ||
       fromCache.has(laneKey(laneOf(item.work))) ||
       (!askedInbox && receiptKeysOf(item.dedup).length > 0));
   const doubtful = planned.filter(isDoubtful).map(({ item }) => item);

@@ -1,3 +1,4 @@
+import { findRepeatQuery } from "../../planner/early-event.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { PreparedWork } from "../../planner/plan-work.ts";
 import { mayBeContradicted } from "../../planner/saga/contradicted-step.ts";
@@ -27,6 +28,7 @@ export interface LoadDependencies {
     | "findPastLetters"
     | "findMembers"
     | "findFirstStart"
+    | "hasFingerprint"
   >;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
@@ -98,14 +100,25 @@ export async function load(
   const work = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
   await prepareChartsOf(deps, lanes, work);
   const starts = new Map<string, FirstStart | undefined>();
-  for (const { work: item, decoded } of prepared) {
+  const repeats = new Set<string>();
+  for (const { work: item, decoded, dedup } of prepared) {
     if (item.kind !== "delivery") continue;
     const lane = laneOf(item);
     const received = { instance: work.instance(lane), decoded, event: item.delivery.event };
     starts.set(laneKey(lane), await readFirstStart(deps.env, deps.store, received));
+    const query =
+      decoded &&
+      dedup &&
+      findRepeatQuery(deps.env, { ...received, decoded, dedup, delivery: item.delivery });
+    if (query && (await deps.store.hasFingerprint?.(query.scope, query.fingerprint)))
+      repeats.add(laneKey(lane));
   }
   const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work);
-  return { ...whole, firstStart: (key) => starts.get(laneKey(key)) };
+  return {
+    ...whole,
+    firstStart: (key) => starts.get(laneKey(key)),
+    isRepeat: (key) => repeats.has(laneKey(key)),
+  };
 }
 
 /** Instances whose ledger the planner needs, to judge a late reply or to stop a request after a contradicted step. */

@@ -247,6 +247,8 @@ function letterActions(
   // Only a person knows whether it applies to this run too, so a program that takes the first action does not deliver it.
   if (problem.isFromEarlierRun && at.awaitedEvents?.includes(defaultEventName(problem.work)))
     return [resolve, onLetter("replay", letterId)];
+  // Resolving would lose the event, and a program takes the first action.
+  if (problem.isStillEarly) return [];
   if (reason === "possible_duplicate") return [resolve, onLetter("replay", letterId)];
   if (UNUSED_REASONS.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);

@@ -15,7 +15,7 @@ import type { Situation } from "./explanation.ts";
 import { followCauses, requestsOf } from "./follow-causes.ts";
 import { hasIdleChildren, hiddenBelow } from "./hidden-children.ts";
 import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
-import { letterCause } from "./letter-causes.ts";
+import { earlyEventStanding, letterCause } from "./letter-causes.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
@@ -419,7 +419,13 @@ function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {
   const key = { machineId: rejecterOf(letter), subject };
   const instance = machineId === undefined ? undefined : facts.instances.find(isAt(key));
   const at = instance === undefined ? notStarted(key) : situationOf(facts, instance);
-  return { ...locate(at, letterCause(letter, instance)), machineId, isAside: true };
+  const cause = letterCause(letter, instance);
+  const standing = instance && earlyEventStanding(facts.routes, letter, instance);
+  return {
+    ...locate(at, { ...cause, problem: { ...cause.problem, ...standing } }),
+    machineId,
+    isAside: true,
+  };
 }
 
 function queued(facts: SubjectFacts, subject: string): FoundCause[] {

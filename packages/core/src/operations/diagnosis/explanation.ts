@@ -183,6 +183,8 @@ interface OpenLetter {
   readonly hasMovedOn?: true;
   /** Set for an event that found no instance, if the instance has started since. */
   readonly isEarly?: true;
+  /** Set for an early event that its instance does not take yet, so that a replay would fail again. */
+  readonly isStillEarly?: true;
   /** Set if the event came after the instance had ended, and that is active again. */
   readonly isFromEarlierRun?: true;
 }

@@ -17,6 +17,7 @@ import { endClause, withFailedItem } from "./failure-text.ts";
 import {
   capitalised,
   doubtNote,
+  earlyEventOutlook,
   needsReport,
   outcomeClause,
   stepText,
@@ -166,6 +167,8 @@ function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-le
   if (source === "external") return problemSentences(cause, {}).join(" ");
   if (problem.isEarly) return `${work} reached ${name} before it had started.`;
   if (problem.isFromEarlierRun) return `${work} reached ${name} when an earlier run had ended.`;
+  if (reason === "early_event")
+    return `${work} reached ${name} early, ${earlyEventOutlook(problem)}.`;
   if (reason === "no_instance") return `${work} reached ${name}, which has not started.`;
   const { isFailure, label } = reasonTextsOf(reason);
   if (reason === "dead_letter_state" && !problem.hasMovedOn)

@@ -1,3 +1,4 @@
+import { isEarlyEvent } from "../../charts/reachability.ts";
 import { isOutcomeReport, LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { answersOf } from "../../ledger/key-statements.ts";
 import { awaitsDecision, remainsInEffect } from "../../ledger/ledger-standing.ts";
@@ -16,10 +17,11 @@ import {
   whyOwed,
 } from "../letters/letter-entry.ts";
 import { isUndoneAgain, undoFindings } from "../letters/undo-findings.ts";
+import { awaitedRoutes } from "./awaited-events.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { Problem, ProblemOf } from "./explanation.ts";
 import { placeOfCall } from "./situation.ts";
-import type { InstanceFacts, LetterFacts } from "./subject-facts.ts";
+import type { InstanceFacts, LetterFacts, RouteFacts } from "./subject-facts.ts";
 
 /** A cause that lies in an instance itself, before the chain that leads there is added. */
 export type OwnCause = Pick<FoundCause, "status" | "root" | "problem" | "actions">;
@@ -38,6 +40,22 @@ export function letterCause(letter: LetterFacts, instance: InstanceFacts | undef
       ? unknownOutcome(letter, instance)
       : plain(letter, instance);
   return { status: "blocked", root, problem };
+}
+
+/** Why an early event cannot be replayed now: its instance has yet to reach the state that takes it, or never will. */
+export function earlyEventStanding(
+  routes: readonly RouteFacts[],
+  { reason, eventType }: LetterFacts,
+  instance: InstanceFacts,
+): Pick<ProblemOf<"dead-letter">, "isStillEarly" | "hasMovedOn"> {
+  if (reason !== "early_event") return {};
+  const { machineId, status, chart, states } = instance;
+  if (status !== "active") return { hasMovedOn: true };
+  const own = routes.filter((route) => route.machineId === machineId && route.type === eventType);
+  if (own.length === 0 || awaitedRoutes(own, instance).length > 0) return {};
+  return own.some(({ event }) => isEarlyEvent(chart, states, event))
+    ? { isStillEarly: true }
+    : { hasMovedOn: true };
 }
 
 /** The service of a call's dead letter, whose event type is `invoke.<src>` or `action.<src>`. */

@@ -296,9 +296,18 @@ export function doubtNote(
   return `${place}, and this or an earlier attempt may have taken effect${isBrief ? "" : advice}`;
 }
 
+/** Continues "… arrived early, ". */
+export function earlyEventOutlook({ isStillEarly, hasMovedOn }: ProblemOf<"dead-letter">): string {
+  if (hasMovedOn) return "and no state can take it any more";
+  return isStillEarly
+    ? "and needs a replay once a later state takes it"
+    : "and can be replayed now";
+}
+
 function letterClause(problem: ProblemOf<"dead-letter">): string {
   const { source, reason = "", work, attempts, error } = problem;
   if (problem.isFromEarlierRun) return `${work} arrived when an earlier run had ended`;
+  if (reason === "early_event") return `${work} arrived early, ${earlyEventOutlook(problem)}`;
   if (!reasonTextsOf(reason).isFailure) return error ?? reasonTextsOf(reason).label;
   if (problem.isEarly) return `${work || "an event"} arrived before the instance had started`;
   if (reason === "foreign_subject")

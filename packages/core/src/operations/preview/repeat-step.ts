@@ -98,8 +98,9 @@ function repeatDelivery(
     attempts: 0,
     errors: [],
   };
+  // The history holds only events that were accepted, so one that no state took was ignored.
   return planDelivery(
-    env,
+    { ...env, keepsEarly: undefined },
     { decoded, delivery, instance, receipt: undefined, dedup: { kind: "never" }, attemptsMax: 1 },
     NO_SETTLEMENTS,
   );

@@ -37,6 +37,8 @@ export interface DeliveryWork {
   readonly firstStart?: FirstStart | "unread" | undefined;
   /** See `LoadedWork.keyTag`. */
   readonly keyTag?: string | undefined;
+  /** See `LoadedWork.isRepeat`. */
+  readonly isRepeat?: boolean | undefined;
   /** See `LoadedWork.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `LoadedWork.isUndoneAbove`. */

@@ -67,6 +67,22 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toMatchObject({ fingerprint: "second" });
     });
 
+    it("are found by their fingerprint, within their scope and until they expire", async ({
+      skip,
+    }) => {
+      skip(bench().stores.lanes.hasFingerprint === undefined);
+      const has = (scope: string, fingerprint: string) =>
+        bench().stores.lanes.hasFingerprint?.(scope, fingerprint);
+      await write("first");
+      expect([
+        await has(key.scope, "first"),
+        await has(key.scope, "other"),
+        await has("other", "first"),
+      ]).toEqual([true, false, false]);
+      await bench().under.passTime(TTL_MS);
+      expect(await has(key.scope, "first")).toBe(false);
+    });
+
     it("are separate per scope and key", async () => {
       await write("first");
       const others = [

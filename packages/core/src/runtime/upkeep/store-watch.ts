@@ -90,6 +90,7 @@ export function watchStore(
       findPastLetters: lanes.findPastLetters?.bind(lanes),
       findMembers: lanes.findMembers?.bind(lanes),
       findFirstStart: lanes.findFirstStart?.bind(lanes),
+      hasFingerprint: lanes.hasFingerprint?.bind(lanes),
       findKeyCalls: lanes.findKeyCalls?.bind(lanes),
     } satisfies LaneStore & Record<keyof LaneStore, unknown>,
     isUnavailable: () => failing.size > 0,

@@ -16,7 +16,12 @@ export interface Choice extends Worded {
 }
 
 /** The reasons whose own advice says whether to replay or to resolve. */
-const SELF_EXPLAINED: readonly string[] = ["foreign_subject", "missed_runs", "possible_duplicate"];
+const SELF_EXPLAINED: readonly string[] = [
+  "foreign_subject",
+  "early_event",
+  "missed_runs",
+  "possible_duplicate",
+];
 
 /**
  * What a part's sagas or messages are, and the list of exactly those.

@@ -1,6 +1,7 @@
 import type { LaneStore, TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
+import { hasExpired } from "../commit/write-receipt.ts";
 import { pauseTimeouts } from "../effects/step-timeouts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
@@ -39,6 +40,12 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
     findFirstStart: async (key, startEvent) => findFirstStart(db, key, startEvent),
+    hasFingerprint: async (scope, fingerprint) =>
+      db.receipts
+        .rows()
+        .some(
+          (row) => row.scope === scope && row.fingerprint === fingerprint && !hasExpired(db, row),
+        ),
     findLedger: async (key) => readLedger(db, key)?.ledger,
     findPastLetters: async (key) => findPastLetters(db, key),
     findKeyCalls: async (key, idempotencyKeys) => findKeyCalls(db, key, idempotencyKeys),

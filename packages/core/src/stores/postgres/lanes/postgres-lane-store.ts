@@ -12,6 +12,7 @@ import type { SqlPool, SqlSession } from "../sql.ts";
 import { countTimerTry, dueTimers } from "../timers/due-timers.ts";
 import type { Announcer } from "./announcer.ts";
 import { createDeliveryFloor } from "./delivery-floor.ts";
+import { hasFingerprint } from "./has-fingerprint.ts";
 import { holdDeliveries } from "./hold-deliveries.ts";
 import { loadWork } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
@@ -58,6 +59,7 @@ export function postgresLaneStore(
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findFirstStart: (key, startEvent) => findFirstStart(sql, key, startEvent),
+    hasFingerprint: (scope, fingerprint) => hasFingerprint(sql, scope, fingerprint),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,
     findPastLetters: (key) => findPastLetters(sql, key),
     findKeyCalls: (key, idempotencyKeys) => findKeyCalls(sql, key, idempotencyKeys),
