@@ -52,7 +52,7 @@ export function needsHistory(effect: EffectRecord, facts: KeyFacts, nowMs: numbe
   if (facts.hasLookup || call.hasLookup || errors.some((one) => one.hasLookup))
     return isRepeated || errors.length > 0;
   // Ordinary retries need no read. Half of the default lifetime is the margin for a worker's clock.
-  const isYoung = nowMs - (effect.startedAtMs ?? 0) < DEFAULT_KEY_LIFETIME_MS / 2;
+  const isYoung = nowMs - (effect.startedAtMs ?? nowMs) < DEFAULT_KEY_LIFETIME_MS / 2;
   if (facts.lifetimeMs === undefined && commandId === undefined && isYoung) return false;
   const canExpire = (facts.lifetimeMs ?? 0) < UNLIMITED_LIFETIME_MS;
   return canExpire && (isRepeated || !errors.every(wasTurnedAway));

@@ -68,9 +68,9 @@ describe("sagaBuilder", () => {
     const compensateRetry = new RetryPolicy({ maxAttempts: 3 });
     const plain = declareSaga(golden.declaration);
     const retried = sagaBuilder(rest.saga.name, { startEvent: rest.saga.start_event });
-    for (const step of plain.steps) {
+    for (const { name, ...step } of plain.steps) {
       const undoing = step.compensate === undefined ? {} : { compensateRetry };
-      retried.step(step.name, { ...step, ...undoing });
+      retried.step(name, { ...step, ...undoing });
     }
     retried.onFailure(...rest.on_failure);
     expect(retried.build()).toEqual(golden.chart);
