@@ -95,3 +95,40 @@ describe("a failed child that runs again because its parent is resumed", () => {
     expect(violations).toContain("failure 2 of load has willRetry true");
   });
 });
+
+describe.each([
+  ["bank", "effect_remains", "compensated", "is in effect and has no compensation"],
+  ["warehouse", "compensated", "effect_remains", "the books show none"],
+] as const)(
+  "a step without a compensation at the %s, before a refusal",
+  (provider, right, wrong, violation) => {
+    it(`must be ${right}`, async () => {
+      const first: Step = {
+        name: "first",
+        provider,
+        timeoutMs: undefined,
+        attempts: 1,
+        keyPerAttempt: false,
+        compensation: "none",
+        compensationAttempts: 1,
+      };
+      const saga = sagaOf("order", first, { ...first, name: "ship", provider: "courier" });
+      const order: Order = {
+        ...buildOrder(createDice(1), "order-1", saga),
+        ...{ startTick: 0, messages: [], faultRate: 0, isSlow: false, operator: "repairs" },
+        script: { ship: ["declines"] },
+      };
+      const run = await simulate(
+        { seed: 1, sagas: [saga], orders: [order], outages: [], lastTick: 2 },
+        await openMemoryBackend(),
+      );
+      expect(run.beforeOperator[0]?.state?.shownStatus).toBe(right);
+      expect(findViolations(run)).toEqual([]);
+      const beforeOperator = run.beforeOperator.map(({ state, ...report }) => ({
+        ...report,
+        state: state && { ...state, shownStatus: wrong },
+      }));
+      expect(findViolations({ ...run, beforeOperator }).join("\n")).toContain(violation);
+    });
+  },
+);

@@ -28,6 +28,8 @@ import {
   failuresAnnounceRetries,
   ledgerMatchesTheBooks,
   readOnlyStepsRaiseNoAlarm,
+  remainingEffectsAreShown,
+  shownEffectsRemain,
   statusAndResultAgree,
 } from "./report-rules.ts";
 import {
@@ -43,6 +45,8 @@ const ALWAYS: readonly Rule[] = [
   resultsAreTrue,
   ledgerMatchesTheBooks,
   statusAndResultAgree,
+  remainingEffectsAreShown,
+  shownEffectsRemain,
   eventsMatchTheBooks,
   readOnlyStepsRaiseNoAlarm,
   nothingIsUndoneAfterThePivot,

@@ -16,6 +16,7 @@ import {
   ITEM_CONCURRENCY,
   KEY_LIFETIME_TICKS,
   LIMITED_CALLS_PER_TICK,
+  mayRemain,
   PENDING_TICKS,
   type Saga,
   type Step,
@@ -222,6 +223,7 @@ export function buildMachine(
     readOnly: step.isReadOnly,
     ...conditionOf(step),
     ...compensationOf(step),
+    ...declarationOf(step),
     compensateOnFailure: (step.compensation === "alsoOnFailure") as false,
   });
   for (const { kind, name, steps } of stages) {
@@ -249,11 +251,13 @@ export function buildMachine(
         compensateTimeoutMs: defaultTimeoutMs,
         ...({ compensateOnFailure: first.compensation === "alsoOnFailure" } as object),
         ...(first.compensation === "none" && NO_COMPENSATION),
+        ...declarationOf(first),
       });
     } else if (kind === "request")
       builder.request(name, {
         ...requestOf({ ...first, timeoutMs: timeoutOf(first) }, retryOf),
         ...policiesOf(first),
+        ...declarationOf(first),
       });
     else if (kind === "sleep") {
       const durationMs = timeoutOf(first) ?? 0;
@@ -281,6 +285,10 @@ export function buildMachine(
     }
   }
   return builder.machine({ services });
+}
+
+function declarationOf(step: Step): object {
+  return mayRemain(step) ? { compensate: false } : {};
 }
 
 function conditionOf({ name, isConditional, fallbackOf }: Step) {

@@ -5,6 +5,7 @@ import { refusalOf } from "./behaviours.ts";
 import {
   awaitsChild,
   type Case,
+  caseOf,
   distrustsErrors,
   eventsByRun,
   isDismissed,
@@ -15,7 +16,7 @@ import {
 } from "./case.ts";
 import { stepOfLetter } from "./project.ts";
 import type { Entry } from "./providers.ts";
-import { stepsOf } from "./scenario.ts";
+import { isIrreversible, mayRemain, stepsOf } from "./scenario.ts";
 import type { Report } from "./world.ts";
 
 export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
@@ -93,6 +94,36 @@ export function* statusAndResultAgree(one: Case): Iterable<string> {
   ))
     if (isKnownToRemain(one, entry) && !isDismissed(one, entry))
       yield `it is ${expected}, but ${entry.id} is in effect`;
+}
+
+/** A saga is not Compensated or Cancelled while the books have an effect of its family that should not stay. */
+export function* remainingEffectsAreShown(one: Case): Iterable<string> {
+  const status = one.state?.shownStatus;
+  if (status !== "compensated" && status !== "cancelled") return;
+  for (const member of membersOf(one))
+    for (const entry of undeclaredEffectsOf(member))
+      if (isKnownToRemain(member, entry) && !isDismissed(member, entry))
+        yield `it is ${status}, but ${entry.id} is in effect and has no compensation`;
+}
+
+/** The status Effect remains needs such an effect, or an operator's skip. */
+export function* shownEffectsRemain(one: Case): Iterable<string> {
+  const hasCause = (member: Case): boolean =>
+    undeclaredEffectsOf(member).length > 0 ||
+    member.declarations.some(({ declared }) => declared !== "resolved");
+  if (one.state?.shownStatus === "effect_remains" && !membersOf(one).some(hasCause))
+    yield "it has the status Effect remains, and the books show none";
+}
+
+function undeclaredEffectsOf({ entries }: Case): readonly Entry[] {
+  return entries.filter(
+    ({ request, step, isUndone }) =>
+      request && !isUndone && isIrreversible(step) && !mayRemain(step),
+  );
+}
+
+function membersOf(one: Case): readonly Case[] {
+  return [one, ...one.children.map(caseOf).flatMap(membersOf)];
 }
 
 function waitingStatus({ state }: Case): string {

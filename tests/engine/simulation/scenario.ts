@@ -199,6 +199,11 @@ export function isIrreversible({ compensation, isReadOnly }: Step): boolean {
   return compensation === "none" && !isReadOnly;
 }
 
+/** Whether a step is declared with `compensate: false`. */
+export function mayRemain(step: Step): boolean {
+  return isIrreversible(step) && !step.child && step.provider === "warehouse";
+}
+
 export interface Dice {
   /** Both bounds are inclusive. */
   int(min: number, max: number): number;

@@ -3,10 +3,11 @@
 import { keyOfChild } from "../../../../packages/core/src/kernel/share.ts";
 import type { LedgerEntry } from "../../../../packages/core/src/ports/ledger-entry.ts";
 import { refusalOf } from "../behaviours.ts";
-import { caseOf, isHiddenByError, isUnknowable, nameOfRow } from "../case.ts";
+import { caseOf, isHiddenByError, isSaga, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
 import { STOPPED } from "../invoking-machine.ts";
 import type { Entry, Request } from "../providers.ts";
+import { remainingEffectsAreShown } from "../report-rules.ts";
 import { onlyRefusalsAreSurvived } from "../round-rules.ts";
 import { isIrreversible, stepsUpTo } from "../scenario.ts";
 import type { Report } from "../world.ts";
@@ -24,6 +25,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noAcceptedKeyIsLeft,
   noResendIsLeftUnasked,
   noEffectIsHidden,
+  noRemainingEffectIsCalledCompensated,
   noUndoingIsHidden,
   completedSagasHaveEveryEffect,
   noEffectIsPassedOver,
@@ -153,6 +155,11 @@ function* noUndoingIsHidden(root: Report): Iterable<string> {
     if (isMissing && (answer === "kept" || (state === "applied" && isLate)))
       yield `${key} is not in effect, and the ledger says '${answer ?? state}'`;
   }
+}
+
+function* noRemainingEffectIsCalledCompensated(root: Report): Iterable<string> {
+  for (const member of membersOf(root).filter(isSaga))
+    yield* remainingEffectsAreShown(caseOf(member));
 }
 
 /** Require every saga above a standing effect to list it, and not as cleared. */

@@ -267,7 +267,7 @@ describe("the display status of an instance", () => {
       .trim()
       .split(/\r?\n/)
       .map((line) => line.split(","));
-    expect(Object.fromEntries(lines.map((cells) => [cells[0], cells.at(-1)]))).toEqual({
+    expect(Object.fromEntries(lines.map((cells) => [cells[0], cells.at(-2)]))).toEqual({
       ...EXPECTED,
       subject: "display_status",
     });
