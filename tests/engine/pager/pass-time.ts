@@ -10,6 +10,7 @@ const TIMES: readonly (readonly [table: string, columns: readonly string[], wher
   ["timer", ["scheduled_at", "due_at"]],
   ["delivery", ["created_at", "due_at"]],
   ["saga_failure", ["failed_at"]],
+  ["left_effect", ["ended_at"]],
   ["dead_letter", ["captured_at", "last_seen_at"]],
   ["work_entry", ["at"]],
   ["worker", ["started_at"]],
