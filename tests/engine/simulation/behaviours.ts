@@ -4,7 +4,7 @@ import { NonRetryableError } from "../../../packages/core/src/kernel/retry-error
 /** One way in which a provider, together with its client library, can treat a request. */
 interface Treatment {
   readonly takesEffect: boolean;
-  readonly answer: "result" | "cycle" | "none" | ((message: string) => object);
+  readonly answer: "result" | "cycle" | "response" | "none" | ((message: string) => object);
   /** Set if the error says that the last request had no effect. Only a `definite` one also rules out an unseen earlier request. */
   readonly refusal?: "definite" | "inconclusive";
 }
@@ -14,6 +14,7 @@ const failure = (fields: object) => (message: string) => Object.assign(new Error
 export const BEHAVIOURS = {
   succeeds: { takesEffect: true, answer: "result" },
   returnsUnstorable: { takesEffect: true, answer: "cycle" },
+  returnsFailedResponse: { takesEffect: true, answer: "response" },
   losesAnswer: { takesEffect: true, answer: failure({ code: "ECONNRESET" }) },
   hitsBug: { takesEffect: true, answer: (message) => new TypeError(message) },
   failsAfterEffect: { takesEffect: true, answer: failure({}) },
@@ -44,10 +45,11 @@ export const BEHAVIOURS = {
 
 export type Behaviour = keyof typeof BEHAVIOURS;
 
-/** The behaviours that any request can meet. `bank-keys.ts` and `bank-pending.ts` choose the others, which only a lookup reveals. */
+/** The behaviours that any request can meet. `bank-keys.ts` and `bank-pending.ts` choose the others, which only a lookup reveals, and a script chooses a failed response. */
 export const DRAWN_BEHAVIOURS = (Object.keys(BEHAVIOURS) as Behaviour[]).filter(
   (name) =>
-    !["acceptsThenRefuses", "repeatsAcceptance", "pends", "pendsThenRefuses"].includes(name),
+    !["acceptsThenRefuses", "repeatsAcceptance", "pends", "pendsThenRefuses"].includes(name) &&
+    name !== "returnsFailedResponse",
 );
 
 export function refusalOf(behaviour: Behaviour): Treatment["refusal"] {
@@ -59,10 +61,16 @@ export function errorMessageOf(behaviour: Behaviour): string | undefined {
   return typeof BEHAVIOURS[behaviour].answer === "function" ? `provider ${behaviour}` : undefined;
 }
 
-/** Act as the provider's client library: return the result of a request, or throw its error. */
+/** Act as the provider's client library: return the result of a request, or its error. For half of the keys, it throws the error. */
 export function readAnswer(behaviour: Behaviour, key: string): { id: string } {
   const { answer } = BEHAVIOURS[behaviour];
-  if (typeof answer === "function") throw answer(errorMessageOf(behaviour) ?? "");
+  if (typeof answer === "function") {
+    const error = answer(errorMessageOf(behaviour) ?? "");
+    if (key.length % 2 === 0) throw error;
+    return { data: null, error } as never;
+  }
   const result = { id: key };
+  if (answer === "response")
+    return Object.assign(result, { sent: new Response("", { status: 502 }) });
   return answer === "cycle" ? Object.assign(result, { self: result }) : result;
 }

@@ -150,7 +150,7 @@ async function handleLetter(world: World, order: Order, letter: Letter): Promise
   const name = stepOfLetter(letter);
   const request = (kind: "replay" | "resolve", force = false) =>
     world.backend.request({ ...COMMAND, kind, force, target: { letterId } });
-  if (reason === "paused") {
+  if (reason === "paused" || letter.errors.at(-1)?.code === "NOT_DURABLE") {
     world.resumes.push({ order, step: name });
     return request("replay");
   }

@@ -125,8 +125,10 @@ function* everyEffectIsAccountedFor(one: Case): Iterable<string> {
   const isBlocked =
     awaitsChild(one) ||
     hasFailedBelow(one) ||
-    letters.some(({ reason }) =>
-      ["unstorable_result", "dead_letter_state", "paused"].includes(reason),
+    letters.some(
+      ({ reason, errors }) =>
+        ["unstorable_result", "dead_letter_state", "paused"].includes(reason) ||
+        errors.at(-1)?.code === "NOT_DURABLE",
     );
   for (const entry of entries.filter(({ isUndone, step }) => !isUndone && !step.isReadOnly)) {
     if (isUnknowable(entry) || isHiddenByError(one, entry) || isDismissed(one, entry)) continue;

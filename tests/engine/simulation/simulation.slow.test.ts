@@ -3,7 +3,7 @@ import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 import { findViolations } from "./oracle.ts";
-import { buildScenario } from "./scenario.ts";
+import { buildScenario, type Order, stepsOf } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import { simulationContract } from "./simulation.contract.ts";
 import { findTimingViolations } from "./timing-rules.ts";
@@ -31,6 +31,28 @@ describe("random sagas in memory", () => {
       const capacity = { inFlightBytesMax: 12_000 };
       const run = await simulate(scenario, await openMemoryBackend(), capacity);
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
+
+  it.for(Array.from({ length: sized(1, 6) }, (_, at) => at + 1))(
+    "a step that takes effect and returns a failed response keeps every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const orders = scenario.orders.map((order, at): Order => {
+        const calls = stepsOf(order.saga).filter(({ isRequest, child }) => !isRequest && !child);
+        const name = calls[at % calls.length]?.name ?? "";
+        return { ...order, isWatched: false, script: { [name]: ["returnsFailedResponse"] } };
+      });
+      const run = await simulate({ ...scenario, orders }, await openMemoryBackend());
+      expect(run.requests.map(({ behaviour }) => behaviour)).toContain("returnsFailedResponse");
+      expect(findViolations(run)).toEqual([]);
+      const unreported = run.beforeOperator.map((report) => ({
+        ...report,
+        letters: report.letters.filter(({ errors }) => errors.at(-1)?.code !== "NOT_DURABLE"),
+      }));
+      expect(findViolations({ ...run, beforeOperator: unreported }).join()).toContain(
+        "without a dead letter",
+      );
     },
   );
 

@@ -18,7 +18,7 @@ import { listenTRPC } from "./testing/listen-trpc.ts";
 
 const reason = "the bank is back";
 const FAULTS = {
-  down: { code: "ECONNREFUSED" },
+  down: { code: "ECONNREFUSED", isAxiosError: true },
   lost: { code: "ECONNRESET" },
   fatal: { code: "ECONNRESET" },
 };
