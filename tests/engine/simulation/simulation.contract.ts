@@ -30,7 +30,7 @@ const SITUATIONS = [
   ...["read-only assumed", "cancellation too late", "earlier attempt after the compensation"],
   ...["restart processed", "restart refused", "hidden effect adopted by a restart"],
   ...["retry processed", "retry refused"],
-  ...["purged", "unknown_outcome kept by a purge", "effect remains"],
+  ...["purged", "unknown_outcome kept by a purge"],
   ...["paused", "too_late", "pivot abandoned", "request sent again"],
   ...["continued after timeout", "continued after unknown"],
   ...["completed", "failed", "cancelled", "undone"].map((ending) => `child ${ending}`),

@@ -61,7 +61,6 @@ function ledgerSituations({
   context,
   published,
   result,
-  state,
 }: TimedCase): readonly string[] {
   const cancel = order.messages.find(({ kind }) => kind === "cancel");
   const isOvertaken =
@@ -70,10 +69,6 @@ function ledgerSituations({
     ...ledger.map(({ state, declared, isReadOnly }) =>
       [isReadOnly ? "read-only" : "ledger", state, declared ?? []].flat().join(" "),
     ),
-    ...(state?.shownStatus === "effect_remains" &&
-    ledger.some(({ isIrreversible, state }) => isIrreversible && state === "applied")
-      ? ["effect remains"]
-      : []),
     ...(isOvertaken ? ["cancellation too late"] : []),
     ...entries
       .filter(

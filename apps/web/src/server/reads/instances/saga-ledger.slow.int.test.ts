@@ -29,6 +29,7 @@ const order = sagaBuilder<string>("order")
       if (item === "unrefunded") throw new NonRetryableError("the account is closed");
       if (item === "skipped") throw lost();
     },
+    compensateKeyLifetimeMs: Infinity,
     compensateRetry: new RetryPolicy({
       maxAttempts: 2,
       baseMs: DAY_MS,
