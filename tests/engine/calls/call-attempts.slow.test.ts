@@ -21,7 +21,9 @@ const refuse = async () => {
 };
 const PLACES = {
   "a saga step": (invoke: (call: Call) => Promise<unknown>) =>
-    sagaBuilder("order").step("work", { invoke, retry, timeoutMs: 5_000 }).machine(),
+    sagaBuilder("order")
+      .step("work", { invoke, retry, timeoutMs: 5_000, keyLifetimeMs: Infinity })
+      .machine(),
   "a compensation": (compensate: (call: Call) => Promise<unknown>) =>
     sagaBuilder("order")
       .step("work", {

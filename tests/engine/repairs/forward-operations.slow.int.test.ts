@@ -50,7 +50,7 @@ const booking = sagaBuilder("booking")
   .machine();
 const retry = new RetryPolicy({ baseMs: HOUR_MS, jitter: "none", maxElapsedMs: 24 * HOUR_MS });
 const payout = sagaBuilder("payout")
-  .step("pay", { ...shop.final("pay"), pivot: true, retry })
+  .step("pay", { ...shop.final("pay"), pivot: true, retry, keyLifetimeMs: Infinity })
   .machine();
 const card = sagaBuilder("card")
   .step("pay", { ...shop.final("pay"), pauseOn: "retryable-error" })

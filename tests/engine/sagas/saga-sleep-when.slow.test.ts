@@ -206,7 +206,9 @@ describe("a step's `when` condition", () => {
       readonly d?: number;
       readonly e?: { readonly amount: number };
     }>();
-    // @ts-expect-error an unknown option is still refused
-    sagaBuilder("order").parallel("both", { a: { invoke: "a", wehn: () => true } });
+    expect(() =>
+      // @ts-expect-error an unknown option is still refused
+      sagaBuilder("order").parallel("both", { a: { invoke: "a", wehn: () => true } }),
+    ).toThrow("did you mean 'when'?");
   });
 });

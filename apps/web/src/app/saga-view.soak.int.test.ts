@@ -27,7 +27,9 @@ const unavailable = (): Error => Object.assign(new Error("down"), { status: 503 
 let isRepaired = false;
 
 /** Each instance's fault is its subject. */
-const claim = sagaBuilder<{ fault: string; password: string }>("claim")
+const claim = sagaBuilder<{ fault: string; password: string }>("claim", {
+  defaults: { keyLifetimeMs: Infinity },
+})
   .parallel("check", {
     hold: {
       invoke: async () => 7,

@@ -10,7 +10,7 @@ import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 
 const invoke = async () => null;
-const retry = new RetryPolicy({ maxElapsedMs: 86_400_000 });
+const retry = new RetryPolicy({ maxElapsedMs: 43_200_000 });
 const undoable = { invoke, compensate: invoke, compensateRetry: retry };
 const [items, input] = [() => [1, 2], () => ({})];
 const request = (name: string) => ({

@@ -44,6 +44,7 @@ const sale = sagaBuilder<{ fault: string }>("sale")
     },
   })
   .step("mail", {
+    keyLifetimeMs: Infinity,
     retry: new RetryPolicy({
       maxElapsedMs: 9 * DAY_MS,
       baseMs: DAY_MS,
