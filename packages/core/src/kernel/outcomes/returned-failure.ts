@@ -12,7 +12,7 @@ const WRAPPER_FIELD =
   /^(data|error|success|count|status|statusText|headers|rateLimiting|request|response)$/;
 
 /** A call returned a failed response, a promise, or a list with an error. Part of its work may be done or still running, so it is not retried. */
-export class ReturnedFailureError extends NotDurableError {
+class ReturnedFailureError extends NotDurableError {
   readonly outcomeUnknown = true;
 }
 
@@ -47,7 +47,7 @@ export function throwReturnedFailure(result: unknown): void {
  * 3. A failed HTTP response at any depth leaves the outcome unknown.
  * 4. So does an error in a list, whose other requests may have succeeded. A deeper error is data.
  */
-export function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
+function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
   if (!isObject(result)) return undefined;
   const walk: Walk = { path: ["result"], promises: [] };
   visit(result, walk);
