@@ -17,7 +17,7 @@ import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { migrate } from "../../prisma/src/migrate.ts";
 import type { Release } from "../compatibility/build-release.ts";
 import { installRelease } from "../compatibility/install-release.ts";
-import { runCommand, SETTINGS } from "../compatibility/released-database.ts";
+import { FOR_REAL, runCommand, SETTINGS } from "../compatibility/released-database.ts";
 import { awaitProgress, findStalls } from "../faults/progress.ts";
 import { startBank } from "./bank.ts";
 import { LATER_MIGRATION, migrateAhead } from "./migrate-ahead.ts";
@@ -96,8 +96,9 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
   async function hold(order: string): Promise<void> {
     bank.faults.set(order, { label: "throttle" });
     await client.start("order", order, { order });
+    const paused = "SELECT FROM sagascope.dead_letter WHERE subject = $1";
     await awaitProgress(deployment, async () =>
-      bank.effectsOf(order).includes("pack") ? [] : [order],
+      (await database.pool.query(paused, [order])).rowCount ? [] : [order],
     );
   }
   const keysOf = (order: string) =>
@@ -137,7 +138,10 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
   await during(requireKeyTags(databaseUrl, () => {}));
   await hold("held-after");
   const held = ["held-before", "held-after"];
-  for (const order of held) await client.cancel("order", order);
+  for (const order of held) {
+    bank.faults.set(order, { ship: "decline" });
+    await runCommand(database, ["instances", "resume", `order/${order}`, ...FOR_REAL]);
+  }
   await serve(RELEASE);
   await awaitProgress(deployment, orders.finish);
   await Promise.allSettled(held.map((order) => client.result("order", order)));
