@@ -9,6 +9,7 @@ export default defineProject({
       name: "billing",
       url: AMQP_URL,
       queue: `${BILLING_QUEUE}.dlq`,
+      copy: false, // remove the messages that are imported
       subjectFrom: "/orderId",
       subjectPrefix: "order-",
       allowedDestinations: [BILLING_QUEUE],

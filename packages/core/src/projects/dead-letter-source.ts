@@ -55,7 +55,7 @@ export interface DeadLetterSourceDefinition {
   readonly dropHeaders?: readonly string[];
   /** The destinations that a message may name; a trailing `*` matches any suffix. Default: any on the same broker. */
   readonly allowedDestinations?: readonly string[];
-  /** Import without removing messages from the service's queue. Rejected for brokers that cannot do this. */
+  /** Import without removing messages from the service's queue. Rejected for brokers that cannot do this. With the embedded database, removing them needs `false`. */
   readonly copy?: CopySetting | false;
   /** Start the worker even if the queue does not exist, and keep checking for it. */
   readonly optional?: boolean;

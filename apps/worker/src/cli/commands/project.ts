@@ -35,6 +35,7 @@ export const projectCheck = defineCommand({
     } = await import("@sagascope/core/internal");
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { findInputRefusals } = await import("../../services/doctor/find-refusals.ts");
+    const { findImplicitDrains } = await import("../../services/worker/announce-drains.ts");
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
@@ -58,7 +59,8 @@ export const projectCheck = defineCommand({
     for (const { warning } of releases) if (warning) output.note(`sagascope: warning: ${warning}`);
     const inputs = await findInputRefusals(project, share);
     for (const text of inputs.unchecked) output.note(`sagascope: warning: ${text}`);
-    const refusals = [...inputs.refusals, ...feeds.map(({ message }) => message)];
+    const drains = env.databaseUrl === undefined ? await findImplicitDrains(project) : [];
+    const refusals = [...inputs.refusals, ...[...feeds, ...drains].map(({ message }) => message)];
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const schedules = (project.schedules ?? []).map((schedule) => ({
       name: schedule.name,

@@ -24,8 +24,14 @@ export const worker = defineCommand({
     const { checkProject } = await import("../../services/worker/check-project.ts");
     const { checkProjectForParent } = await import("../../services/worker/report-to-parent.ts");
     const { ANNOUNCE_DRAINS_VARIABLE } = await import("../../services/up/drain-notice.ts");
-    const announcesDrains = invocation.variables[ANNOUNCE_DRAINS_VARIABLE] === "1";
+    const parent = invocation.variables[ANNOUNCE_DRAINS_VARIABLE];
+    const announcesDrains = Boolean(parent);
+    const isEmbedded = parent === "embedded" || env.databaseUrl === undefined;
     const loaded = await (announcesDrains ? checkProjectForParent : checkProject)(project);
-    await runWorker(loaded, { ...env, databaseUrl, healthPort, announcesDrains }, signal);
+    await runWorker(
+      loaded,
+      { ...env, databaseUrl, healthPort, announcesDrains, isEmbedded },
+      signal,
+    );
   },
 });

@@ -5,7 +5,7 @@ import { plural } from "../plural.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { StackSettings } from "./stack-settings.ts";
 
-/** The environment variable that tells a worker that its parent process answers a {@link DrainRequest}. */
+/** The environment variable that tells a worker that its parent process answers a {@link DrainRequest}. Its value is `embedded` if that is the database. */
 export const ANNOUNCE_DRAINS_VARIABLE = "SAGASCOPE_ANNOUNCE_DRAINS";
 
 const requestSchema = z.object({

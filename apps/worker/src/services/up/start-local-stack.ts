@@ -168,7 +168,9 @@ async function startPrograms(stack: LocalStack, plan: StackPlan, facts: StackFac
   if (demo === "world and traffic") await start("world", programs.world);
   await start("worker", programs.worker, {
     ...buildWorkerEnv(settings, facts),
-    ...(programs.worker.onMessage && { [ANNOUNCE_DRAINS_VARIABLE]: "1" }),
+    ...(programs.worker.onMessage && {
+      [ANNOUNCE_DRAINS_VARIABLE]: settings.databaseUrl ? "1" : "embedded",
+    }),
   });
   await start("web", programs.web);
   await waitForHealth(localUrl(host, facts.port), { signal, timeoutMs: HEALTH_MS });

@@ -1,5 +1,6 @@
 import process from "node:process";
 import type { Project, SealKeyRing } from "@sagascope/core";
+import { InvalidConfigError } from "@sagascope/core/errors";
 import {
   findProjectKeyMismatch,
   openCheckedPool,
@@ -37,6 +38,20 @@ export async function announceDrains(
       paused.includes(source.name) ? { ...source, paused: true } : source,
     ),
   };
+}
+
+/** The refusal of the sources that would move messages into an embedded database without `copy: false`; empty if there is none. */
+export async function findImplicitDrains(project: Project): Promise<readonly InvalidConfigError[]> {
+  const deadLetterSources = project.deadLetterSources?.filter(({ copy }) => copy === undefined);
+  const drains = await drainsOf({ ...project, deadLetterSources });
+  if (drains.length === 0) return [];
+  const named = drains.map(({ source, place }) => `'${source}' (${place})`).join(", ");
+  return [
+    new InvalidConfigError(
+      "copy",
+      `is required for dead-letter source ${named}, because importing would leave the only copy of each message in the embedded database: set 'copy' to import copies where the broker allows it, or 'copy: false' to drain the queue`,
+    ),
+  ];
 }
 
 async function requireMatchingKey(project: string, { databaseUrl, keys }: Storage): Promise<void> {

@@ -1,7 +1,7 @@
 import { jsonLogger, type Project, parseSealKeys, SagascopeError } from "@sagascope/core";
 import { describeCreatedResources, isPasswordRejected, waitAtMost } from "@sagascope/core/internal";
 import type { Env } from "../../env.ts";
-import { announceDrains } from "./announce-drains.ts";
+import { announceDrains, findImplicitDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
 import { type LaunchedWorker, launchWorker } from "./launch-worker.ts";
 import { readProcessFacts } from "./process-facts.ts";
@@ -14,6 +14,8 @@ type WorkerEnv = Env & {
   readonly databaseUrl: string;
   /** Whether the worker was started by `up` or `dev`, which warn before it drains a queue. */
   readonly announcesDrains?: boolean;
+  /** Whether the database is the local stack's embedded one. */
+  readonly isEmbedded?: boolean;
 };
 
 /**
@@ -42,6 +44,8 @@ export async function runWorker(
       ? undefined
       : await startHealthServer({ port, host }, status, inputs, isLive, isRejected);
   try {
+    const [refusal] = env.isEmbedded ? await findImplicitDrains(declared) : [];
+    if (refusal !== undefined) throw refusal;
     const keys = env.sealKeys === undefined ? undefined : parseSealKeys(env.sealKeys);
     const storage = { databaseUrl: env.databaseUrl, keys };
     const project = env.announcesDrains
