@@ -20,8 +20,12 @@ export function bodyText(body: Uint8Array): string | undefined {
   return isUtf8(body) ? new TextDecoder().decode(body) : undefined;
 }
 
-/** A JSON body, with long numbers as their exact digits; undefined for any other body. */
+/** The largest body that is parsed on arrival. Parsing takes several times a body's size, on the heap. */
+export const PARSED_BYTES_MAX = 4 * 1_024 * 1_024;
+
+/** A JSON body, with long numbers as their exact digits; undefined for any other body, and beyond {@link PARSED_BYTES_MAX}. */
 export function bodyJson(body: Uint8Array): unknown {
+  if (body.byteLength > PARSED_BYTES_MAX) return undefined;
   try {
     return parseExact(bodyText(body) ?? "");
   } catch {

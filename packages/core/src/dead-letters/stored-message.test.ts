@@ -32,3 +32,12 @@ it.each([-0, 0, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY])
     expect(unpackMessage(packed).message.rawHeaders).toEqual(rawHeaders);
   },
 );
+
+it.each([
+  ["text", Buffer.from('ab"€\\\n😀\u007f\u2028'.repeat(20_000))],
+  ["binary", Buffer.alloc(200_000, "00ff80c3e2", "hex")],
+])("packMessage and unpackMessage preserve a %s body of many pieces", (_, body) => {
+  const message = { body, headers: {}, rawHeaders: [], properties: {} };
+  const packed = packMessage({ broker: "rabbitmq", from: "bestellungen-ü" }, message);
+  expect(body.equals(unpackMessage(packed).message.body)).toBe(true);
+});

@@ -39,17 +39,39 @@ interface StoredMessage extends MessageOrigin {
   readonly properties: StoredEntries;
 }
 
-/** Serialise a message without loss, for sealing. */
+/** A multiple of three, so that base64 pads only the last piece. */
+const PIECE_BYTES = 3 * 16_384;
+const END = '"}}';
+
+/** Serialise a message without loss, for sealing. The body is encoded in pieces, so that a large one never fills the heap. */
 export function packMessage(origin: MessageOrigin, message: RawMessage): Uint8Array {
-  const stored: StoredMessage = {
+  const stored: Omit<StoredMessage, "body"> = {
     version: 1,
     ...origin,
-    body: packBytes(message.body),
     headers: message.headers,
     rawHeaders: packEntries(message.rawHeaders),
     properties: packEntries(Object.entries(message.properties)),
   };
-  return Buffer.from(JSON.stringify(stored));
+  const body = bufferOf(message.body);
+  const encoding = encodingOf(body);
+  const start = `${JSON.stringify(stored).slice(0, -1)},"body":{"${encoding}":"`;
+  let length = Buffer.byteLength(start) + END.length;
+  for (const piece of encodePieces(body, encoding)) length += piece.length;
+  const packed = Buffer.allocUnsafe(length);
+  let at = packed.write(start);
+  for (const piece of encodePieces(body, encoding)) at += packed.write(piece, at, "latin1");
+  packed.write(END, at);
+  return packed;
+}
+
+/** The content of a JSON string, with one character per byte. JSON escapes only ASCII, so a piece may end inside a UTF-8 sequence. */
+function* encodePieces(body: Buffer, encoding: "utf8" | "base64"): Generator<string> {
+  for (let at = 0; at < body.byteLength; at += PIECE_BYTES) {
+    const piece = body.subarray(at, at + PIECE_BYTES);
+    yield encoding === "base64"
+      ? piece.toString("base64")
+      : JSON.stringify(piece.toString("latin1")).slice(1, -1);
+  }
 }
 
 /** Read what {@link packMessage} wrote. The seal authenticates the bytes, so their shape is trusted. */
@@ -70,10 +92,18 @@ export function unpackMessage(packed: Uint8Array): {
 }
 
 function packBytes(bytes: Uint8Array): StoredBytes {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  return isUtf8(buffer) && !buffer.includes(0)
+  const buffer = bufferOf(bytes);
+  return encodingOf(buffer) === "utf8"
     ? { utf8: buffer.toString("utf8") }
     : { base64: buffer.toString("base64") };
+}
+
+function bufferOf(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
+
+function encodingOf(buffer: Buffer): "utf8" | "base64" {
+  return isUtf8(buffer) && !buffer.includes(0) ? "utf8" : "base64";
 }
 
 function unpackBytes(stored: StoredBytes): Uint8Array {

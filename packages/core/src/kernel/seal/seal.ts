@@ -9,6 +9,8 @@ const VERSION = 1;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 const KEY_ID_AT = 2;
+/** Encrypting in pieces avoids a further copy of a large plaintext. */
+const PIECE_BYTES = 65_536;
 
 /**
  * The parts of sealed data. `header` holds the version, the key id's length and the key id; it is authenticated but not
@@ -37,8 +39,13 @@ export function seal(ring: SealKeyRing, plaintext: Uint8Array, aad: string | Uin
     authTagLength: TAG_BYTES,
   });
   cipher.setAAD(associatedData(header, aad));
-  const ciphertext = Buffer.concat([cipher.update(plaintext), cipher.final()]);
-  return Buffer.concat([header, nonce, cipher.getAuthTag(), ciphertext]);
+  const tagAt = header.byteLength + NONCE_BYTES;
+  const sealed = Buffer.concat([header, nonce], tagAt + TAG_BYTES + plaintext.byteLength);
+  for (let at = 0; at < plaintext.byteLength; at += PIECE_BYTES)
+    sealed.set(cipher.update(plaintext.subarray(at, at + PIECE_BYTES)), tagAt + TAG_BYTES + at);
+  cipher.final(); // GCM has no padding, so this adds no bytes
+  sealed.set(cipher.getAuthTag(), tagAt);
+  return sealed;
 }
 
 /**
