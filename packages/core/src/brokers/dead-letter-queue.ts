@@ -73,6 +73,8 @@ export interface DeadLetterQueue {
       readonly isEdited?: boolean;
       /** The message as it was imported, before any edit or removal of headers. */
       readonly original?: RawMessage;
+      /** The routing key with which an intake received the same message, if that is known. */
+      readonly findRoutingKey?: () => Promise<string | undefined>;
     },
   ): Promise<Redelivery>;
   /**
@@ -192,6 +194,8 @@ export interface Redelivery {
    */
   readonly consumers?: number;
   readonly warnings: readonly string[];
+  /** Why the consumer may discard the message. A replay then needs force. */
+  readonly risk?: string | undefined;
   /** Why a bulk job's canary can pass without being processed. Only a dry run shows it. */
   readonly canaryWarning?: string;
   /** The body that the queue holds now, for systems where another tool can change a failed message in place. */

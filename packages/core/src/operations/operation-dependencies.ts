@@ -15,7 +15,7 @@ export interface OperationDependencies {
   readonly commands: CommandStore;
   readonly charts: ChartStore;
   readonly routes: readonly Route[];
-  /** The project definition. Needed only by the `verify` command. */
+  /** The project definition. Needed only by the `verify` command, and to find a replay's routing key. */
   readonly project?: Project;
   /** Replay destinations for dead letters of relays and feeds. */
   readonly replayDestinations: ReplayDestinations;

@@ -37,6 +37,10 @@ export interface ImportedLetterStore {
   /** The dead letters of any source that have one of these message keys, oldest first. */
   listByMessageKeys(messageKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
   listByWorkKeys(source: string, workKeys: readonly string[]): Promise<readonly ImportedLetter[]>;
+  /** The distinct types of the stored events that have these attributes. */
+  listEventTypes(
+    event: Readonly<Record<"topic" | "id" | "source" | "subject", string>>,
+  ): Promise<readonly string[]>;
   listOpen(page: LetterPage): Promise<readonly ImportedLetter[]>;
   listWithoutMessageKey(page: LetterPage): Promise<readonly ImportedLetter[]>;
   /** The delivery ids of each matching dead letter, keyed by its id, oldest first. */

@@ -109,7 +109,7 @@ function draining(sender: RabbitSender, consumer: string): Mode {
       return { messages: messageCount, consumers: consumerCount };
     },
     planReplay: (message, to, marker, options) =>
-      planRabbitReplay(sender, message, to, marker, options?.original),
+      planRabbitReplay(sender, message, to, marker, options),
     planPutBack: (message, marker) => planRabbitPutBack(sender, message, marker),
   };
 }
@@ -133,7 +133,7 @@ function copying(
     async planReplay(message, to, marker, options) {
       if (to === copy.queue)
         throw new BrokerRefusedError(NAME, `'${to}' is the queue that this source imports from`);
-      const plan = await planRabbitReplay(sender, message, to, marker, options?.original);
+      const plan = await planRabbitReplay(sender, message, to, marker, options);
       const stays = `the original stays in queue '${sender.queue}': if it is also replayed from there, it is handled twice`;
       return { ...plan, warnings: [...plan.warnings, stays] };
     },

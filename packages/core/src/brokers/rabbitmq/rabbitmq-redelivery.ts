@@ -1,5 +1,5 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
-import { backlogOf, type Redelivery } from "../dead-letter-queue.ts";
+import { backlogOf, type DeadLetterQueue, type Redelivery } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
 import { frameworkFailure } from "../framework-failure.ts";
 import { textHeaders, withMarker } from "../raw-headers.ts";
@@ -24,6 +24,9 @@ const HEADERS_BYTES_MAX = 65_536;
 const UNACKNOWLEDGED =
   "AMQP does not report unacknowledged messages, so a bulk job's canary can pass while a consumer holds it without processing it";
 
+const UNKNOWN_KEY =
+  "the message's routing key is unknown, so the queue's name would be its key, and a consumer that dispatches by key would discard it: force the replay only if the consumer ignores the key";
+
 /** A source's connections, its account and its dead-letter queue. */
 export interface RabbitSender extends RabbitClient {
   readonly user: string;
@@ -34,7 +37,7 @@ export interface RabbitSender extends RabbitClient {
 /**
  * Prepare sending a message to the consumer that failed, as that consumer first received it.
  *
- * @param stored - the message as it was imported, which still records its routing if an operator removed those headers
+ * @param options.original - the message as it was imported, which still records its routing if an operator removed those headers
  *   from `given`
  */
 export async function planRabbitReplay(
@@ -42,8 +45,9 @@ export async function planRabbitReplay(
   given: RawMessage,
   destination: string,
   marker: string,
-  stored: RawMessage = given,
+  options: Parameters<DeadLetterQueue["planReplay"]>[3] = {},
 ): Promise<Redelivery> {
+  const { original: stored = given, findRoutingKey } = options;
   const task = celeryTask(given);
   if (task?.expiresAt !== undefined && task.expiresAt.getTime() <= Date.now())
     refuse(
@@ -60,6 +64,7 @@ export async function planRabbitReplay(
   if (exchange !== undefined) {
     const routingKey =
       recordedRouting(stored)?.routingKey ??
+      (await findRoutingKey?.()) ??
       refuse(`the message records no routing key for exchange '${exchange}'`);
     const route = await routeToExchange(sender, exchange, routingKey);
     return { destination: `exchange '${exchange}'`, ...sending(sender, route, message) };
@@ -69,26 +74,23 @@ export async function planRabbitReplay(
     refuse(
       `queue '${destination}' has no consumer and never delivered this message, so it may be a delay queue; start its consumer, or set 'replayTo' to the consumer's queue`,
     );
-  const routingKey = originalRoutingKey(stored, destination);
+  const routingKey = originalRoutingKey(stored, destination) ?? (await findRoutingKey?.());
   const route = await routeToQueue(sender, {
     queue: destination,
     routingKey: routingKey ?? destination,
     isRetryAddress: task !== undefined,
   });
-  // Do not warn about an unknown key for MassTransit, NServiceBus and Rebus, which do not use routing keys.
+  // MassTransit, NServiceBus and Rebus do not use routing keys.
   const isKeyUnknown =
     routingKey === undefined &&
     (frameworkFailure(stored, sender.queue, sender.vhost) ?? rebusFailure(stored)) === undefined;
-  const unknown = isKeyUnknown
-    ? ["the message records no routing key, so it is sent with the queue's name as its key"]
-    : [];
-  const sent = sending(sender, { ...route, warnings: [...unknown, ...route.warnings] }, message);
   return {
     destination: `queue '${destination}'`,
     consumers,
     position: () => destination,
     canaryWarning: UNACKNOWLEDGED,
-    ...sent,
+    risk: isKeyUnknown ? UNKNOWN_KEY : route.risk,
+    ...sending(sender, route, message),
   };
 }
 
@@ -112,7 +114,8 @@ export async function planRabbitPutBack(
   const routingKey =
     shortString(stored.properties.routingKey) ?? deathsOf(stored)[0]?.routingKey ?? queue;
   const route = await routeToQueue(sender, { queue, routingKey });
-  const sent = sending(sender, route, withMarker(stored, marker));
+  const warnings = route.risk === undefined ? route.warnings : [route.risk];
+  const sent = sending(sender, { ...route, warnings }, withMarker(stored, marker));
   return { destination: `queue '${queue}'`, consumers, ...sent };
 }
 

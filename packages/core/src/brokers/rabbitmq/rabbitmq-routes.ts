@@ -15,6 +15,8 @@ export interface RabbitClient {
 /** A way to deliver a message. */
 export interface Route {
   readonly warnings: readonly string[];
+  /** Set if the route replaces the routing key. */
+  readonly risk?: string | undefined;
   /** Whether the route ignores a `CC` header, so that the header cannot send a copy to another queue. */
   readonly ignoresCc: boolean;
   /** Headers that `send` adds. */
@@ -50,15 +52,17 @@ export async function routeToQueue(client: RabbitClient, target: QueueTarget): P
   const { inspector } = client;
   const { queue, routingKey, isRetryAddress = false } = target;
 
-  if (routingKey === queue && (await inspector.mayPublish(""))) return byName(client, queue, []);
+  if (routingKey === queue && (await inspector.mayPublish(""))) return byName(client, queue);
   if (await inspector.mayBindReplayExchange(queue)) return byPrivateExchange(client, target);
   if (!(await inspector.mayPublish("")))
     throw new BrokerDeniedError(NAME, `publishing to '${queue}' needs write on 'amq.default'`);
   const advice = `to avoid this, grant ${replayExchangePermissions(queue)}`;
   if (isRetryAddress || !(await inspector.isQueueMissing(routingKey)))
-    return byName(client, queue, [
+    return byName(
+      client,
+      queue,
       `the routing key '${routingKey}' is replaced by the queue's name: a consumer that dispatches by key may not handle the message, and a dead-letter exchange that routes by key drops it if it fails again; ${advice}`,
-    ]);
+    );
   const addedHeaders: RawHeaders = [["BCC", [queue]]];
   return {
     addedHeaders,
@@ -99,9 +103,10 @@ export async function routeToExchange(
   };
 }
 
-function byName(client: RabbitClient, queue: string, warnings: readonly string[]): Route {
+function byName(client: RabbitClient, queue: string, risk?: string): Route {
   return {
-    warnings,
+    warnings: [],
+    risk,
     ignoresCc: false,
     async send(message) {
       if (!(await publish(client, "", queue, message))) throw gone(queue);

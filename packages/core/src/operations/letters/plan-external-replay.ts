@@ -20,7 +20,7 @@ import { type PreparedRedelivery, prepareRedelivery } from "./prepare-redelivery
 import type { ReplayReport, ReportedDelivery } from "./replay-report.ts";
 import { unconfirmedSend, unconfirmedSendFindings, wasNotDelivered } from "./unconfirmed-send.ts";
 
-type Dependencies = Pick<Planning, "env" | "keys" | "findSource" | "commands">;
+type Dependencies = Pick<Planning, "env" | "keys" | "findSource" | "commands" | "project">;
 
 type Prepared =
   | ({ readonly kind: "ready" } & PreparedRedelivery)
@@ -143,9 +143,10 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     const name = prepared.isAboutMessage && command.kind === "put-back" ? "Message" : "Destination";
     return [...status, finding(name, "refusal", prepared.why)];
   }
-  const { destination, warnings, canaryWarning } = prepared.redelivery;
+  const { destination, warnings, canaryWarning, risk } = prepared.redelivery;
   return [
     finding("Destination", "fine", `${destination} exists`),
+    ...(risk === undefined ? [] : [finding("Message", "forcible", risk)]),
     ...(command.kind === "put-back" ? [] : consumerFindings(prepared.redelivery)),
     ...(command.dryRun && canaryWarning && prepared.redelivery.consumers !== 0
       ? [finding("Consumers", "warning", canaryWarning)]

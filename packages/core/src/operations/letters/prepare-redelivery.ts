@@ -16,6 +16,7 @@ import { withoutHeaders } from "./edited-message.ts";
 import { type ImportedVersion, importedVersion, sealedVersion } from "./imported-version.ts";
 import type { EditChange } from "./letter-edit.ts";
 import { choosesVersion, storeVersion } from "./message-version.ts";
+import { findObservedKey } from "./observed-key.ts";
 
 /** An imported message that is ready to be sent. */
 export interface PreparedRedelivery {
@@ -36,10 +37,11 @@ export interface PreparedRedelivery {
  * @throws {ReplayRefusedError} or a broker's error, with the reason why it cannot be sent
  */
 export async function prepareRedelivery(
-  { env, keys, findSource }: Pick<Planning, "env" | "keys" | "findSource">,
+  deps: Pick<Planning, "env" | "keys" | "findSource" | "commands" | "project">,
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<PreparedRedelivery> {
+  const { env, keys, findSource } = deps;
   const open = findSource?.(letter.consumer);
   if (open === undefined)
     refuse(
@@ -79,7 +81,8 @@ export async function prepareRedelivery(
     const latest = { ...chosen, properties: stored.properties };
     const message = withoutHeaders(latest, (name) => dropsHeader(source, name));
     const marker = markerOf(letter, { body: message.body, destination: to });
-    return queue.planReplay(message, to, marker, { isEdited, original });
+    const findRoutingKey = () => findObservedKey(deps, original);
+    return queue.planReplay(message, to, marker, { isEdited, original, findRoutingKey });
   };
   const ready = (planned: Redelivery, ...more: readonly string[]) => ({
     stored: original,

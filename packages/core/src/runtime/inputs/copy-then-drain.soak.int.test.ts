@@ -56,7 +56,10 @@ async function scene(context: TestContext, dlqType = "classic") {
     drain: () => ops.start(source),
     /** Replay every open dead letter. @returns what the consumer has received and not rejected */
     async replayOpen() {
-      for (const row of await ops.rows()) if (row.resolved_at === null) await ops.act(row.id);
+      for (const { id, resolved_at, envelope } of await ops.rows()) {
+        const isParked = envelope.failedIn === null; // so that its routing key is unknown
+        if (resolved_at === null) await ops.act(id, false, "replay", undefined, isParked);
+      }
       const received: string[] = [];
       for (let left = await rabbit.depth(work); left > 0; left -= 1) {
         const message = await rabbit.next(work);

@@ -243,7 +243,8 @@ describe.skipIf(await isServerMissing(url))(
       ]);
       await engine.stop();
       await ops.start({ url, queue: parked, replayFallback: work });
-      expect((await ops.act(id)).outcome).toBe("processed");
+      expect((await ops.act(id)).refusals).toEqual([expect.stringContaining("key is unknown")]);
+      expect((await ops.act(id, false, "replay", undefined, true)).outcome).toBe("processed");
       expect([await rabbit.depth(work), await rabbit.depth(delay)]).toEqual([1, 0]);
     });
 

@@ -72,7 +72,7 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
       await ops.start({ adapter, replayFallback: other, allowedDestinations: [origin] });
       await ops.act(idOf("known"));
       expect((await service.consume("succeed")).body.toString()).toContain('"known"');
-      await ops.act(idOf("unknown"));
+      await ops.act(idOf("unknown"), false, "replay", undefined, true); // its routing key is unknown too
       const fallen = await service.next(other);
       expect(fallen.content.toString()).toContain('"unknown"');
       channel.reject(fallen, false);
@@ -98,7 +98,13 @@ describe.skipIf(await isServerMissing(TEST_RABBITMQ_URL))(
         errorFrom: { header: "why" },
         dropHeaders: ["x-retr*"],
       });
-      const report = await ops.act(id, false, "replay", [{ op: "remove", path: "/headers/trace" }]);
+      const report = await ops.act(
+        id,
+        false,
+        "replay",
+        [{ op: "remove", path: "/headers/trace" }],
+        true,
+      );
       expect(report.delivery?.removedHeaders.toSorted()).toEqual(["Why", "X-Retries", "trace"]);
       const sent = await service.next(origin);
       expect(sent.content.toString()).toBe("not JSON");

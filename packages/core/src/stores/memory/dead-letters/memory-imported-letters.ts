@@ -30,6 +30,13 @@ export function memoryImportedLetters(db: MemoryDatabase, project: string): Impo
       .rows()
       .filter((row) => row.project === project && ["waiting", "running"].includes(row.status));
   return {
+    async listEventTypes(event) {
+      const names = ["id", "source", "subject", "topic"] as const;
+      const found = db.events
+        .rows()
+        .filter((row) => names.every((name) => row[name] === event[name]));
+      return [...new Set(found.map(({ type }) => type))];
+    },
     listByMessageKeys: (keys) => list((row) => keys.some((key) => key === row.messageKey)),
     listByWorkKeys: (source, keys) =>
       list((row) => row.consumer === source && keys.includes(row.workKey)),

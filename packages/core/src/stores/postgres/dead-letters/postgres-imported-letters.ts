@@ -58,6 +58,9 @@ const CLOSE = `
     WHERE c.project = $1 AND c.status IN ('waiting', 'running') AND NOT c.dry_run AND c.target ->> 'letterId' = l.id)
   RETURNING l.id`;
 
+const EVENT_TYPES = `
+  SELECT DISTINCT type FROM sagascope.event WHERE id = $1 AND source = $2 AND subject = $3 AND topic = $4`;
+
 const NOTIFY = `SELECT pg_notify('sagascope_change', '{"d":1,"a":1}')`;
 
 interface Row extends LetterRow {
@@ -74,6 +77,11 @@ export function postgresImportedLetters(sql: SqlPool, project: string): Imported
   return {
     listByMessageKeys: (keys) => list(BY_MESSAGE_KEYS, keys),
     listByWorkKeys: (source, keys) => list(BY_WORK_KEYS, source, keys),
+    async listEventTypes({ id, source, subject, topic }) {
+      const values = [id, source, subject, topic];
+      const rows = await sql.query<{ type: string }>("list an event's types", EVENT_TYPES, values);
+      return rows.map(({ type }) => type);
+    },
     listOpen: (wanted) => page(OPEN, wanted),
     listWithoutMessageKey: (wanted) => page(WITHOUT_KEY, wanted),
     async listDeliveryIds({ source, messageKeys, workKeys, anyOf }) {
