@@ -2,7 +2,8 @@
 // `reportLateSuccess`.
 
 import { isCallback } from "../instances/actors/actor-call.ts";
-import { type CancelTimer, systemTimers } from "../kernel/clock.ts";
+import { type CancelTimer, systemTimers, type Timers } from "../kernel/clock.ts";
+import type { Logger } from "../kernel/logger.ts";
 import { isRejection } from "../kernel/unknown-outcome.ts";
 import type { Evidence } from "../ledger/outcome-reports.ts";
 import { effectError } from "../planner/effect-error.ts";
@@ -13,13 +14,13 @@ import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
 import { unconfirmedBecause } from "../planner/saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
+import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import { decideAbandonedCall } from "./abandoned-call-decision.ts";
-import type { EffectRunnerDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /** How long a machine that has other work may take to begin its retry or undo. */
@@ -34,6 +35,14 @@ export interface AbandonedCalls {
   flush(): Promise<void>;
 }
 
+interface AbandonedCallDependencies {
+  readonly env: PlanEnvironment;
+  readonly store: Pick<EffectStore, "findLaterWork">;
+  readonly lanes: Pick<LaneStore, "load" | "commit">;
+  readonly logger: Logger;
+  readonly timers?: Timers;
+}
+
 interface LateCall {
   readonly effect: EffectRecord;
   readonly runtime: MachineRuntime;
@@ -44,7 +53,7 @@ interface LateCall {
 
 /** @param stopped - aborted when the worker stops */
 export function createAbandonedCalls(
-  deps: Pick<EffectRunnerDependencies, "env" | "store" | "lanes" | "logger" | "timers">,
+  deps: AbandonedCallDependencies,
   stopped: AbortSignal,
 ): AbandonedCalls {
   const { env, store, lanes, logger, timers = systemTimers } = deps;
