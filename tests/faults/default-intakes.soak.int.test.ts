@@ -31,7 +31,10 @@ describe.concurrent("two workers with default settings", { timeout: 900_000 }, a
         );
         expect.soft(await shop.count(orders("healthy", "paid"))).toBe(20);
         expect.soft(await shop.openLetters(), "a healthy day").toEqual([]);
-        expect.soft(shop.log(), "a healthy day").not.toMatch(/"level":"(warn|error)"/);
+        const warnings = shop.log().match(/^.*"level":"(warn|error)".*$/gm) ?? [];
+        // The test's Kafka has a single node, of which each worker rightly warns.
+        const singleNode = Array(broker.name === "Kafka" ? 2 : 0);
+        expect.soft(warnings).toEqual(singleNode.fill(expect.stringContaining("has one replica")));
 
         await shop.sendAll(["placed", "paid", "reserved"], ordersOf("early", 3));
         await shop.until(orders("early", "paying"), 3);
