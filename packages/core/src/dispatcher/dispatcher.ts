@@ -6,7 +6,6 @@ import type { LaneStore } from "../ports/engine-store.ts";
 import type { TakeStart } from "../ports/hand-over.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { ShardFence } from "../ports/step-commit.ts";
-import type { RelayDefinition } from "../projects/project.ts";
 import { createBatchScheduler } from "./batch-scheduler.ts";
 import type { BatchResult } from "./batches/batch-result.ts";
 import { createInstanceCache } from "./batches/instance-cache.ts";
@@ -25,6 +24,7 @@ import { createReadScheduler } from "./lanes/read-scheduler.ts";
 import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
 import { shardChangeOf } from "./lanes/shard-change.ts";
 import { createRelayOffers } from "./relays/relay-offers.ts";
+import type { WatchedRelay } from "./relays/relay-runner.ts";
 import { createConditions, createOutage, createWakeTimer, oncePerTurn } from "./wake-ups.ts";
 import { createWorkRunner } from "./work-runner.ts";
 
@@ -32,7 +32,7 @@ export interface DispatcherDependencies {
   readonly env: PlanEnvironment;
   readonly store: LaneStore;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
-  readonly relays: ReadonlyMap<string, RelayDefinition>;
+  readonly relays: ReadonlyMap<string, WatchedRelay>;
   readonly logger: Logger;
   readonly limits: DispatcherLimits;
   readonly predictShard?: ((subject: string) => number) | undefined;

@@ -6,6 +6,7 @@ import {
   MissingExtraError,
   StoreUnavailableError,
 } from "./errors.ts";
+import { NonRetryableError } from "./retry-errors.ts";
 
 const refused = Object.assign(new Error("connect"), { code: "ECONNREFUSED" });
 
@@ -17,6 +18,12 @@ it.each([
   [new TypeError("fetch failed", { cause: refused }), true, false],
   [new InvalidJsonError("syntax", "bad", { cause: refused }), false, false],
   [new Error("unknown schema"), false, false],
+  [new Error("fetch", { cause: new Response(null, { status: 503 }) }), true, false],
+  [new Response(null, { status: 502 }), true, false],
+  [Object.assign(new Error("axios"), { response: { status: 429 } }), true, false],
+  [Object.assign(new Error("got"), { response: { statusCode: 504 } }), true, false],
+  [new Error("bug", { cause: new Response(null, { status: 500 }) }), false, false],
+  [new NonRetryableError("never", { cause: new Response(null, { status: 503 }) }), false, false],
 ])(
   "isDestinationOutage(%s) is %s by default, and %s with countsNetworkErrors",
   (error, byDefault, whenCounting) => {

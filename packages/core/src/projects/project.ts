@@ -261,7 +261,7 @@ export interface RelayDefinition {
   readonly publish: RelayPublish;
   /** Attempts before an envelope is dead-lettered; default 5. */
   readonly attemptsMax?: number;
-  /** Count timeouts and connection errors as attempts, for a destination that depends on the envelope; default false. */
+  /** Count timeouts, connection errors and HTTP 429, 502, 503 and 504 as attempts, for a destination that depends on the envelope; default false. */
   readonly countsNetworkErrors?: boolean;
   /** A publish that takes longer is aborted and retried as an outage; default 5,000. */
   readonly timeoutMs?: number;

@@ -1,5 +1,7 @@
 import { choreographyOfProject } from "../choreography/choreography-of-project.ts";
+import type { WatchedRelay } from "../dispatcher/relays/relay-runner.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
+import { watchBusyReplies } from "../kernel/busy-watch.ts";
 import { type Clock, systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
@@ -11,7 +13,6 @@ import type { EngineStores } from "../ports/engine-stores.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import type { RetentionPolicy } from "../ports/retention.ts";
 import type { Project } from "../projects/define-project.ts";
-import type { RelayDefinition } from "../projects/project.ts";
 import { projectWarningsOf } from "../projects/project-warnings.ts";
 import { createProjectSources, type ProjectSources } from "./inputs/project-sources.ts";
 import { createReplayDestinations } from "./replays/replay-destinations.ts";
@@ -48,7 +49,7 @@ export interface EngineParts {
   readonly env: PlanEnvironment;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
-  readonly relays: ReadonlyMap<string, RelayDefinition>;
+  readonly relays: ReadonlyMap<string, WatchedRelay>;
   /** The project's dead-letter sources, which the caller must close. */
   readonly sources: ProjectSources;
   /** Start the due occurrences of recurring schedules. @returns how long until the next one, if that is known */
@@ -63,7 +64,10 @@ export interface EngineParts {
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { project, stores, keys, logger } = options;
   const env = createPlanEnvironment(options, stores.charts);
-  const relays = new Map((project.relays ?? []).map((relay) => [relay.name, relay]));
+  const nowMs = (): number => env.clock.now().getTime();
+  const relays = new Map(
+    project.relays?.map((relay) => [relay.name, { ...relay, busyWatch: watchBusyReplies(nowMs) }]),
+  );
   warnOfCycles(project, logger);
   for (const problem of projectWarningsOf(project)) {
     logger.warn("the project may be misconfigured", { problem });

@@ -1,9 +1,8 @@
 import type { Logger } from "../../kernel/logger.ts";
 import type { Work } from "../../planner/work/work.ts";
 import type { DeliveryRecord } from "../../ports/records.ts";
-import type { RelayDefinition } from "../../projects/project.ts";
 import type { DeliveryClaim } from "../lanes/delivery-claim.ts";
-import { createRelayRunner } from "./relay-runner.ts";
+import { createRelayRunner, type WatchedRelay } from "./relay-runner.ts";
 
 /**
  * Tracks deliveries in flight to relay destinations. Each is claimed before it is sent, and leaves the claim once its
@@ -20,7 +19,7 @@ export interface RelayOffers {
 
 /** @param onResult - called once for each offered delivery */
 export function createRelayOffers(deps: {
-  readonly relays: ReadonlyMap<string, RelayDefinition>;
+  readonly relays: ReadonlyMap<string, WatchedRelay>;
   readonly logger: Logger;
   readonly claim: Pick<DeliveryClaim, "begin" | "end">;
   readonly onResult: (result: Extract<Work, { readonly kind: "relay-result" }>) => void;

@@ -1,3 +1,4 @@
+import type { BusyWatch } from "../../kernel/busy-watch.ts";
 import {
   type DestinationWatch,
   isDestinationOutage,
@@ -18,6 +19,11 @@ import { spanOfDelivery } from "../batches/trace-work.ts";
 export const DEFAULT_RELAY_TIMEOUT_MS = 5_000;
 const DEFAULT_CONCURRENCY = 64;
 
+/** A relay, with what its engine has seen of the destination. */
+export interface WatchedRelay extends RelayDefinition {
+  readonly busyWatch: BusyWatch;
+}
+
 /** Sends envelopes to relay destinations, within each relay's concurrency limit. */
 export interface RelayRunner {
   /** Calls `onOutcome` exactly once for each delivery. */
@@ -29,7 +35,7 @@ export interface RelayRunner {
  *   being sent.
  */
 export function createRelayRunner(
-  relays: ReadonlyMap<string, RelayDefinition>,
+  relays: ReadonlyMap<string, WatchedRelay>,
   onOutcome: (delivery: DeliveryRecord, outcome: EffectOutcome) => void,
   logger: Logger = silentLogger,
 ): RelayRunner {
@@ -47,15 +53,16 @@ export function createRelayRunner(
     return queue;
   };
 
-  const pump = (queue: RelayQueue, relay: RelayDefinition): void => {
+  const pump = (queue: RelayQueue, relay: WatchedRelay): void => {
     const { concurrency = DEFAULT_CONCURRENCY } = relay;
     while (queue.running < concurrency) {
       const delivery = queue.waiting.shift();
       if (delivery === undefined) return;
       queue.running += 1;
       const isProbe = queue.watch.isDown();
-      void offerToRelay(relay, delivery, delivery.id).then((outcome) => {
+      void offerToRelay(relay, delivery, delivery.id).then((offered) => {
         queue.running -= 1;
+        const outcome = attributeOutcome(relay, delivery, offered);
         // Ignore the outcome of a call that began during an outage that has since ended, so that its failure does not
         // start a new outage.
         if (!isProbe || queue.watch.isDown()) noteOutcome(queue, outcome);
@@ -95,6 +102,20 @@ interface RelayQueue {
   /** The latest outcome, if it was an outage. */
   outage: EffectOutcome | undefined;
   readonly watch: DestinationWatch;
+}
+
+/** Turn an outage that only this delivery meets into its own failure. */
+function attributeOutcome(
+  { busyWatch }: WatchedRelay,
+  { id }: DeliveryRecord,
+  outcome: EffectOutcome,
+): EffectOutcome {
+  if (outcome.kind === "answered") busyWatch.accepted(id);
+  else if (outcome.error instanceof RelayUnavailableError) {
+    const { cause } = outcome.error;
+    if (busyWatch.isSingledOut(id, cause)) return { kind: "failed", error: cause };
+  }
+  return outcome;
 }
 
 function noteOutcome(queue: RelayQueue, outcome: EffectOutcome): void {

@@ -37,14 +37,19 @@ export function outcomeOfStatus(failure: Failure): Signal | undefined {
   );
 }
 
-function httpOutcome(failure: Failure): Signal | undefined {
-  const status = [
+/** The HTTP status that a response or a client's error carries, if any. */
+export function httpStatusIn(failure: Failure): number | undefined {
+  return [
     failure.status,
     failure.statusCode,
     fieldAt(failure, "response", "status"),
     fieldAt(failure, "response", "statusCode"),
     fieldAt(failure, "$metadata", "httpStatusCode"),
   ].find((value): value is number => typeof value === "number" && value >= 200 && value < 600);
+}
+
+function httpOutcome(failure: Failure): Signal | undefined {
+  const status = httpStatusIn(failure);
   if (status === undefined) return undefined;
   // An error with a success status means that the body was lost or unreadable.
   if (status < 300 || HTTP_UNDECIDED.includes(status)) return "unknown";

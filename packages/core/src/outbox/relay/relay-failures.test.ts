@@ -31,6 +31,29 @@ describe("a relay handling failures in a batch", () => {
     ]);
   });
 
+  it("counts a 503 only once its message has failed for ten minutes while others were published", async () => {
+    const { add, relay, clock, outbox } = relayBench();
+    const one = relay({
+      publish: ({ body }) => {
+        if (body === "stuck")
+          throw new Error("busy", { cause: new Response(null, { status: 503 }) });
+      },
+    });
+    const passMinutes = async (count: number, hasOthers: boolean) => {
+      for (const _minute of numbers(count)) {
+        if (hasOthers) add(["other"]);
+        await one.runOnce();
+        clock.advance(60_000);
+      }
+    };
+    add(["stuck"]);
+    await passMinutes(60, false);
+    await passMinutes(8, true);
+    expect(outbox.rows()[0]).toMatchObject({ attempts: 0 });
+    await passMinutes(20, true);
+    expect(outbox.letters()).toMatchObject([{ reason: "max_attempts" }]);
+  });
+
   it("publishes a suspected poison message last and alone, after the rest of the batch is completed", async () => {
     const { add, relay, clock, outbox, published } = relayBench();
     add(["bad", "good", "fine"]);

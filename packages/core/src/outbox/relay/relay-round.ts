@@ -1,4 +1,5 @@
 import type { Message } from "../../envelope/messages/message.ts";
+import { watchBusyReplies } from "../../kernel/busy-watch.ts";
 import type { Timers } from "../../kernel/clock.ts";
 import { isDestinationOutage, watchDestination } from "../../kernel/destination-outage.ts";
 import type { Logger } from "../../kernel/logger.ts";
@@ -89,7 +90,9 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
   });
 
   const destination = watchDestination(logger, "a relay's destination", { owner });
-  const isOutage = (error: unknown) => isDestinationOutage(error, settings);
+  const busyWatch = watchBusyReplies(nowMs);
+  const isOutage = (error: unknown, { id }: ClaimedRow): boolean =>
+    isDestinationOutage(error, settings) && !busyWatch.isSingledOut(id, error);
 
   const claim = async (limit: number): Promise<readonly ClaimedRow[]> => {
     const { visibilityDelayMs, reclaimsOwn } = settings;
@@ -149,8 +152,10 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
           return offer(options, { ...message, body }, signal, outcomes.fail);
         },
         onOutcome: (outcome) => {
-          if (outcome.kind === "delivered") destination.worked();
-          else if (outcome.kind === "retry" && isOutage(outcome.error))
+          if (outcome.kind === "delivered") {
+            destination.worked();
+            busyWatch.accepted(outcome.row.id);
+          } else if (outcome.kind === "retry" && isOutage(outcome.error, outcome.row))
             destination.failed(outcome.error);
           unsettled.push(outcome);
           outcomes.note(outcome);

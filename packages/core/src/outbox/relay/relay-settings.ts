@@ -26,7 +26,7 @@ export interface RelaySettings {
    * relay's messages wait. Default: 30,000.
    */
   readonly leaseMs: number;
-  /** Count timeouts and connection errors as attempts instead of treating them as outages; default false. */
+  /** Count timeouts, connection errors and HTTP 429, 502, 503 and 504 as attempts instead of treating them as outages; default false. */
   readonly countsNetworkErrors?: boolean;
   /** The timeout of one publish. A publish that takes longer is aborted and retried. Default: 5,000. */
   readonly publishTimeoutMs: number;

@@ -19,7 +19,7 @@ export interface FailurePolicy {
    */
   readonly longestWaitMs: number;
   /** Whether an error counts as an outage, in addition to errors whose fault is `infrastructure`. */
-  readonly isOutage?: (error: unknown) => boolean;
+  readonly isOutage?: (error: unknown, row: ClaimedRow) => boolean;
 }
 
 /** What happens to a message that is no longer retried. */
@@ -67,7 +67,7 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
-  const isOutage = isInfrastructureError(error) || policy.isOutage?.(error);
+  const isOutage = isInfrastructureError(error) || policy.isOutage?.(error, row);
   const cause = isOutage && isError(error) ? error.cause : undefined;
   const askedMs = retryAfterMsOf(error, new Date()) ?? retryAfterMsOf(cause, new Date());
   // Where no attempt limit ends the retries, an error may only lengthen the delay.
