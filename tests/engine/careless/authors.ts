@@ -131,7 +131,7 @@ interface Call {
   readonly stepIdempotencyKey?: string | undefined;
 }
 
-/** How long the XState machine's charge takes, during which its customer can cancel. */
+/** How long the first attempt of the XState machine's charge takes, during which its customer can cancel. */
 export const SLOW_CHARGE_MS = 5_000;
 
 /** @throws if Sagascope refuses the definition */
@@ -175,8 +175,8 @@ function writeMachine(
 ): MachineDefinition {
   const actorOf = (service: typeof pay, delayMs: number) =>
     fromPromise<unknown, Input>(async ({ self, input }) => {
-      const idempotencyKey = String(durableCall(self)?.idempotencyKey);
-      await sleep(delayMs);
+      const { idempotencyKey, attempt } = Object(durableCall(self));
+      if (attempt === 1) await sleep(delayMs);
       return service({ context: { input }, idempotencyKey });
     });
   const input = ({ context }: { readonly context: Input }): Input => context;

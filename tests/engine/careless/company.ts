@@ -143,10 +143,12 @@ export async function openCompany(authors: readonly Author[], keepsKeysMs: numbe
       const letters = await Promise.all(installations.map(({ openLetters }) => openLetters()));
       const violations = purchases.map(async (purchase) => {
         const { id, author, subject, trouble, installation } = purchase;
+        const state = await stateOf(purchase);
+        const { purchase: owner = Object(state?.context).input?.purchase } = Object(state?.context);
         const violation = violationOf({
           ...bank.booksOf(id),
           mayBeUnshipped: Object.values(trouble).includes("declines") || trouble.cancels === true,
-          shownStatus: (await stateOf(purchase))?.shownStatus,
+          shownStatus: owner === id ? state?.shownStatus : undefined,
           isReported:
             refusedStarts.has(purchase) ||
             Boolean(letters[installation]?.some((letter) => letter.subject === subject)),

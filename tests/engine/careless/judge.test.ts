@@ -16,6 +16,8 @@ it.each<[Partial<Outcome>, string]>([
   [{ charges: 2, shownStatus: "effect_remains" }, "charged 2 times"],
   [{ charges: 1, mayBeUnshipped: true }, "paid and not shipped"],
   [{ shownStatus: "effect_remains" }, "neither shipped nor reported"],
+  [{ shownStatus: "completed" }, "neither shipped nor reported"],
+  [{ shownStatus: undefined }, "neither shipped nor reported"],
 ])("no exemption of the careless author's judge hides %o", (outcome, violation) => {
   expect(violationOf({ ...UNTOUCHED, ...outcome })).toContain(violation);
 });

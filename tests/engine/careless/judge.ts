@@ -23,5 +23,7 @@ export function violationOf(outcome: Outcome): string | undefined {
     return shownStatus === "effect_remains"
       ? undefined
       : `paid and not shipped, but shown as ${shownStatus} without a dead letter`;
-  return mayBeUnshipped ? undefined : "neither shipped nor reported";
+  return mayBeUnshipped || shownStatus === "compensated"
+    ? undefined
+    : "neither shipped nor reported";
 }
