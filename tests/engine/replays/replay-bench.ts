@@ -32,9 +32,21 @@ export type ReplayBench = Awaited<ReturnType<typeof openBench>>;
 /** A message with a value that dead letters mask. */
 export const payout = (n: number) => ({ id: `payout-${n}`, cents: 500_000, password: "hunter22" });
 
-/** A service whose consumer `payer` is down, and a project for its dead letters. Both end with the test. */
-export async function openBench(database: TestDatabase, context: TestContext, start: StartService) {
-  const ops = opsProject(database, context);
+/**
+ * A service whose consumer `payer` is down, and a project for its dead letters. Both end with the test.
+ *
+ * @param force - for every replay but `actUnforced`
+ */
+export async function openBench(
+  database: TestDatabase,
+  context: TestContext,
+  start: StartService,
+  force: boolean,
+) {
+  const { act: actUnforced, ...rest } = opsProject(database, context);
+  const act: typeof actUnforced = (id, dryRun, kind, edit) =>
+    actUnforced(id, dryRun, kind, edit, force);
+  const ops = { ...rest, act, actUnforced };
   const { project, sql } = ops;
   const consumers = recordingConsumers();
   const service = await closing(context, start({ database, ...consumers }));
@@ -97,19 +109,31 @@ export async function openBench(database: TestDatabase, context: TestContext, st
       return ops.act(id, false, "replay", [{ op: "replace", path: `${root}/cents`, value: cents }]);
     },
     async dryRunOriginal(letterId: string) {
-      const request = { project, kind: "replay", target: { letterId }, original: true } as const;
+      const request = {
+        project,
+        kind: "replay",
+        target: { letterId },
+        original: true,
+        force,
+      } as const;
       const id = await requestCommand(sql, { ...request, dryRun: true, actor: "test" });
       return (await awaitCommand(sql, id, { timeoutMs: 20_000 }))?.result as ReplayReport;
     },
     async replayOriginal(letterId: string) {
-      const request = { project, kind: "replay", target: { letterId }, original: true } as const;
+      const request = {
+        project,
+        kind: "replay",
+        target: { letterId },
+        original: true,
+        force,
+      } as const;
       await requestCommand(sql, { ...request, dryRun: false, actor: "test", reason: "fixed" });
     },
     async replayAll(settings: Partial<JobSettings> = {}) {
       const { id, hash } = await freezeSelection(sql, { project, filter: {}, actor: "test" });
       const pace = { canary: CANARY, canaryWaitMs: CANARY_WAIT_MS, ...settings };
       const request = { selectionId: id, hash, dryRun: false, actor: "test", reason: "fixed" };
-      return replayJobEnd(sql, await startReplayJob(sql, { ...request, ...pace }));
+      return replayJobEnd(sql, await startReplayJob(sql, { ...request, ...pace, force }));
     },
     resume: (id: string) =>
       changeReplayJob(sql, { id, change: "resume", actor: "test", reason: "it has caught up" }),

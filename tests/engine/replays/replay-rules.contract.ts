@@ -31,7 +31,7 @@ interface Differences {
   readonly changedBy: readonly ("operator" | "tool")[];
   /** The refusal if the message is gone; `copy` if Sagascope has all of it, and sends that. */
   readonly whenGone: RegExp | "copy";
-  /** Who gets a replay. The dry run names them, unless they are `unnamed`. */
+  /** Who gets a replay. The dry run names them, unless they are `unnamed`. Reaching `all` needs force. */
   readonly reaches: "payer" | "all" | "all, unnamed";
   /** What a bulk job detects. None applies to a machine or relay, which the replay itself calls. */
   readonly detects: readonly Obstacle[] | "nothing";
@@ -95,7 +95,7 @@ export function replayRulesContract(part: "sample" | "rest"): void {
         const title = `${source}: ${behaviour}`;
         if (SAMPLE.some((pattern) => pattern.test(title)) !== (part === "sample")) return;
         it.skipIf(isMissing)(isMissing ? `${title} (no server)` : title, async (context) =>
-          run(await openBench(database, context, start)),
+          run(await openBench(database, context, start, differences.reaches === "all")),
         );
       };
       keepsLaterChanges(test, differences);
@@ -186,6 +186,11 @@ function namesReceivers(test: Test, { reaches }: Differences): void {
       dryRun.delivery?.destination,
       ...dryRun.checks.map(({ detail }) => detail),
     ].join();
+    const { refusals } = await ops.actUnforced(id, true);
+    const others = service.consumers.filter((name) => name !== "payer");
+    expect(refusals).toHaveLength(reaches === "all" ? 1 : 0);
+    for (const refusal of refusals)
+      expect(service.consumers.filter((name) => refusal.includes(name))).toEqual(others);
     expect(await bench.handled()).toEqual({});
 
     await ops.act(id);

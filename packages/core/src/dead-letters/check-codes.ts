@@ -27,6 +27,7 @@ const CHECK_CODES = {
   "Old key": "old_key",
   "Older chart": "older_chart",
   "Open request": "open_request",
+  Order: "order",
   Original: "original",
   "Original call": "original_call",
   Parent: "parent",

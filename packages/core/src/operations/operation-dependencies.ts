@@ -34,7 +34,7 @@ export interface Planning extends Omit<OperationDependencies, "lanes" | "command
   readonly facts: RepairFacts;
   readonly lanes: Pick<
     LaneStore,
-    "load" | "findLedger" | "findPastLetters" | "findKeyCalls" | "findFirstStart"
+    "load" | "findEnvelope" | "findLedger" | "findPastLetters" | "findKeyCalls" | "findFirstStart"
   >;
   readonly commands: Omit<CommandStore, "findWork" | "findPast">;
 }

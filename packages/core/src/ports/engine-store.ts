@@ -176,6 +176,12 @@ export interface LaneStore {
    */
   findEnvelope(envelopeId: string, use?: EnvelopeUse): Promise<string | undefined>;
 
+  /**
+   * The types of the events that followed a relay's or feed's dead letter on its topic and subject, apart from those that
+   * are pending or dead-lettered for the same consumer.
+   */
+  findOvertakingTypes(letter: LetterRecord): Promise<readonly string[]>;
+
   /** Whether any receipt of a scope has the fingerprint. Without this method, only an event's id shows that it is a repeat. */
   hasFingerprint?(scope: string, fingerprint: string): Promise<boolean>;
 

@@ -73,6 +73,10 @@ async function planReplay(
   // would pass without being tried.
   const isForOthers = failed === undefined || subject !== stored.properties.subject;
   const own = found.length === 0 && isForOthers ? receivers : found;
+  const isRedirected = failed !== undefined && isForOthers;
+  const others = receivers.filter(({ info }) => !isFailed(info));
+  // Without the name of the consumer that failed, a single receiver is taken to be that one.
+  const alsoReached = isRedirected || (failed === undefined && others.length === 1) ? [] : others;
   const isRead = (await Promise.all(own.map(({ info }) => isActive(info)))).includes(true);
   const { message, hasMarker } = await fittedMessage(nats, { stored, stream, subject, marker });
   const unacknowledging = own.find(({ info }) => info.config.ack_policy === "none");
@@ -99,6 +103,7 @@ async function planReplay(
         : []),
       ...own.flatMap(({ info }) => idleWarning(info) ?? []),
     ],
+    alsoReaches: alsoReached.map(({ info }) => info.name),
     canaryWarning:
       unacknowledging &&
       `consumer '${unacknowledging.info.name}' does not acknowledge messages, so a bulk job's canary can pass while its handler hangs`,

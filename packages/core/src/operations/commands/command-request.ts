@@ -31,7 +31,7 @@ interface Request {
 export interface LetterRequest extends Request {
   readonly kind: "replay" | "resolve" | "put-back" | "lookup";
   readonly target: { readonly letterId: string } & TargetConditions;
-  /** Proceed even if the chart's structure or version changed, or only the redacted form is stored. */
+  /** Proceed even if the chart's structure or version changed, or the dry run names another risk that it allows. */
   readonly force?: boolean;
   /**
    * Changes to apply before the replay. An envelope is replayed with the edited data, as a new envelope caused by the

@@ -1,3 +1,4 @@
+import { MASK, WITHHELD } from "../../kernel/redaction/mask.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { InstanceRecord, LetterRecord } from "../../ports/records.ts";
 import { type Finding, finding, statusText } from "../findings.ts";
@@ -5,7 +6,7 @@ import { type Finding, finding, statusText } from "../findings.ts";
 /** The best available form of a dead letter's envelope. */
 export type ReplayOriginal =
   | { readonly kind: "original"; readonly text: string }
-  /** The sealed original cannot be decrypted, so only the redacted form is available. */
+  /** The sealed original cannot be decrypted and the event is not stored, so only the redacted form is available. */
   | { readonly kind: "redacted"; readonly text: string; readonly why: string }
   | { readonly kind: "none"; readonly why: string };
 
@@ -32,13 +33,15 @@ export function checkReplay(env: PlanEnvironment, question: ReplayCheckInput): r
 }
 
 function checkOriginal({ letter, original }: ReplayCheckInput): Finding {
-  if (original.kind === "original")
-    return finding("Original", "fine", "the original can be decrypted");
+  if (original.kind === "original") return finding("Original", "fine", "the original is available");
   if (original.kind === "none") return finding("Original", "refusal", original.why);
   if (letter.redactedPaths.length === 0) {
     return finding("Original", "fine", "nothing was redacted");
   }
-  return finding("Original", "forcible", `${original.why}; redacted fields would be sent as "***"`);
+  if (![MASK, WITHHELD].some((mask) => original.text.includes(mask)))
+    return finding("Original", "fine", "an edit has replaced every masked value");
+  const why = `${original.why}, and its event is not stored: a mask is never sent, so edit the message to replace every masked value`;
+  return finding("Original", "refusal", why);
 }
 
 function checkMachine(env: PlanEnvironment, { target }: ReplayCheckInput): Finding {

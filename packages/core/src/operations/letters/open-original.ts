@@ -7,7 +7,7 @@ import { errorMessage } from "../../kernel/thrown.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { ReplayOriginal } from "./check-replay.ts";
 
-/** The bytes that a replay sends: the sealed original or, failing that, the redacted form. */
+/** What a dead letter itself holds: the sealed original or, failing that, the redacted form. */
 export function openOriginal(letter: LetterRecord, keys: SealKeyRing | undefined): ReplayOriginal {
   if (letter.source === "state") {
     return {

@@ -61,6 +61,7 @@ function checkRedelivery(letter: LetterRecord, destination: ReplayDestination): 
     ...(destination.kind === "found" && destination.warning !== undefined
       ? [finding("Consumers", "warning", destination.warning)]
       : []),
+    ...(destination.kind === "found" ? overtakenFindings(destination) : []),
     ...(letter.resolvedAt === undefined
       ? []
       : [
@@ -71,6 +72,12 @@ function checkRedelivery(letter: LetterRecord, destination: ReplayDestination): 
           ),
         ]),
   ];
+}
+
+function overtakenFindings({ name, overtakenBy = [] }: Found): readonly Finding[] {
+  if (overtakenBy.length === 0) return [];
+  const why = `later events of this subject (${overtakenBy.join(", ")}) have gone to ${name}, and this older one would arrive after them: force the replay only if it cannot overwrite their data`;
+  return [finding("Order", "forcible", why)];
 }
 
 /**

@@ -148,6 +148,7 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     finding("Destination", "fine", `${destination} exists`),
     ...(risk === undefined ? [] : [finding("Message", "forcible", risk)]),
     ...(command.kind === "put-back" ? [] : consumerFindings(prepared.redelivery)),
+    ...repeatFindings(prepared.redelivery),
     ...(command.dryRun && canaryWarning && prepared.redelivery.consumers !== 0
       ? [finding("Consumers", "warning", canaryWarning)]
       : []),
@@ -157,6 +158,13 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     })),
     ...status,
   ];
+}
+
+function repeatFindings({ alsoReaches = [] }: Redelivery): readonly Finding[] {
+  if (alsoReaches.length === 0) return [];
+  const names = alsoReaches.map((name) => `'${name}'`).join(", ");
+  const why = `it also reaches ${names}, which may have processed the original: force the replay only if a repeat does no harm there`;
+  return [finding("Duplicate", "forcible", why)];
 }
 
 function consumerFindings({ consumers, position }: Redelivery): readonly Finding[] {

@@ -16,9 +16,9 @@ import type { Planning } from "../operation-dependencies.ts";
 import { earlierLifeFinding, type ReplayOriginal } from "./check-replay.ts";
 import { conclude, type Proposal } from "./conclude.ts";
 import { editedOriginal } from "./edited-original.ts";
+import { findOriginal } from "./find-original.ts";
 import { findLetterCause } from "./letter-cause.ts";
 import { checkVersion, withChosenVersion } from "./message-version.ts";
-import { openOriginal } from "./open-original.ts";
 import { findUndeliveredCommand, lateStartFindings } from "./parent-command-letter.ts";
 import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { ALREADY_RESOLVED, planDestinationReplay } from "./plan-destination-replay.ts";
@@ -128,7 +128,7 @@ async function planReplay(
       return planPausedRequestReplay(deps, command, letter);
     const request = requestOfLetter(letter);
     if (request !== undefined)
-      return planRequestReplay(deps, command, letter, request, openOriginal(letter, deps.keys));
+      return planRequestReplay(deps, command, letter, request, await findOriginal(deps, letter));
     const abandoned = abandonedCallOf(letter);
     if (abandoned !== undefined) return planCompensationReplay(deps, command, letter, abandoned);
     return planEffectReplay(deps, command, letter);
@@ -155,7 +155,7 @@ export async function planStoredReplay(
   command: CommandRecord,
   letter: LetterRecord,
 ): Promise<Proposal> {
-  const kept = openOriginal(withChosenVersion(command, letter), deps.keys);
+  const kept = await findOriginal(deps, withChosenVersion(command, letter));
   const target = targetOf(letter, deps);
   const key = {
     machineId: target.kind === "machine" ? target.machine : letter.consumer,

@@ -20,6 +20,8 @@ export type ReplayDestination =
       readonly detail?: string;
       /** A side effect of the delivery. */
       readonly warning?: string;
+      /** The types of the subject's later events that the destination has received already. */
+      readonly overtakenBy?: readonly string[];
       /** The envelope as sent, used to capture a dead letter if delivery fails again. */
       readonly text: string;
       /**

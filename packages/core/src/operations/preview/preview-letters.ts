@@ -147,8 +147,7 @@ export async function previewLetters(
 }
 
 /**
- * Whether only a masked form of the dead letter's envelope is available. A forced replay would send "***" in place of
- * the masked fields, so its result does not predict a replay of the original.
+ * Whether the dead letter holds only a masked form of its envelope, which does not predict a replay of the original.
  */
 function isMasked(letter: OpenLetter, keys: SealKeyRing | undefined): boolean {
   if (letter.redactedPaths.length === 0) return false;
@@ -184,7 +183,13 @@ async function planOne(
     actor: "preview",
   };
   const proposal = await planStoredReplay(
-    { env, keys, routes: project.routes, prepareCharts: env.machines.prepare, lanes: { load } },
+    {
+      env,
+      keys,
+      routes: project.routes,
+      prepareCharts: env.machines.prepare,
+      lanes: { load, findEnvelope: async () => undefined },
+    },
     command,
     letter,
   );

@@ -36,7 +36,7 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
     return undefined;
   };
   const feeds = { name: "fake", source: { findRecord } } as unknown as FeedStores;
-  const lanes = { findEnvelope: async () => undefined };
+  const lanes = { findEnvelope: async () => undefined, findOvertakingTypes: async () => [] };
   const intake = { receive: async () => ({ events: 0, deliveries: 0 }) };
   await createReplayDestinations({
     project,

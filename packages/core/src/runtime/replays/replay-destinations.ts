@@ -9,6 +9,7 @@ import type {
   ReplayDestination,
   ReplayDestinations,
 } from "../../operations/letters/replay-destination.ts";
+import type { LaneStore } from "../../ports/engine-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { ScheduleStore } from "../../ports/schedule-store.ts";
 import { feedSettingsOf } from "../../projects/feed-settings.ts";
@@ -20,6 +21,7 @@ const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
 
 /** The dependencies needed to reach replay destinations. */
 export interface ReplayDestinationParts extends IntakeReplayParts {
+  readonly lanes: Pick<LaneStore, "findEnvelope" | "findOvertakingTypes">;
   readonly feeds: FeedStores | undefined;
   readonly schedule?: Pick<ScheduleStore, "catchUp">;
   readonly timers: Timers;
@@ -64,6 +66,7 @@ async function findRelay(
   return {
     kind: "found",
     name: `relay '${relay.name}'`,
+    overtakenBy: await overtakingTypesOf(parts, letter, relay),
     text,
     async deliver() {
       const outcome = await offerToRelay(relay, { topic, envelope: text, subject, attempts: 0 });
@@ -95,6 +98,7 @@ async function findFeed(
   return {
     kind: "found",
     name: `feed '${feed.name}'`,
+    overtakenBy: await overtakingTypesOf(parts, letter, feed),
     text: record.envelope,
     async deliver() {
       const sink = createSinkInUse({ sink: feed.sink, context, timeoutMs, timers });
@@ -105,6 +109,15 @@ async function findFeed(
       }
     },
   };
+}
+
+async function overtakingTypesOf(
+  { lanes }: ReplayDestinationParts,
+  letter: LetterRecord,
+  { types }: { readonly types?: readonly string[] },
+): Promise<readonly string[]> {
+  const later = await lanes.findOvertakingTypes(letter);
+  return later.filter((type) => types?.includes(type) ?? true);
 }
 
 /**

@@ -10,6 +10,7 @@ import type { TimerRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { findEnvelope } from "./find-envelope.ts";
 import { findMember } from "./find-members.ts";
+import { findOvertakingTypes } from "./find-overtaking.ts";
 import { findFirstStart } from "./first-start.ts";
 import { loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries, readEnvelopes } from "./read-deliveries.ts";
@@ -38,6 +39,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     dueTimers: async (shards, limit, after, heldAfter) =>
       db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, heldAfter)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
+    findOvertakingTypes: async (letter) => findOvertakingTypes(db, letter),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
     findFirstStart: async (key, startEvent) => findFirstStart(db, key, startEvent),
     hasFingerprint: async (scope, fingerprint) =>

@@ -8,6 +8,7 @@ import { readLedger } from "../instances/read-ledger.ts";
 import { findMembers } from "../operations/find-members.ts";
 import { findKeyCalls, findPastLetters } from "../operations/find-past.ts";
 import { findEnvelope } from "../outbox/find-envelope.ts";
+import { findOvertakingTypes } from "../outbox/find-overtaking.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
 import { countTimerTry, dueTimers } from "../timers/due-timers.ts";
 import type { Announcer } from "./announcer.ts";
@@ -57,6 +58,7 @@ export function postgresLaneStore(
     dueTimers: (shards, limit, after, heldAfter) =>
       dueTimers(relaxed, committer, shards, limit, after, timerFloor.current(), heldAfter),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
+    findOvertakingTypes: (letter) => findOvertakingTypes(sql, letter),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findFirstStart: (key, startEvent) => findFirstStart(sql, key, startEvent),
     hasFingerprint: (scope, fingerprint) => hasFingerprint(sql, scope, fingerprint),
