@@ -184,25 +184,19 @@ describe("an input schema", () => {
   );
 
   it.each([
-    [{ from: "a", to: "b", euros: "1" }, []],
-    [
-      { from: "a", to: "b" },
-      [expect.stringMatching(/schedule 'nightly'.*input\.euros is invalid/)],
-    ],
-  ])("is tried on the input %j of a schedule", (given, warnings) => {
+    [{ from: "a", to: "b", euros: "1" }, undefined],
+    [{ from: "a", to: "b" }, /schedule 'nightly'.*input\.euros is invalid/],
+  ])("is tried on the input %j of a schedule", (given, refusal) => {
     const schedule = { name: "nightly", cron: "0 3 * * *", input: given };
     const saga = sagaBuilder("order", { input, startEvent: "START" })
       .waitFor("go", { event: "GO" })
       .machine();
     for (const target of [{ machine: "order" }, { topic: "in", type: "start" }]) {
       const routes = [{ topic: "in", type: "start", machine: "order", event: "START" }];
-      const project = defineProject({
-        name: "bank",
-        machines: [saga],
-        routes,
-        schedules: [{ ...schedule, ...target }],
-      });
-      expect(projectWarningsOf(project)).toEqual(warnings);
+      const schedules = [{ ...schedule, ...target }];
+      const define = () => defineProject({ name: "bank", machines: [saga], routes, schedules });
+      if (refusal) expect(define).toThrow(refusal);
+      else expect(define).not.toThrow();
     }
   });
 
@@ -281,10 +275,10 @@ describe("a schema that is both a saga's input and its route's 'parse'", () => {
       expect(await engine.client.result(saga, subject)).toEqual({ charge: 500 });
   });
 
-  it("is reported if the route has a copy of it", () => {
-    expect(projectWarningsOf(projectWith(amount.extend({})))).toEqual([
-      expect.stringContaining("data.amount of 'requested' is transformed twice"),
-    ]);
+  it("is refused if the route has a copy of it", () => {
+    expect(() => projectWith(amount.extend({}))).toThrow(
+      "data.amount of 'requested' is transformed twice",
+    );
   });
 });
 

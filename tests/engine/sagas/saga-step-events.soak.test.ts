@@ -6,7 +6,6 @@ import { readEnvelope } from "../../../packages/core/src/envelope/read-envelope.
 import { checkDeploy } from "../../../packages/core/src/operations/deploy/check-deploy.ts";
 import { chartVersionOf } from "../../../packages/core/src/projects/chart-version.ts";
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
-import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaModelOf } from "../../../packages/core/src/sagas/saga-model.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
@@ -106,43 +105,37 @@ describe("a saga with stepEvents: false", () => {
     expect(findingsOf(false)).toEqual(findingsOf(true));
   });
 
-  it("warns about each consumer that names an omitted event", () => {
-    const warningsOf = (stepEvents: boolean): readonly string[] =>
-      projectWarningsOf(
-        defineProject({
-          name: "shop",
-          topics: ["events", "other"],
-          machines: [
-            orderOf(stepEvents),
-            {
-              chart: { id: "audit", initial: "open", states: { open: { on: { NOTE: {} } } } },
-              logic: {},
-            },
-          ],
-          routes: [
-            { topic: "events", type: "order.charge.completed", machine: "audit", event: "NOTE" },
-          ],
-          relays: [
-            {
-              name: "crm",
-              topic: "events",
-              types: ["order.wrap.skipped", "order.wrap.failed"],
-              publish: ignore,
-            },
-            { name: "all", topic: "events", publish: ignore },
-            { name: "elsewhere", topic: "other", types: ["order.wrap.skipped"], publish: ignore },
-          ],
-          feeds: [
-            { name: "search", topic: "events", types: ["order.rest.completed"], sink: ignore },
-          ],
-        }),
-      ).filter((warning) => warning.includes("stepEvents"));
-    expect(warningsOf(true)).toEqual([]);
-    expect(warningsOf(false)).toEqual([
-      "the route to 'audit' consumes 'order.charge.completed', which saga 'order' does not publish because it has 'stepEvents: false'",
-      expect.stringContaining("relay 'crm' consumes 'order.wrap.skipped'"),
-      expect.stringContaining("feed 'search' consumes 'order.rest.completed'"),
-    ]);
+  it("refuses each consumer that names an omitted event", () => {
+    const define = (stepEvents: boolean) =>
+      defineProject({
+        name: "shop",
+        topics: ["events", "other"],
+        machines: [
+          orderOf(stepEvents),
+          {
+            chart: { id: "audit", initial: "open", states: { open: { on: { NOTE: {} } } } },
+            logic: {},
+          },
+        ],
+        routes: [
+          { topic: "events", type: "order.charge.completed", machine: "audit", event: "NOTE" },
+        ],
+        relays: [
+          {
+            name: "crm",
+            topic: "events",
+            types: ["order.wrap.skipped", "order.wrap.failed"],
+            publish: ignore,
+          },
+          { name: "all", topic: "events", publish: ignore },
+          { name: "elsewhere", topic: "other", types: ["order.wrap.skipped"], publish: ignore },
+        ],
+        feeds: [{ name: "search", topic: "events", types: ["order.rest.completed"], sink: ignore }],
+      });
+    expect(() => define(true)).not.toThrow();
+    expect(() => define(false)).toThrow(
+      /has 3 mistakes:\n- the route to 'audit' consumes 'order.charge.completed', which saga 'order' does not publish because it has 'stepEvents: false'\n- relay 'crm' consumes 'order.wrap.skipped'.*\n- feed 'search' consumes 'order.rest.completed'/,
+    );
   });
 });
 

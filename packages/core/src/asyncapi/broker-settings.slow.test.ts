@@ -7,7 +7,6 @@ import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
 import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { forbiddenFieldWarningsOf } from "../projects/forbidden-fields.ts";
 import { systemDocumentOf } from "../projects/project-documents.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { partOf, resolved } from "../schemas/resolve-schema.ts";
@@ -138,12 +137,11 @@ describe("a schema that forbids other fields", () => {
     expect(check({ n: 1, kind: "T", meta: { key: "k" } })).toBeDefined();
   });
 
-  it("is warned of only if its route enforces it", () => {
-    expect(forbiddenFieldWarningsOf(projectOf(strict))).toEqual([]);
-    const open = z.object({ n: z.int() });
-    expect(forbiddenFieldWarningsOf(projectOf(open, { validate: true }))).toEqual([]);
-    expect(forbiddenFieldWarningsOf(projectOf(strict, { validate: true }))).toEqual(
-      ["/meta/key", "/kind", "/who"].map((field) => expect.stringContaining(`'${field}'`)),
+  it("is refused only if its route enforces it", () => {
+    expect(() => projectOf(strict)).not.toThrow();
+    expect(() => projectOf(z.object({ n: z.int() }), { validate: true })).not.toThrow();
+    expect(() => projectOf(strict, { validate: true })).toThrow(
+      /has 3 mistakes:\n.*'\/meta\/key'.*\n.*'\/kind'.*\n.*'\/who'/,
     );
   });
 });

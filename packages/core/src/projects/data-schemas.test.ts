@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { assign } from "xstate";
 import { z } from "zod";
+import { createEnvelope } from "../envelope/create-envelope.ts";
+import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { defineProject } from "./define-project.ts";
 import type { ProjectDefinition } from "./project.ts";
-import { projectWarningsOf } from "./project-warnings.ts";
 
 const chart = { id: "till", initial: "open", states: { open: { on: { PAY: "open" } } } };
 const base: ProjectDefinition = {
@@ -21,27 +23,25 @@ describe("schemas of a project", () => {
     expect(schemas.pay).toMatchObject({ type: "object", required: ["total"] });
   });
 
-  it.each([
-    ["refinement", z.number().refine((total) => total > 0)],
-    ["refinement", z.array(z.number().superRefine(() => {}))],
-    ["default", z.number().default(1)],
-    ["fallback", z.number().catch(1)],
-    ["coercion", z.coerce.number()],
-    ["transform", z.string().trim()],
-    ["transform", z.string().transform(Number)],
-  ])("cause a warning if validation does not apply a %s", (rule, total) => {
-    const project = defineProject({ ...base, schemas: { pay: z.object({ total }) } });
-    const warnings = [expect.stringContaining(`does not apply the ${rule} of data.total;`)];
-    expect(projectWarningsOf(project)).toEqual(warnings);
-    expect(projectWarningsOf(defineProject(project))).toEqual(warnings);
-  });
-
-  it("cause no warning for built-in checks, or if no route validates them", () => {
-    const pay = z.object({ total: z.int().positive(), email: z.email().optional() });
-    expect(projectWarningsOf(defineProject({ ...base, schemas: { pay } }))).toEqual([]);
-    const routes = base.routes.map((route) => ({ ...route, validate: false }));
-    const schemas = { pay: pay.refine(() => false) };
-    expect(projectWarningsOf(defineProject({ ...base, routes, schemas }))).toEqual([]);
+  it("are applied whole by validate, which delivers the data unchanged", async () => {
+    const total = z
+      .string()
+      .transform(Number)
+      .refine((cents) => cents > 0, "must be positive");
+    const keep = assign({ data: ({ event }) => event.payload });
+    const till = { id: "till", context: {}, on: { PAY: { actions: "keep" } } };
+    const machines = [{ chart: till, logic: { actions: { keep } } }];
+    const schemas = { pay: z.object({ total, tip: z.number().default(0) }) };
+    const engine = createMemoryEngine(defineProject({ ...base, machines, schemas }));
+    for (const total of ["5", "-5"])
+      await engine.handle(createEnvelope({ type: "pay", subject: "t-1", data: { total } }));
+    expect((await engine.findInstance("till", "t-1"))?.context).toEqual({ data: { total: "5" } });
+    expect(await engine.openLetters()).toMatchObject([
+      {
+        reason: "corrupt",
+        errors: [{ message: expect.stringContaining("data.total is invalid: must be positive") }],
+      },
+    ]);
   });
 
   it("may be declared in the chart, by envelope type or by event name", () => {

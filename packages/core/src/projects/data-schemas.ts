@@ -3,14 +3,9 @@ import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { toStoredJson } from "../kernel/lost-values.ts";
 import { compileSchema, type SchemaCheck } from "../schemas/compile-schema.ts";
-import {
-  originalOf,
-  toJsonSchema,
-  transformedFieldsOf,
-  unappliedRulesOf,
-} from "../schemas/data-schema.ts";
+import { originalOf, toJsonSchema, transformedFieldsOf } from "../schemas/data-schema.ts";
 import { DataMismatchError, InvalidSchemaError } from "../schemas/errors.ts";
-import { parseWith, type StandardSchema } from "../schemas/standard-schema.ts";
+import { findIssue, parseWith, type StandardSchema } from "../schemas/standard-schema.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { versionsOf } from "./machine-versions.ts";
 import { directTopicOf } from "./names.ts";
@@ -61,26 +56,6 @@ export function requireRouteSchemas(
   }
 }
 
-/** Warn of zod schemas with rules that a route does not apply, or may apply twice. */
-export function schemaWarningsOf({
-  routes,
-  machines,
-  schemas = {},
-}: ProjectDefinition): readonly string[] {
-  const warnings = routes.flatMap((route) => {
-    const schema =
-      route.validate && !route.parse && routeSchema(route, machines, schemas as DeclaredSchemas);
-    const rules = schema ? unappliedRulesOf(schema) : [];
-    return rules.length === 0
-      ? []
-      : `'${route.type}' is validated as JSON Schema, which does not apply ${rules.join(", ")}; set the route's 'parse' to run the whole schema`;
-  });
-  const project = { routes, machines, schemas: schemas as DeclaredSchemas };
-  return [
-    ...new Set([...warnings, ...routes.flatMap((route) => repeatedTransformsOf(route, project))]),
-  ];
-}
-
 /** The JSON Schemas that a route's data must match: the route's own, and the input schema of a saga that it starts. */
 export function enforcedSchemasOf(
   route: Route,
@@ -92,16 +67,29 @@ export function enforcedSchemasOf(
   ].filter((schema) => schema !== undefined);
 }
 
-/** Two schemas may transform in turn on purpose, but a copy of one schema, such as from `extend`, transforms twice. */
-function repeatedTransformsOf(route: Route, project: CheckedProject): readonly string[] {
-  const [first, second] = [parsedSchemaOf(route, project), inputSchemaOf(route, project.machines)];
-  if (first === undefined || second === undefined || first === second) return [];
-  const ofSaga = transformedFieldsOf(second);
-  const both = transformedFieldsOf(first).filter((field) => ofSaga.includes(field));
-  return both.map(
-    (field) =>
-      `${field} of '${route.type}' is transformed twice, by the route's 'parse' and by the input schema of saga '${route.machine}'; remove 'parse', or use the same schema object for both`,
-  );
+/** Describe each field that both a route and its saga transform, as with a copy of one schema from `extend`. */
+export function repeatedTransformsOf({
+  routes,
+  machines,
+  schemas,
+}: ProjectDefinition): readonly string[] {
+  const project = { routes, machines, schemas: schemas as DeclaredSchemas };
+  return routes.flatMap((route) => {
+    const [first, second] = [parsedSchemaOf(route, project), inputSchemaOf(route, machines)];
+    if (first === undefined || second === undefined || first === second) return [];
+    const ofSaga = transformedFieldsOf(second);
+    const both = transformedFieldsOf(first).filter((field) => ofSaga.includes(field));
+    return both.map(
+      (field) =>
+        `${field} of '${route.type}' is transformed twice, by the route's 'parse' and by the input schema of saga '${route.machine}'; remove 'parse', or use the same schema object for both`,
+    );
+  });
+}
+
+/** Checks the JSON Schema, and then the library schema that it came from, which may have refinements. Its output is discarded. */
+function wholeCheckOf(schema: JsonObject): SchemaCheck {
+  const [check, original] = [compileSchema(schema), originalOf(schema)];
+  return (data) => check(data) ?? (original && findIssue(original, data, "data"));
 }
 
 /** The parts of a project that declare routes and schemas. */
@@ -119,7 +107,7 @@ export function declaredChecksOf(project: CheckedProject): DeclaredCheckOf {
   return (machine, type) => {
     const route = project.routes.find((one) => one.machine === machine && one.type === type);
     const schema = route && routeSchema(route, project.machines, project.schemas ?? {});
-    return schema && compileSchema(schema);
+    return schema && wholeCheckOf(schema);
   };
 }
 
@@ -183,9 +171,9 @@ export function dataChecksOf(project: CheckedProject): DataCheckOf {
     const schema = routeSchema(route, project.machines, project.schemas ?? {});
     if (schema !== undefined) {
       const byVersion = new Map<MachineDefinition | undefined, SchemaCheck>();
-      byVersion.set(undefined, compileSchema(schema));
+      byVersion.set(undefined, wholeCheckOf(schema));
       for (const [version, own] of schemasByVersion(route, project.machines, project.schemas ?? {}))
-        if (own !== schema) byVersion.set(version, compileSchema(own));
+        if (own !== schema) byVersion.set(version, wholeCheckOf(own));
       for (const key of keysOf(route, project)) checks.set(key, byVersion);
     }
   }

@@ -22,6 +22,7 @@ import { letterTopic, requireName } from "./names.ts";
 import { requireObservers, requireReceivers } from "./observers.ts";
 import type { ObserverDefinition, ProjectDefinition, TopicDefinition } from "./project.ts";
 import { type MachineOptions, type ProjectOptions, withDefaults } from "./project-defaults.ts";
+import { refuseMistakes } from "./project-mistakes.ts";
 import { requireCommandDelivery } from "./request-delivery.ts";
 import { requireConsumerNames } from "./require-consumer-names.ts";
 import { requireIntakes } from "./require-intakes.ts";
@@ -92,7 +93,9 @@ export function defineProject(options: ProjectOptions<MachineOptions>): Project 
     return withSharedSettings(limited, definition.redaction);
   });
   requireSharedLimits(machines);
-  return { ...definition, machines, topics, observers, schemas };
+  const project = { ...definition, machines, topics, observers, schemas };
+  refuseMistakes(project);
+  return project;
 }
 
 /** The declared topics, plus those that only observers name. */

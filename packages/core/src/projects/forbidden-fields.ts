@@ -5,9 +5,9 @@ import { enforcedSchemasOf } from "./data-schemas.ts";
 import { intakeTopic } from "./intake.ts";
 import type { ProjectDefinition, Route } from "./project.ts";
 
-/** Warn of a field that a route's `keyFrom` or an intake's mapping reads, but that an enforced schema forbids. */
-export function forbiddenFieldWarningsOf(project: ProjectDefinition): readonly string[] {
-  const warnings = project.routes.flatMap((route) => {
+/** Describe each field that a route's `keyFrom` or an intake's mapping reads, but that an enforced schema forbids. */
+export function forbiddenFieldsOf(project: ProjectDefinition): readonly string[] {
+  return project.routes.flatMap((route) => {
     const fields = readFieldsOf(route, project);
     const schemas = fields.length === 0 ? [] : enforcedSchemasOf(route, project);
     return fields
@@ -19,7 +19,6 @@ export function forbiddenFieldWarningsOf(project: ProjectDefinition): readonly s
           `the schema of '${route.type}' forbids the field '${pointer}', which ${reader} reads, so machine '${route.machine}' rejects every event that has it; add the field to the schema`,
       );
   });
-  return [...new Set(warnings)];
 }
 
 /** The fields of a route's data that select its instance, or hold an attribute in plain JSON. */

@@ -23,7 +23,6 @@ import { chartGraph } from "../charts/graph.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { durableCall } from "../instances/actors/remote-actors.ts";
-import { silentLogger } from "../kernel/logger.ts";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { operate } from "../testing/fixtures/operations/operate-instance.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
@@ -533,7 +532,7 @@ describe("operator actions on an XState machine", () => {
 });
 
 describe("a project with an XState machine", () => {
-  it("rejects a machine that is not wrapped in fromXState(), and warns about a policy for an unknown service", () => {
+  it("rejects a machine that is not wrapped in fromXState(), and a policy for an unknown service", () => {
     const machine = one({ invoke: { src: "pay" } }).provide({
       actors: { pay: fromPromise(async () => 1) },
     });
@@ -541,14 +540,9 @@ describe("a project with an XState machine", () => {
       "wrap it in fromXState()",
     );
     const machines = [fromXState(machine, { services: { pay: {}, pya: {} } })];
-    const logger = { ...silentLogger, warn: vi.fn() };
-    createMemoryEngine(defineProject({ name: "p", machines }), { logger });
-    expect(logger.warn.mock.calls).toEqual([
-      [
-        expect.any(String),
-        { problem: expect.stringMatching(/policy for 'pya' has no effect.*its services: 'pay'/) },
-      ],
-    ]);
+    expect(() => defineProject({ name: "p", machines })).toThrow(
+      /policy for 'pya' has no effect.*its services: 'pay'/,
+    );
   });
 
   it("starts an instance only on the machine's default start event", async () => {

@@ -121,9 +121,9 @@ export interface Route {
   readonly machine: string;
   /** The chart event to send. Default: EVENT for a type `xsm.<machine>.<EVENT>`, otherwise the whole type. */
   readonly event?: string;
-  /** Validate the data against the type's JSON Schema; a mismatch becomes a dead letter that names the field. */
+  /** Validate the data against the type's schema, without changing it; a mismatch becomes a dead letter that names the field. */
   readonly validate?: boolean;
-  /** Like `validate`, but runs the schema itself, with its refinements, defaults and transforms, and delivers its output. */
+  /** Like `validate`, but delivers the schema's output, with its defaults and transforms. */
   readonly parse?: boolean;
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;

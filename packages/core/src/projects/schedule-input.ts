@@ -8,8 +8,8 @@ import { directTopicOf } from "./names.ts";
 import type { ProjectDefinition, Route } from "./project.ts";
 import { cronOf, type ScheduleDefinition, scheduleOf } from "./schedule.ts";
 
-/** A warning for each saga whose input schema would refuse a schedule's next run. */
-export function scheduleInputWarningsOf(
+/** Describe each saga whose input schema would refuse a schedule's next run. */
+export function refusedScheduleInputsOf(
   { routes, machines, schemas }: ProjectDefinition,
   definition: ScheduleDefinition,
 ): readonly string[] {

@@ -138,12 +138,12 @@ function isAwsStyle(cron: string): boolean {
   return fields.length === 6 && (fields[2] === "?" || fields[4] === "?");
 }
 
-/** A warning for an expression that is valid, but probably runs at other times than its author expects. */
-export function scheduleWarningsOf({ name, cron }: ScheduleDefinition): readonly string[] {
+/** Describe an expression that is valid, but runs at other times than its author expects. */
+export function awsCronMistakesOf({ name, cron }: ScheduleDefinition): readonly string[] {
   if (!isAwsStyle(cron)) return [];
   const [second, minute, hour] = cron.trim().replaceAll("?", "*").split(/\s+/);
   const hours = hour === "*" ? "every hour" : `hour ${hour}`;
   return [
-    `schedule '${name}' runs at second ${second} of minute ${minute} of ${hours}: '${cron}' ${AWS_ADVICE}`,
+    `schedule '${name}' would run at second ${second} of minute ${minute} of ${hours}: '${cron}' ${AWS_ADVICE}`,
   ];
 }

@@ -180,19 +180,20 @@ describe("a recurring schedule", () => {
     expect(state()?.skipped).toEqual({ overlap: 3, missed: 9 });
   });
 
-  it.each([
-    ["0 12 * * ? *", true],
-    ["0 12 ? * * *", true],
-    ["0 12 * * * ?", false],
-    ["0 12 * ? * *", false],
-    ["12 * * * ?", false],
-  ])("logs the next runs of '%s', and warns only if it is written for AWS", async (cron, isAws) => {
-    const { deploy, logged } = deployment("2027-01-01T00:00Z");
-    await deploy({ cron, timeZone: "Europe/Berlin" }).advance(1_000);
-    const next = [1, 2, 3].map((hour) => `2027-01-01T0${hour}:12:00+01:00`);
-    const warning = { problem: expect.stringMatching(/minute 12 of every hour.*AWS/) };
-    expect(logged).toEqual([...(isAws ? [warning] : []), { schedule: "run", cron, next }]);
+  it.each(["0 12 * * ? *", "0 12 ? * * *"])("refuses '%s', which is written for AWS", (cron) => {
+    const { deploy } = deployment("2027-01-01T00:00Z");
+    expect(() => deploy({ cron })).toThrow(/minute 12 of every hour.*AWS/);
   });
+
+  it.each(["0 12 * * * ?", "0 12 * ? * *", "12 * * * ?"])(
+    "logs the next runs of '%s'",
+    async (cron) => {
+      const { deploy, logged } = deployment("2027-01-01T00:00Z");
+      await deploy({ cron, timeZone: "Europe/Berlin" }).advance(1_000);
+      const next = [1, 2, 3].map((hour) => `2027-01-01T0${hour}:12:00+01:00`);
+      expect(logged).toEqual([{ schedule: "run", cron, next }]);
+    },
+  );
 
   it("stops when it is no longer declared, and does not catch up when it is declared again", async () => {
     const { deploy, hours } = deployment("2027-01-01T00:00Z");

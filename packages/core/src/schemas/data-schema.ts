@@ -3,14 +3,13 @@ import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 import { InvalidSchemaError } from "./errors.ts";
 import { isStandardSchema, type StandardSchema } from "./standard-schema.ts";
-import { type ConvertedPart, type UnappliedRule, unappliedRulesIn } from "./unapplied-rules.ts";
+import { type ConvertedPart, transformedFieldIn } from "./transformed-fields.ts";
 
 /** The JSON Schema dialect that schemas are converted to. AsyncAPI's schema format is a superset of it. */
 const DIALECT = "draft-07";
 const SCHEMA_DEPTH_MAX = 64;
 
 /** Kept beside each converted schema, because its JSON is stored, compared and published. */
-const unappliedRules = new WeakMap<object, readonly UnappliedRule[]>();
 const originals = new WeakMap<object, StandardSchema>();
 
 /**
@@ -34,8 +33,7 @@ export interface ConvertibleSchema {
  * @throws {InvalidSchemaError} if it is not a schema, cannot be converted, or has an external `$ref`
  */
 export function toJsonSchema(source: unknown): JsonObject {
-  const unapplied = [...(unappliedRules.get(source as object) ?? [])];
-  const schema = isConvertible(source) ? convert(source, unapplied) : source;
+  const schema = isConvertible(source) ? convert(source) : source;
   if (typeof schema !== "object" || schema === null || Array.isArray(schema)) {
     throw new InvalidSchemaError("", `must be a JSON Schema, got ${typeOf(schema)}`);
   }
@@ -45,7 +43,6 @@ export function toJsonSchema(source: unknown): JsonObject {
       throw new InvalidSchemaError(path, `must refer to a part of the same schema, got '${ref}'`);
     }
   }
-  unappliedRules.set(json, unapplied);
   const original = isStandardSchema(source) ? source : originals.get(schema);
   if (original !== undefined) originals.set(json, original);
   return json;
@@ -56,23 +53,16 @@ export function originalOf(schema: JsonObject): StandardSchema | undefined {
   return originals.get(schema);
 }
 
-/** The rules of a zod schema that its result from {@link toJsonSchema} does not apply, such as refinements. */
-export function unappliedRulesOf(schema: JsonObject): readonly string[] {
-  const texts = unappliedRules
-    .get(schema)
-    ?.map(({ rule, field }) => (field === undefined ? rule : `the ${rule} of ${field}`));
-  return [...new Set(texts)].sort();
-}
-
 /** The fields that a zod schema transforms. Empty for other schemas, and for one that JSON Schema cannot express. */
 export function transformedFieldsOf(schema: StandardSchema): readonly string[] {
-  const rules: UnappliedRule[] = [];
+  const fields: (string | undefined)[] = [];
   try {
-    if (isConvertible(schema)) convert(schema, rules);
+    if (isConvertible(schema))
+      convert(schema, (part) => void fields.push(transformedFieldIn(part)));
   } catch {
     return [];
   }
-  return rules.flatMap(({ rule, field }) => (rule === "transform" && field ? field : []));
+  return fields.filter((field) => field !== undefined);
 }
 
 /** Every `$ref` in a JSON value, with its path. */
@@ -95,13 +85,10 @@ export function isConvertible(source: unknown): source is ConvertibleSchema {
   return typeof converter === "function";
 }
 
-function convert(source: ConvertibleSchema, unapplied: UnappliedRule[]): unknown {
-  const override = (part: ConvertedPart): void => {
-    unapplied.push(...unappliedRulesIn(part));
-  };
+function convert(source: ConvertibleSchema, override?: (part: ConvertedPart) => void): unknown {
   const options = {
     target: DIALECT,
-    ...("_zod" in source ? { libraryOptions: { override } } : {}),
+    ...(override && "_zod" in source ? { libraryOptions: { override } } : {}),
   };
   try {
     return source["~standard"].jsonSchema.input(options);

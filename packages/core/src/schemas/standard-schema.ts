@@ -70,14 +70,40 @@ export function parseWith(
   const outcome = ignoringRejections(() => validate(schema, data, root));
   if (outcome.issues === undefined) return toJson(outcome.value, root);
   if (data === undefined) return parseWith(schema, {}, root, refuse, toJson);
-  const [first = { message: "does not fit" }, ...others] = outcome.issues;
+  const { field, problem } = describeIssues(outcome.issues, root);
+  throw refuse(field, problem);
+}
+
+/**
+ * What a schema finds wrong with data, if anything.
+ *
+ * @throws {SchemaFailedError} if the schema throws, or is asynchronous
+ */
+export function findIssue(
+  schema: StandardSchema,
+  data: JsonValue,
+  root: string,
+): Mismatch | undefined {
+  const { issues } = ignoringRejections(() => validate(schema, data, root));
+  return issues && describeIssues(issues, root);
+}
+
+interface Mismatch {
+  readonly field: string;
+  readonly problem: string;
+}
+
+function describeIssues(
+  [first = { message: "does not fit" }, ...others]: readonly Issue[],
+  root: string,
+): Mismatch {
   const problems = [
     `is invalid: ${shortened(first.message)}`,
     ...others
       .slice(0, ISSUES_MAX - 1)
       .map((issue) => `${fieldOf(root, issue)} is invalid: ${shortened(issue.message)}`),
   ];
-  throw refuse(fieldOf(root, first), problems.join("; "));
+  return { field: fieldOf(root, first), problem: problems.join("; ") };
 }
 
 function validate(

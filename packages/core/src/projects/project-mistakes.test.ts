@@ -3,7 +3,6 @@ import { createMachine } from "xstate";
 import { defineProject } from "./define-project.ts";
 import { fromXState } from "./from-xstate.ts";
 import type { ProjectDefinition } from "./project.ts";
-import { projectWarningsOf } from "./project-warnings.ts";
 
 const machine = { chart: { id: "m", initial: "a", states: { a: {} } }, logic: {} };
 const topic = "events";
@@ -13,10 +12,8 @@ const feed = (type: string) => ({
 const relay = (type: string) => ({
   relays: [{ name: "crm", topic, types: [type], publish: async () => undefined }],
 });
-const warningsOf = (fields: Partial<ProjectDefinition>): readonly string[] =>
-  projectWarningsOf(
-    defineProject({ name: "shop", topics: [topic], machines: [machine], routes: [], ...fields }),
-  );
+const define = (fields: Partial<ProjectDefinition>) =>
+  defineProject({ name: "shop", topics: [topic], machines: [machine], routes: [], ...fields });
 
 it.each<[string, Partial<ProjectDefinition>]>([
   ["feed 'partner' has the type 'order.*'", feed("order.*")],
@@ -36,13 +33,19 @@ it.each<[string, Partial<ProjectDefinition>]>([
     "the option 'emits' of 'x' has the type 'order.*'",
     { machines: [fromXState(createMachine({ id: "x" }), { emits: ["order.*"] })] },
   ],
-])(
-  "a project loads with a wildcard where a type must be exact, and warns: %s",
-  (warning, fields) => {
-    expect(warningsOf(fields)).toEqual([expect.stringContaining(warning)]);
-  },
-);
+])("a project is refused for a wildcard where a type must be exact: %s", (mistake, fields) => {
+  expect(() => define(fields)).toThrow(mistake);
+});
 
-it("does not warn of a relay's '*', which matches every type, or of a type that only contains '#'", () => {
-  expect(warningsOf({ ...relay("*"), ...feed("https://shop.example/types#placed") })).toEqual([]);
+it("accepts a relay's '*', which matches every type, and a type that only contains '#'", () => {
+  expect(() =>
+    define({ ...relay("*"), ...feed("https://shop.example/types#placed") }),
+  ).not.toThrow();
+});
+
+it("lists all of a project's mistakes at once", () => {
+  const schedules = [{ name: "daily", cron: "0 12 * * ? *", machine: "m" }];
+  expect(() => define({ ...feed("order.*"), schedules })).toThrow(
+    /has 2 mistakes:\n- feed 'partner' .*\n- schedule 'daily' would run .*minute 12 of every hour.*AWS/,
+  );
 });
