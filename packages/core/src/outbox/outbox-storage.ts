@@ -144,10 +144,7 @@ export interface OutboxStorage {
 }
 
 /** A fault in an outbox table's layout. */
-export interface OutboxWarning extends SetupWarning {
-  /** Whether the table has messages that the fault keeps from being delivered. Its relays and queues are then unhealthy. */
-  readonly stopsDelivery?: boolean;
-}
+export type OutboxWarning = SetupWarning;
 
 /** Notifications that messages may be available. They may be lost or spurious; polling is the fallback. */
 export interface OutboxWakeUps {

@@ -1,6 +1,6 @@
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import type { Logger } from "../../kernel/logger.ts";
-import type { OutboxStorage, OutboxWarning } from "../outbox-storage.ts";
+import type { OutboxStorage } from "../outbox-storage.ts";
 
 /** A message that cannot be settled is claimed again after one lease, so a lasting failure recurs within this many. */
 const FAILURE_LEASES = 2;
@@ -21,17 +21,11 @@ export function watchStorage(
   let hasClaimFailed = false;
   let rejectedAtMs = -Infinity;
   let hasWarned = false;
-  let isLayoutSound = false;
 
-  const inspect = async (): Promise<readonly OutboxWarning[]> => {
-    const warnings = isLayoutSound ? [] : ((await storage.findWarnings?.()) ?? []);
-    isLayoutSound = warnings.length === 0;
-    return warnings;
-  };
   const warn = async (): Promise<void> => {
     hasWarned = true;
     try {
-      for (const warning of await inspect())
+      for (const warning of (await storage.findWarnings?.()) ?? [])
         logger.warn("an outbox table needs a change", { ...warning });
     } catch (error) {
       logger.warn("an outbox table could not be inspected", { error });
@@ -66,15 +60,11 @@ export function watchStorage(
     renew: (receipts, forMs) => storage.renew(receipts, forMs),
     stats: (topics) => storage.stats(topics),
     purge: (olderThanMs) => storage.purge(olderThanMs),
-    async canDeliver(topics) {
-      try {
-        await storage.stats(topics);
-      } catch {
-        return false;
-      }
-      const warnings = await inspect().catch(() => []); // the first claim logs this failure
-      return !warnings.some(({ stopsDelivery }) => stopsDelivery);
-    },
+    canDeliver: (topics) =>
+      storage.stats(topics).then(
+        () => true,
+        () => false,
+      ),
     isFailing: () => hasClaimFailed || nowMs() - rejectedAtMs < FAILURE_LEASES * leaseMs,
   };
 }

@@ -233,8 +233,8 @@ async function writeEverything(transaction: Transaction): Promise<void> {
     [0, 1].map(() => ({ attempts: 0, createdAt: expect.any(Date), resolvedAt: null })),
   );
   const ids = letters.map(({ id }) => id);
-  expect(await requeueDeadLetters(transaction, outbox, ids.slice(0, 1))).toBe(1);
-  expect(await resolveDeadLetters(transaction, outbox, ids.slice(1))).toBe(1);
+  expect(await requeueDeadLetters(transaction, outbox, ids.slice(0, 1), { by: "id" })).toBe(1);
+  expect(await resolveDeadLetters(transaction, outbox, ids.slice(1), { by: "id" })).toBe(1);
 }
 
 /** Read the committed data, as another connection sees it. */

@@ -14,7 +14,7 @@ interface LetterIds {
 /**
  * The row ids of the dead letters that `ids` select. Only `by: "id"` avoids a scan of the dead letters.
  *
- * @throws {InvalidConfigError} if `by` is invalid, or is missing and an id fits two dead letters
+ * @throws {InvalidConfigError} if `by` is invalid, or is missing and an id is a number or fits two dead letters
  */
 export async function findLetterRows(
   sql: Sql,
@@ -26,6 +26,11 @@ export async function findLetterRows(
     throw new InvalidConfigError("by", `must be 'id' or 'messageId', got '${by}'`);
   if (by === "id" || ids.length === 0) return ids;
   const given = ids.map(String);
+  const number = by === undefined && given.find((id) => /^\d+$/.test(id));
+  if (number) {
+    const problem = `must be 'id' or 'messageId', because the number '${number}' can be one message's row and another's id`;
+    throw new InvalidConfigError("by", problem);
+  }
   const asRowId = (id: string): string => (idType === "uuid" ? id.toLowerCase() : id);
   const isDead = deadLetterTable === undefined ? `o.${c.status} = 'dead'` : "true";
   const resolvedAt = deadLetterTable === undefined ? c.settledAt : "resolved_at";
@@ -43,7 +48,7 @@ export async function findLetterRows(
   );
 }
 
-/** One dead letter for each id that fits any. A serial row id can be the id that another message's publisher chose. */
+/** One dead letter for each id that fits any. A row's id can be the id that another message's publisher chose. */
 function selectByEitherId(
   ids: readonly string[],
   letters: readonly LetterIds[],

@@ -62,19 +62,24 @@ describe("an outbox table with an unsuitable column", () => {
     expect(await relay.drain()).toBe(1);
   });
 
-  it("is unhealthy while it has messages with another default status", async () => {
-    const { storage, relay, publish, fix } = await alteredTable(
-      "DROP status CASCADE, ADD status text NOT NULL DEFAULT 'PENDING'",
-    );
-    const queue = createOutboxQueue({ storage });
-    const health = async () => [await relay.isHealthy(), await queue.ping()];
-    expect(await health()).toEqual([true, true]);
-    await publish();
-    expect(await health()).toEqual([false, false]);
-    await fix();
-    expect(await health()).toEqual([true, true]);
-    expect(await relay.drain()).toBe(1);
-  });
+  it.each(["NOT NULL DEFAULT 'PENDING'", ""])(
+    "is refused while new rows get another status: %s",
+    async (column) => {
+      const { sql, table, storage, relay, publish, fix } = await alteredTable(
+        `DROP status CASCADE, ADD status text ${column}`,
+      );
+      const queue = createOutboxQueue({ storage });
+      const health = async () => [await relay.isHealthy(), await queue.ping()];
+      await publish();
+      const refusal = /only rows with the status 'pending' are delivered; run ALTER/;
+      await expect(requireOutboxTable(sql, table)).rejects.toThrow(refusal);
+      await expect(storage.stats()).rejects.toThrow(refusal);
+      expect(await health()).toEqual([false, false]);
+      await fix();
+      expect(await health()).toEqual([true, true]);
+      expect(await relay.drain()).toBe(1);
+    },
+  );
 });
 
 it.each([undefined, "short_letters"])(

@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createMessage, type Message } from "../../../../envelope/messages/message.ts";
 import { MessageRejectedError } from "../../../../outbox/errors.ts";
@@ -7,7 +6,6 @@ import {
   createTestDatabase,
   type TestDatabase,
 } from "../../../../testing/fixtures/postgres/test-database.ts";
-import { sized } from "../../../../testing/fixtures/soak.ts";
 import { createMemoryOutbox } from "../../../memory/outbox/memory-outbox.ts";
 import { fromPgPool } from "../../sql.ts";
 import { listDeadLetters } from "./list-dead-letters.ts";
@@ -93,19 +91,23 @@ describe.each([
     expect(await resolveDeadLetters(sql, table, ["o-1", "unknown"], BY_MESSAGE)).toBe(1);
   });
 
-  it("select their dead letters without `by`, as row ids do, after any number of failures", async () => {
+  it("select their dead letters, without `by` unless they are numbers, as row ids do, after any number of failures", async () => {
     const { table, sql, reject } = await createTable(idType, hasLetters);
     await publishMessages(sql, table, [message("o-1"), message(), message()]);
     const received = idsOf(await reject());
+    const hasNumbers = !["uuid", "text"].includes(idType);
+    const byMessage = hasNumbers ? BY_MESSAGE : {};
     for (const id of [...received, ...received.toReversed()]) {
-      expect(await requeueDeadLetters(sql, table, [id, "unknown"])).toBe(1);
+      expect(await requeueDeadLetters(sql, table, [id, "unknown"], byMessage)).toBe(1);
       expect(idsOf(await reject())).toEqual([id]);
     }
     const [last] = await listDeadLetters(sql, table, { limit: 1 });
     const rowId = idType === "uuid" ? last?.id.toUpperCase() : last?.id;
-    expect(await requeueDeadLetters(sql, table, [rowId ?? ""])).toBe(1);
+    expect(
+      await requeueDeadLetters(sql, table, [rowId ?? ""], hasNumbers ? { by: "id" } : {}),
+    ).toBe(1);
     expect(idsOf(await reject())).toEqual(["o-1"]);
-    expect(await resolveDeadLetters(sql, table, received)).toBe(3);
+    expect(await resolveDeadLetters(sql, table, received, byMessage)).toBe(3);
   });
 
   it("are not passed on when a consumer publishes a copy of a message or of its headers", async () => {
@@ -147,13 +149,14 @@ it.each([true, false])(
       expect(await publishMessages(sql, table, [message("2"), message("1")])).toEqual(["1", "2"]);
       await reject();
       for (const settle of [requeueDeadLetters, resolveDeadLetters])
-        await expect(settle(sql, table, ["1"])).rejects.toThrow(/^by must .*'1' fits .* rows 1, 2/);
+        await expect(settle(sql, table, ["1"])).rejects.toThrow(/^by must .* the number '1'/);
       expect(await resolveDeadLetters(sql, table, ["1"], options)).toBe(1);
-      await expect(resolveDeadLetters(sql, table, ["1"])).rejects.toThrow("fits the dead letters");
+      await expect(resolveDeadLetters(sql, table, ["1"])).rejects.toThrow("the number '1'");
       expect(await listDeadLetters(sql, table, { limit: 5 })).toMatchObject([{ messageId: other }]);
       expect(await requeueDeadLetters(sql, table, ["1"], options)).toBe(1);
       expect(idsOf(await relay())).toEqual([selected]);
       // The id of the requeued row now selects nothing, although the other dead letter has it as its other id.
+      await expect(requeueDeadLetters(sql, table, ["1"])).rejects.toThrow("the number '1'");
       expect(await requeueDeadLetters(sql, table, ["1"], options)).toBe(0);
       await expect(
         requeueDeadLetters(sql, table, ["1"], { by: "message" as "id" }),
@@ -162,35 +165,15 @@ it.each([true, false])(
   },
 );
 
-it("without `by`, takes the dead letter that is meant or refuses, whichever ids collide", async () => {
-  const { table, sql, reject } = await createTable("bigint", false);
-  const chosenIds = fc.array(fc.constantFrom(undefined, "1", "2", "3", "4", "5", "o-1"), {
-    minLength: 1,
-    maxLength: 4,
-  });
-  const property = fc.asyncProperty(chosenIds, fc.nat(), async (chosen, pick) => {
-    await database.pool.query(`TRUNCATE ${table.table} RESTART IDENTITY`);
-    const messages = chosen.map((id, body) => createMessage({ topic: "t", key: "k", body, id }));
-    const rowIds = await publishMessages(sql, table, messages);
-    const received = idsOf(await reject());
-    const meant = pick % chosen.length;
-    const id = received[meant] ?? "";
-    const isUnique = received.every(
-      (other, at) => at === meant || ![other, rowIds[at]].includes(id),
-    );
-    const result = await requeueDeadLetters(sql, table, [id]).catch(({ code }) => code);
-    expect(result).toBe(isUnique ? 1 : "INVALID_CONFIG");
-    expect((await reject()).map((one) => one.json())).toEqual(isUnique ? [meant] : []);
-    const listed = await listDeadLetters(sql, table, { limit: 9 });
-    expect(
-      await requeueDeadLetters(
-        sql,
-        table,
-        listed.map((one) => one.id),
-      ),
-    ).toBe(chosen.length);
-  });
-  await fc.assert(property, { numRuns: sized(20, 500) });
+it("without `by`, refuses a text that is one message's row and another's id", async () => {
+  const { table, sql, reject } = await createTable("uuid", false);
+  const [first = ""] = await publishMessages(sql, table, [message("o-1")]);
+  await publishMessages(sql, table, [message(first), message("o-3")]);
+  await reject();
+  await expect(requeueDeadLetters(sql, table, [first, "o-3"])).rejects.toThrow(
+    "fits the dead letters",
+  );
+  expect(await listDeadLetters(sql, table, { limit: 5 })).toHaveLength(3);
 });
 
 it("without `by`, takes a message's open dead letter rather than its resolved one", async () => {

@@ -100,12 +100,16 @@ describe.each(["uuid", "text"] as const)("a table with random %s ids", (idType) 
 describe("a table with uuid ids and no sequence number", () => {
   const warning = expect.stringContaining("is ordered by its uuid ids");
 
-  it("is relayed in id order with one warning, even if the application has a column of that name", async () => {
+  it("is relayed only in loose order, even if the application has a column of that name", async () => {
     const table = await releasedTable("released");
     await requireOutboxTable(sql(), table);
     await write(table, risingId, NUMBERS.toReversed());
     await database.pool.query("ALTER TABLE released ADD sequence_number bigint NOT NULL DEFAULT 0");
-    expect(await relayAll(table)).toEqual({ numbers: NUMBERS, warnings: [warning] });
+    await expect(relayAll(table)).rejects.toThrow(/is ordered by its uuid ids.*set order: 'loose'/);
+    expect(await relayAll(table, { order: "loose" })).toEqual({
+      numbers: NUMBERS,
+      warnings: [warning],
+    });
   });
 
   it("is reported by the checks of a worker and of doctor, as a source and as a broker", async () => {
@@ -147,7 +151,9 @@ it("warns about a status column that allows NULL", async () => {
   await database.pool.query(
     `${outboxTableSql(table)} ALTER TABLE nullable ALTER status DROP NOT NULL`,
   );
-  expect((await relayAll(table)).warnings).toEqual([expect.stringContaining('NULL in "status"')]);
+  expect((await relayAll(table)).warnings).toEqual([
+    expect.stringMatching(/"status".* allows NULL/),
+  ]);
 });
 
 it("lists dead letters with serial ids by number, not as text", async () => {

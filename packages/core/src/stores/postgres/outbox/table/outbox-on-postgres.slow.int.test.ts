@@ -177,7 +177,7 @@ describe("outbox timers", () => {
 });
 
 describe("the outbox's SQL statement counts", () => {
-  /** A consumer looks for layout warnings after its first claim. */
+  /** A storage checks the table before its first claim, and a consumer looks for layout warnings after it. */
   const INSPECT_ONCE = ["inspect outbox table"];
 
   it("a relay claims each batch with two statements in one round trip, and completes it with one statement", async () => {
@@ -194,7 +194,7 @@ describe("the outbox's SQL statement counts", () => {
     expect(await relay.drain()).toBe(200);
     const claim = ["claim messages", "claim messages"];
     const complete = ["complete messages"];
-    expect(take()).toEqual([claim, INSPECT_ONCE, complete, claim, complete, claim]);
+    expect(take()).toEqual([INSPECT_ONCE, claim, INSPECT_ONCE, complete, claim, complete, claim]);
   });
 
   it("a queue claims like a relay, and batches its completions [DSP-40] [RLY-10]", async () => {
@@ -209,8 +209,8 @@ describe("the outbox's SQL statement counts", () => {
     expect(await queue.drain()).toBe(40);
     const roundTrips = take();
     expect(roundTrips.filter(([operation]) => operation === "complete messages")).toHaveLength(2);
-    expect(roundTrips[1]).toEqual(INSPECT_ONCE);
-    expect(roundTrips).toHaveLength(6);
+    expect([roundTrips[0], roundTrips[2]]).toEqual([INSPECT_ONCE, INSPECT_ONCE]);
+    expect(roundTrips).toHaveLength(7);
   });
 
   it("a failed message costs two statements, however many messages of its key follow", async () => {
@@ -224,7 +224,7 @@ describe("the outbox's SQL statement counts", () => {
       throw new Error("no");
     };
     await createOutboxRelay({ storage: postgresOutbox(sql, table), publish }).runOnce();
-    expect(take().slice(1)).toEqual([INSPECT_ONCE, ["postpone messages"], ["release messages"]]);
+    expect(take().slice(2)).toEqual([INSPECT_ONCE, ["postpone messages"], ["release messages"]]);
   });
 });
 
@@ -295,9 +295,9 @@ describe.each([
     const ids = await deadLetter("first", "second");
     await publishMessages(fromPg(database.pool), where, [message("later", "k")]);
     const sql = fromPg(database.pool);
-    expect(await requeueDeadLetters(sql, where, [...ids].reverse())).toBe(2);
-    expect(await requeueDeadLetters(sql, where, ids)).toBe(0);
-    expect(await requeueDeadLetters(sql, where, [])).toBe(0);
+    expect(await requeueDeadLetters(sql, where, [...ids].reverse(), { by: "id" })).toBe(2);
+    expect(await requeueDeadLetters(sql, where, ids, { by: "id" })).toBe(0);
+    expect(await requeueDeadLetters(sql, where, [], { by: "id" })).toBe(0);
     const rows = await own().claim(claimOf("a"));
     expect(rows.map(({ payload }) => Buffer.from(payload).toString())).toEqual([
       ...["later", "first", "second"],
@@ -309,9 +309,9 @@ describe.each([
   it("are kept after being resolved, but no longer counted as dead", async () => {
     const [id = ""] = await deadLetter("looked at");
     expect(await own().stats()).toMatchObject({ dead: 1 });
-    expect(await resolveDeadLetters(fromPg(database.pool), where, [id])).toBe(1);
-    expect(await resolveDeadLetters(fromPg(database.pool), where, [id])).toBe(0);
+    expect(await resolveDeadLetters(fromPg(database.pool), where, [id], { by: "id" })).toBe(1);
+    expect(await resolveDeadLetters(fromPg(database.pool), where, [id], { by: "id" })).toBe(0);
     expect(await own().stats()).toMatchObject({ dead: 0 });
-    expect(await requeueDeadLetters(fromPg(database.pool), where, [id])).toBe(1);
+    expect(await requeueDeadLetters(fromPg(database.pool), where, [id], { by: "id" })).toBe(1);
   });
 });

@@ -138,7 +138,7 @@ describe("listDeadLetters on an outbox", () => {
       expect(JSON.stringify(letters)).not.toContain("hunter2");
       expect(letters[0]?.error).toMatch(/^refused: /);
 
-      await resolveDeadLetters(sql, outbox, [letters[0]?.id ?? ""]);
+      await resolveDeadLetters(sql, outbox, [letters[0]?.id ?? ""], { by: "id" });
       const left = await listDeadLetters(sql, outbox, { limit: 10 });
       expect(left).toMatchObject([{ key: "k1" }]);
       expect(await listDeadLetters(sql, outbox, { limit: 10, withResolved: true })).toHaveLength(2);

@@ -79,8 +79,8 @@ export interface OutboxTableOptions {
   /** Column names that differ from those of `outboxTableSql`. */
   readonly columns?: Partial<OutboxColumns>;
   /**
-   * The type of the id column. Default `bigint`. With `uuid` or `text`, messages are ordered by `columns.sequence`, or
-   * by id if the table lacks that column.
+   * The type of the id column. Default `bigint`. With `uuid` or `text`, messages are ordered by `columns.sequence`. A table
+   * without that column needs `order: "loose"`.
    */
   readonly idType?: keyof typeof LOWEST_ID;
   /** The type of the payload column. Default `bytea`. */

@@ -7,7 +7,7 @@ import type {
 } from "../../../../outbox/outbox-storage.ts";
 import type { TransactionalSql } from "../../sql.ts";
 import { createClaims } from "./claim-messages.ts";
-import { findLayoutWarnings, findOrder } from "./inspect-layout.ts";
+import { findLayoutWarnings, inspectTable } from "./inspect-layout.ts";
 import { purgeStatement, statsStatement } from "./maintain-messages.ts";
 import { idOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
@@ -28,9 +28,14 @@ export function postgresOutbox(sql: TransactionalSql, table: OutboxTable): Outbo
   let ordered: { readonly claim: OutboxStorage["claim"]; readonly stats: string } | undefined;
   const inOrder = async () => {
     if (ordered !== undefined) return ordered;
-    const found = await findOrder(sql, table);
-    const order = found ?? idOrder(table); // without a table, the statement fails with the server's error
-    const made = { claim: createClaims(sql, table, order), stats: statsStatement(table, order) };
+    const found = await inspectTable(sql, table);
+    const order = found?.order ?? idOrder(table); // without a table, the statement fails with the server's error
+    const claimInOrder = createClaims(sql, table, order);
+    const claim: OutboxStorage["claim"] = (request) =>
+      request.order === "strict" && found?.strictOrderError
+        ? Promise.reject(found.strictOrderError)
+        : claimInOrder(request);
+    const made = { claim, stats: statsStatement(table, order) };
     if (found !== undefined) ordered ??= made;
     return ordered ?? made;
   };

@@ -2,7 +2,7 @@ import { InvalidConfigError } from "../../../../kernel/errors.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import { unquoted } from "./identifiers.ts";
-import { findLayoutWarnings } from "./inspect-layout.ts";
+import { findLayoutWarnings, inspectTable } from "./inspect-layout.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { readColumns } from "./table-columns.ts";
 
@@ -10,9 +10,10 @@ const LETTER_COLUMNS = ["reason", "died_at", "resolved_at"];
 
 /**
  * Check at startup that an outbox table and its dead-letter table have the required columns. A column with an unsuitable
- * type or default causes a process warning that names the fix. Changes nothing, and ignores extra columns.
+ * type causes a process warning that names the fix. Changes nothing, and ignores extra columns.
  *
- * @throws {InvalidConfigError} naming every missing column, and the migration that adds it
+ * @throws {InvalidConfigError} naming every missing column, and the migration that adds it; or a default
+ *   status that is never delivered
  */
 export async function requireOutboxTable(
   target: Sql | Transaction,
@@ -20,6 +21,7 @@ export async function requireOutboxTable(
 ): Promise<void> {
   const sql = toSql(target);
   await requireOutboxColumns(sql, outbox);
+  await inspectTable(sql, outbox);
   for (const { found, advice } of await findLayoutWarnings(sql, outbox))
     process.emitWarning(`${found}; ${advice}`);
 }

@@ -13,7 +13,7 @@ import { headersWithId } from "./row-values.ts";
  * @param ids - the ids that consumers received, or row ids, the `id` of `listDeadLetters`; any that is not a dead letter is ignored
  * @param options - `by` says which kind `ids` are. With `"messageId"`, each selects every dead letter that has it.
  * @returns the number requeued
- * @throws {InvalidConfigError} without `by`, if an id fits two dead letters; nothing is then requeued
+ * @throws {InvalidConfigError} without `by`, if an id is a number or fits two dead letters; nothing is then requeued
  */
 export async function requeueDeadLetters(
   target: Sql | Transaction,
@@ -38,7 +38,7 @@ export async function requeueDeadLetters(
  * @param ids - the ids that consumers received, or row ids, the `id` of `listDeadLetters`; any that is not an open dead letter is ignored
  * @param options - `by` says which kind `ids` are. With `"messageId"`, each selects every dead letter that has it.
  * @returns the number resolved
- * @throws {InvalidConfigError} without `by`, if an id fits two dead letters; nothing is then resolved
+ * @throws {InvalidConfigError} without `by`, if an id is a number or fits two dead letters; nothing is then resolved
  */
 export async function resolveDeadLetters(
   target: Sql | Transaction,
