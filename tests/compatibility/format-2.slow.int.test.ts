@@ -46,7 +46,7 @@ describe("after upgrading a database written by an older Sagascope version (form
     };
     expect(verdictWith("2")).toMatchObject({ problem: undefined, warning: expect.any(String) });
     expect(verdictWith("2")).not.toHaveProperty("risk");
-    expect(verdictWith("3")).toMatchObject({ risk: expect.stringContaining("'previous'") });
+    expect(verdictWith("3")).toMatchObject({ problem: expect.stringContaining("'previous'") });
     expect(checkDeploy(project, inUse).filter((one) => one.problem ?? one.risk)).toEqual([]);
   });
 

@@ -40,7 +40,7 @@ it("after a chart version bump, project check fails for running instances of the
   const check = () => cli("project", "check", "--project", FILE);
   expect(await check()).toMatchObject({
     code: 1,
-    stdout: expect.stringMatching(/note +1 +\d+ +1 +at risk\norder +1 +\d+ +1 +held/),
+    stdout: expect.stringMatching(/note +1 +\d+ +1 +held\norder +1 +\d+ +1 +held/),
   });
 
   await engine.stop();
@@ -51,7 +51,7 @@ it("after a chart version bump, project check fails for running instances of the
   expect(await check()).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(
-      /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance would run code/,
+      /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance/,
     ),
   });
 });

@@ -93,9 +93,9 @@ describe("a saga that is edited under the same version", () => {
       begin().waitFor("a", wait),
       begin().step("score", { invoke }).waitFor("a", wait),
     ],
-  ])("is at risk if a step %s", async (why, before, after) => {
+  ])("is held if a step %s", async (why, before, after) => {
     expect(objections(after.machine(), await started(before.machine()))).toEqual({
-      risk: expect.stringContaining(`step 'a' ${why}`),
+      problem: expect.stringContaining(`step 'a' ${why}`),
     });
   });
 });

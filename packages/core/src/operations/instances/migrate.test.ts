@@ -28,16 +28,16 @@ function bench() {
   const shop = fakeShop();
   const clock = simulatedClock();
   const database = createMemoryDatabase({ clock });
-  const engineOn = (chart: object, workerId: string): MemoryEngine =>
-    createMemoryEngine(orderProject(shop, orderMachine(shop, chart)), {
+  const engineOn = (chart: object, workerId: string, compatibleWith?: string[]): MemoryEngine =>
+    createMemoryEngine(orderProject(shop, { ...orderMachine(shop, chart), compatibleWith }), {
       clock,
       database,
       workerId,
     });
   const first = engineOn(ORDER_CHART, "first");
-  const deploy = async (chart: object): Promise<MemoryEngine> => {
+  const deploy = async (chart: object, compatibleWith?: string[]): Promise<MemoryEngine> => {
     clock.advance(HOUR_MS / 120); // Long enough for the first worker to count as dead.
-    const next = engineOn(chart, `next-${database.charts.rows().length}`);
+    const next = engineOn(chart, `next-${database.charts.rows().length}`, compatibleWith);
     await next.runUntilQuiet();
     return next;
   };
@@ -180,7 +180,7 @@ describe("migrating an instance", () => {
   it("can return to an earlier version by name, and is refused for an unregistered version [LIM-13]", async () => {
     const { first, deploy } = bench();
     await first.handle(orderEvent("PLACE"));
-    const next = await deploy(version2({}));
+    const next = await deploy(version2({}), ["1"]);
     await operate(next, { kind: "migrate" });
     expect((await operate(next, { kind: "migrate" })).refusals).toEqual([
       "the instance already runs on version 2",

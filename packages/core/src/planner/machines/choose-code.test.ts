@@ -103,15 +103,12 @@ describe("raising the version without listing the old definition under 'previous
   it.each([
     ["a JSON chart", billParts("1", 1), billParts("2", 100)],
     ["an XState machine with other states", billMachine("1", 1), billMachine("2", 100, LONGER)],
-  ])(
-    "continues the instances of %s on the new code, but fails the project check",
-    async (_kind, first, next) => {
-      expect(await charged(first, next)).toEqual({
-        charged: 500,
-        risk: expect.stringContaining(`run the code of version 2: ${REMEDY}`),
-      });
-    },
-  );
+  ])("holds the instances of %s, and fails the project check", async (_kind, first, next) => {
+    expect(await charged(first, next)).toEqual({
+      charged: undefined,
+      problem: expect.stringContaining(`version 2 may not be meant for it: ${REMEDY}`),
+    });
+  });
 
   it.each([billParts, billMachine])(
     "is accepted if compatibleWith lists the old version",
@@ -203,7 +200,7 @@ describe("deploying a changed saga definition", () => {
   it("fails the project check for a step inserted before others under the same version, but accepts an appended step", async () => {
     const first = await started(saga("1", FIRST));
     expect(objections(saga("1", `tax ${FIRST}`), first)).toEqual({
-      risk: expect.stringMatching(/may read the result of 'tax'.*raise 'version'/),
+      problem: expect.stringMatching(/may read the result of 'tax'.*raise 'version'/),
     });
     expect(objections(saga("1", `${FIRST} survey`), first)).toEqual({});
   });

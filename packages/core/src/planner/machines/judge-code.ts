@@ -14,7 +14,7 @@ import { type Candidate, type StoredVersion, versionOf } from "./choose-code.ts"
 export interface Judgement {
   /** Why the chart's instances must be held until other code is deployed. */
   readonly hold?: string | undefined;
-  /** Why the instances may be running on code that was not meant for them. They continue, but `project check` fails. */
+  /** Why old and new instances cannot be distinguished, so that none can be held. They continue, but `project check` fails. */
   readonly risk?: string | undefined;
   readonly warning?: string | undefined;
 }
@@ -33,9 +33,7 @@ export function earlierChartsOf({ chart, chartAtUpgrade }: StoredVersion): reado
 }
 
 /**
- * Decide whether a candidate definition may run a stored chart. Releases before 0.3 ran the current code whenever it
- * implemented the chart's names, and projects rely on that. Instances are therefore held only if the change shows that
- * the code is not meant for them.
+ * Decide whether a candidate definition may run a stored chart. Instances are held if the code may not be meant for them.
  */
 export function judgeCode(
   stored: StoredVersion,
@@ -85,8 +83,7 @@ export const COMPATIBLE_REMEDY =
 function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgement {
   const { chart, definition, isSameShape } = candidate;
   const code = `the code of version ${versionOf(chart)}`;
-  const choice = choiceText(stored.chart);
-  const remedy = `${choice}, or move its instances with 'sagascope instances migrate'`;
+  const remedy = `${choiceText(stored.chart)}, or move its instances with 'sagascope instances migrate'`;
   const missing = missingResultText(stored, chart);
   if (missing !== undefined) return { hold: `cannot run ${code}, ${missing}: ${remedy}` };
   // Hold the instances: if the version was raised but the states did not change, a function must have changed.
@@ -94,7 +91,7 @@ function judgeOtherVersion(stored: StoredVersion, candidate: Candidate): Judgeme
     const why = "which has the same states and so presumably other functions";
     return { hold: `cannot run ${code}, ${why}: ${remedy}` };
   }
-  return { risk: `is not listed under 'previous', so its instances run ${code}: ${choice}` };
+  return { hold: `is not listed under 'previous', and ${code} may not be meant for it: ${remedy}` };
 }
 
 function judgeEdit(
@@ -110,16 +107,16 @@ function judgeEdit(
     const code = `the code of version ${versionOf(chart)}`;
     if (changed !== undefined) {
       return {
-        risk: `runs ${code}, in which ${changed}: list the old definition under 'previous' instead of 'compatibleWith'`,
+        hold: `cannot run ${code}, in which ${changed}: list the old definition under 'previous' instead of 'compatibleWith'`,
       };
     }
     return { warning: missing && `runs ${code}, ${missing}: ${COMPATIBLE_REMEDY}` };
   }
   if (changed !== undefined)
     return {
-      risk: `runs edited code, in which ${changed}: raise 'version' and ${listText(stored.chart)}`,
+      hold: `cannot run edited code, in which ${changed}: raise 'version' and ${listText(stored.chart)}`,
     };
-  if (missing !== undefined) return { risk: `runs edited code, ${missing}: ${remedy}` };
+  if (missing !== undefined) return { hold: `cannot run edited code, ${missing}: ${remedy}` };
   if (relation === "upgrade") {
     return {
       warning: `runs the code of version ${versionOf(chart)}, which was current before Sagascope was upgraded: ${choiceText(stored.chart)}`,
