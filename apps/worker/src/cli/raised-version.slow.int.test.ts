@@ -51,7 +51,7 @@ it("after a chart version bump, project check fails for running instances of the
   expect(await check()).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(
-      /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*1 running instance/,
+      /n-1: machine 'note' version 1 is not listed under 'previous'.*\n.*could not continue 1 running instance/,
     ),
   });
 });
