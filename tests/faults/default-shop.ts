@@ -15,8 +15,6 @@ const WAIT_MS = 180_000;
 const ACCOUNTS = ["account-1", "account-2"];
 export const DEADLINE_MS = 30_000;
 
-export type DefaultShop = Awaited<ReturnType<typeof openDefaultShop>>;
-
 export async function openDefaultShop(broker: PlainBroker) {
   const database = await createTestDatabase();
   const producer = await broker.open(`shop${randomUUID().slice(0, 8)}`);
