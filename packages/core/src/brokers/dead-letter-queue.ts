@@ -196,6 +196,8 @@ export interface Redelivery {
   readonly warnings: readonly string[];
   /** Why the consumer may discard the message. A replay then needs force. */
   readonly risk?: string | undefined;
+  /** The consumers that may have processed the original, and would get the message again. The replay then needs force. */
+  readonly alsoReaches?: readonly string[];
   /** Why a bulk job's canary can pass without being processed. Only a dry run shows it. */
   readonly canaryWarning?: string;
   /** The body that the queue holds now, for systems where another tool can change a failed message in place. */
