@@ -3,7 +3,8 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { publicationsOf } from "../charts/publications.ts";
 import { groupBy } from "../kernel/group-by.ts";
 import { outboundTopicOf, type Project } from "../projects/define-project.ts";
-import { ANY_TYPE, subscriptionsOf } from "../projects/subscriptions.ts";
+import { ANY_TYPE } from "../projects/names.ts";
+import { subscriptionsOf } from "../projects/subscriptions.ts";
 import { requestsOf } from "../sagas/chart-requests.ts";
 
 /** Event types that a project expects on a topic. */

@@ -1,8 +1,8 @@
 import { groupBy } from "../kernel/group-by.ts";
 import type { ChartStore } from "../ports/engine-store.ts";
 import type { Project } from "../projects/define-project.ts";
-import { machineOfTopic } from "../projects/names.ts";
-import { ANY_TYPE, type Subscription, subscriptionsOf } from "../projects/subscriptions.ts";
+import { ANY_TYPE, machineOfTopic } from "../projects/names.ts";
+import { type Subscription, subscriptionsOf } from "../projects/subscriptions.ts";
 import type { PreparedWork } from "./work/work.ts";
 
 /** Marks deliveries whose route is registered but unknown to this worker. Reads the store only if it sees an unknown route. */

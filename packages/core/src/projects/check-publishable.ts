@@ -5,7 +5,8 @@ import { EnvelopeCorruptError } from "../envelope/errors.ts";
 import { isImpossibleTime } from "../envelope/rfc3339.ts";
 import { readShare, requireOwnSubject } from "../kernel/share.ts";
 import { instanceKeyOf } from "./instance-key.ts";
-import { ANY_TYPE, type Subscription } from "./subscriptions.ts";
+import { ANY_TYPE } from "./names.ts";
+import type { Subscription } from "./subscriptions.ts";
 
 /** Where the events of a topic get their instance keys, and who consumes them. */
 export interface TopicRouting {

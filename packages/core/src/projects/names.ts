@@ -40,3 +40,9 @@ const LETTER_SUFFIX = ".dlq";
 export function letterTopic(topic: string): string {
   return `${topic}${LETTER_SUFFIX}`;
 }
+
+/**
+ * The wildcard event type. In a relay's subscription it matches every type; in the project's own subscription it
+ * matches the types that have no route.
+ */
+export const ANY_TYPE = "*";

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { defineProject } from "./define-project.ts";
+import { ANY_TYPE } from "./names.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
 import { revisionHashOf } from "./revision-hash.ts";
 import { findSender, observerOf } from "./senders.ts";
-import { ANY_TYPE, subscriptionsOf } from "./subscriptions.ts";
+import { subscriptionsOf } from "./subscriptions.ts";
 
 const order = {
   chart: { id: "order", initial: "a", states: { a: { on: { GO: "a" } } } },

@@ -8,10 +8,10 @@ import { InvalidProjectError } from "./errors.ts";
 import { forbiddenFieldsOf } from "./forbidden-fields.ts";
 import { machineIdOf, outboundTopicOf } from "./machine-names.ts";
 import { versionsOf } from "./machine-versions.ts";
+import { ANY_TYPE } from "./names.ts";
 import type { MachineDefinition, ProjectDefinition } from "./project.ts";
 import { awsCronMistakesOf } from "./schedule.ts";
 import { refusedScheduleInputsOf } from "./schedule-input.ts";
-import { ANY_TYPE } from "./subscriptions.ts";
 
 /** The wildcards of XState and globs (`*`), RabbitMQ (`#`) and NATS (`>`). */
 const WILDCARD = /\*|(^|\.)[#>](\.|$)/;

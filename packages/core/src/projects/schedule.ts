@@ -2,6 +2,7 @@ import { Cron } from "croner";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { toStoredJson } from "../kernel/lost-values.ts";
+import { findUnknownOption } from "../kernel/unknown-options.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 
@@ -83,9 +84,8 @@ export function requireSchedules(
     const schedule = scheduleOf(definition);
     const { name, target, input, missed, missedAfterMs, overlap } = schedule;
     // Reject unknown options: a misspelling such as `timezone` would otherwise silently mean UTC.
-    const known = [...OPTIONS, ...Object.keys(target)];
-    const unknown = Object.keys(definition).find((key) => !known.includes(key));
-    if (unknown !== undefined) refuse(unknown, `is not an option; use ${known.join(", ")}`);
+    const unknown = findUnknownOption(definition, [...OPTIONS, ...Object.keys(target)]);
+    if (unknown !== undefined) refuse(unknown.option, `is not an option; ${unknown.advice}`);
     requireName(`schedules[${index}].name`, name ?? "");
     if (schedules.findIndex((other) => other.name === name) < index)
       refuse("name", `'${name}' appears twice`);

@@ -1,11 +1,6 @@
 import type { Project } from "./define-project.ts";
+import { ANY_TYPE } from "./names.ts";
 import type { Route } from "./project.ts";
-
-/**
- * The wildcard event type. In a relay's subscription it matches every type; in the project's own subscription it
- * matches the types that have no route.
- */
-export const ANY_TYPE = "*";
 
 /** Assigns the events of one topic and type to a consumer. */
 export interface Subscription {

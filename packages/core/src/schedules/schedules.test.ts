@@ -245,7 +245,7 @@ describe("a recurring schedule", () => {
     [{ cron: "0 0 30 2 *" }, "never occurs"],
     [{ cron: "2027-01-01T00:00" }, "must be a cron expression"],
     [{ timeZone: "Berlin" }, "IANA name"],
-    [{ timezone: "Europe/Berlin" }, "timezone is not an option"],
+    [{ timezone: "Europe/Berlin" }, "timezone is not an option; did you mean 'timeZone'?"],
     [{ machine: "biling" }, "one of the machines"],
     [{ overlap: "queue" }, "allow, skip, wait"],
     [{ missed: "once" }, "latest, all, skip"],

@@ -5,9 +5,10 @@ import { reachableStatesOf } from "../../charts/reachable-states.ts";
 import { CANCEL_EVENT, defaultEventName, START_EVENT } from "../../envelope/event-names.ts";
 import { type MachineRuntime, takesEvent } from "../../planner/machines/machine-runtime.ts";
 import { outboundTopicOf, type Project } from "../../projects/define-project.ts";
+import { ANY_TYPE } from "../../projects/names.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { isDelivered } from "../../projects/request-delivery.ts";
-import { ANY_TYPE, type Subscription } from "../../projects/subscriptions.ts";
+import type { Subscription } from "../../projects/subscriptions.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 
 /** One stored version in the project that is about to be deployed. */

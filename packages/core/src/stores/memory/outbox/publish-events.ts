@@ -1,8 +1,7 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { instanceKeyOf } from "../../../projects/instance-key.ts";
-import { machineOfTopic } from "../../../projects/names.ts";
-import { ANY_TYPE } from "../../../projects/subscriptions.ts";
+import { ANY_TYPE, machineOfTopic } from "../../../projects/names.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EventRow, SubscriptionRow } from "../rows.ts";
 import { shardOf } from "../shard-of.ts";
