@@ -60,6 +60,7 @@ export { findMappedSubject } from "./brokers/json-mapping.ts";
 export { openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
 export { isKafkaUrl, parseKafkaUrl } from "./brokers/kafka/kafka-url.ts";
 export { bodyJson, propertyText } from "./brokers/message-field.ts";
+export { isCatchAllKey } from "./brokers/rabbitmq/rabbitmq-catch-all.ts";
 export { vhostOf } from "./brokers/rabbitmq/rabbitmq-connection.ts";
 export { openRabbitSampler } from "./brokers/rabbitmq/rabbitmq-sample.ts";
 export { readArrival } from "./brokers/read-arrival.ts";

@@ -39,6 +39,8 @@ interface Shop {
   readonly inputs: number;
   /** The commands that delete what Sagascope creates. */
   readonly deletions: readonly RegExp[];
+  /** What the guide asks for before a chart consumes the topic. */
+  prepareChart?(): Promise<unknown>;
   send(type: string, body: object): Promise<void>;
   /** Send an event that the warehouse rejects. */
   sendRejected(type: string, body: object): Promise<void>;
@@ -81,6 +83,16 @@ async function followGuide(shop: Shop): Promise<void> {
     await expect
       .poll(() => (notices.length > 0 ? notices : lines), { timeout: WAIT_MS })
       .toEqual(shop.deletions.map((command) => expect.stringMatching(command)));
+    await eventually(
+      "the inputs",
+      async () =>
+        (
+          await read(
+            `SELECT FROM sagascope.worker, json_array_elements(inputs::json) input WHERE input ->> 'state' = 'reading'`,
+          )
+        ).length === shop.inputs,
+      WAIT_MS,
+    );
     return worker;
   };
   const read = async (text: string) =>
@@ -93,16 +105,6 @@ async function followGuide(shop: Shop): Promise<void> {
   };
 
   const first = await start();
-  await eventually(
-    "the inputs",
-    async () =>
-      (
-        await read(
-          `SELECT FROM sagascope.worker, json_array_elements(inputs::json) input WHERE input ->> 'state' = 'reading'`,
-        )
-      ).length === shop.inputs,
-    WAIT_MS,
-  );
   const doctor = async () => (await runHere(variables, ["doctor"], cwd)).stdout;
   const NO_SUBJECT = "has found no subject in any of its last 5 messages";
   for (const left of [5, 4, 3, 2, 1]) await shop.send("stock.level", { sku: "LAMP-2", left });
@@ -126,6 +128,8 @@ async function followGuide(shop: Shop): Promise<void> {
   await expectRows(LETTERS).toEqual(["warehouse order-42 payment.captured"]);
   await guide.followUntil();
   await first.stop();
+  await shop.prepareChart?.();
+  await read("UPDATE sagascope.worker SET inputs = '[]'"); // so that `start` waits for the new worker
 
   write(
     "sagascope.config.ts",
@@ -186,6 +190,7 @@ it.skipIf(noRabbit)(
     await followGuide({
       ...{ name, send, sendRejected: send, configuration: 0, inputs: queues.length },
       variables: { AMQP_URL: TEST_RABBITMQ_URL },
+      prepareChart: () => rabbit.channel.deleteQueue(queues[0] ?? ""),
       deletions: queues.map(
         (queue) =>
           new RegExp(`stop all workers and run: rabbitmqctl delete_queue -p \\S+ '?${queue}'?$`),

@@ -153,7 +153,7 @@ it.each<[string, object[], string[]]>([
     "a possible loss",
     [source({ mayHaveLost: true, expiredAgoMs: 1_000 })],
     [
-      "none: Source billing may have lost messages, because its exchange was deleted and declared again",
+      "none: Source billing may have lost messages, because its queue was full or had expired, or its exchange was deleted; the worker's log says which",
     ],
   ],
   ["yesterday's loss", [source({ expired: 40, expiredAgoMs: 86_400_000 })], []],

@@ -206,7 +206,7 @@ function lostMessages({ inputs }: EngineFacts): EngineProblem[] {
         place: `${kind} ${name} › lost`,
         detail: expired
           ? `has lost ${counted(expired, "message")}, which the broker deleted unread`
-          : "may have lost messages, because its exchange was deleted and declared again",
+          : "may have lost messages, because its queue was full or had expired, or its exchange was deleted; the worker's log says which",
         ageMs: expiredAgoMs,
         link: { label: "Status", path: "/pipes#sources" },
         harm: expired ? "lost-messages" : undefined,

@@ -23,6 +23,8 @@ export interface BrokerAddress {
   readonly routingKey?: string;
   /** The binding keys of an input. They share one queue, which is kept when the list changes. */
   readonly routingKeys?: readonly string[];
+  /** Allows an input's key `#`, which switches off an exchange's alternate exchange unless another queue is bound the same way. */
+  readonly catchAll?: boolean;
   /** The name of a NATS or Redis stream. */
   readonly stream?: string;
   /**
@@ -59,7 +61,7 @@ type Key = keyof BrokerAddress;
 export type AddressForm = readonly [required: readonly Key[], optional?: readonly Key[]];
 
 const NAMING = ["queue", "exchange", "routingKey", "stream", "subject", "topic"] as const;
-const FLAGS: readonly string[] = ["dedicated", "mandatory"];
+const FLAGS: readonly string[] = ["catchAll", "dedicated", "mandatory"];
 
 /**
  * Format an address for display: `exchange 'shop', routingKey 'order.*'`. `routingKeys` are left out, because dead letters

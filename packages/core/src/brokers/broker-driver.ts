@@ -8,6 +8,7 @@ import type {
   PublishOptions,
 } from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
+import type { InputUse } from "./input-use.ts";
 import type { ShareReading } from "./share-reading.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
@@ -95,7 +96,7 @@ export interface ExpiredMessages {
   readonly where: string;
   /** Set if every reader of the input finds this loss, so that their counts must not be added. */
   readonly isFoundByAll?: boolean;
-  /** Set if the broker cannot tell whether any message was lost. `messages` is then 0. */
+  /** Set if the broker cannot tell how many messages were lost, if any. `messages` is then 0. */
   readonly isPossible?: boolean;
 }
 
@@ -179,6 +180,7 @@ export interface ExistingDriver {
   input(
     address: BrokerAddress,
     group: string,
+    use?: InputUse,
   ): Omit<BrokerInput, "subscribe"> & {
     /** @param startGroup - must succeed before a stream is read, because reading creates a missing group at the oldest message */
     open(inflow: Inflow, startGroup?: () => Promise<void>): BrokerSource;

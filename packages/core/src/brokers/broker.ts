@@ -5,6 +5,7 @@ import type { SetupWarning } from "../kernel/setup-warning.ts";
 import type { BrokerAddress, GroupStart } from "./broker-address.ts";
 import type { BrokerServer } from "./broker-server.ts";
 import type { CreatedResource } from "./created-resource.ts";
+import type { InputUse } from "./input-use.ts";
 import type { TopicLayout } from "./topic-layout.ts";
 
 /**
@@ -66,7 +67,7 @@ export interface Broker {
    * @param group - the name of the consumer group, durable consumer or queue that the input needs for itself
    * @throws {InvalidConfigError} if the address does not fit this kind of broker
    */
-  input?(address: BrokerAddress, group: string): BrokerInput;
+  input?(address: BrokerAddress, group: string, use?: InputUse): BrokerInput;
   /** An existing queue, exchange, stream or topic to publish to; see `input`. */
   output?(address: BrokerAddress): BrokerOutput;
   /**

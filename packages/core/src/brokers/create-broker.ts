@@ -111,8 +111,8 @@ export function createBroker(
   const endpointsOf = (
     existing: () => ExistingDriver,
   ): Pick<Broker, "input" | "output" | "findNamesake"> => ({
-    input(address, group) {
-      const { open, ...input } = existing().input(address, group);
+    input(address, group, use) {
+      const { open, ...input } = existing().input(address, group, use);
       return {
         ...input,
         subscribe(settings: IntakeSubscribeOptions = {}) {

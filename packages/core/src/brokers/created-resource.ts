@@ -45,6 +45,7 @@ export function createdRedisGroup(stream: string, group: string): CreatedResourc
   };
 }
 
-function shellWord(text: string): string {
+/** Quote a text for a shell, if it needs that. */
+export function shellWord(text: string): string {
   return /^[\w.,:/-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

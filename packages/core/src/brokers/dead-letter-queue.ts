@@ -51,6 +51,8 @@ export interface DeadLetterQueue {
   open(events?: {
     /** Called if the broker has deleted messages that were not imported. */
     readonly onExpired?: (loss: ExpiredMessages) => void;
+    /** Whether an earlier worker has read the source. */
+    readonly hasRunBefore?: (() => Promise<boolean>) | undefined;
   }): Promise<DeadLetterReader>;
   /** The origin of a stored message that had none when it was imported, if the broker can confirm one now. */
   findOrigin?(message: RawMessage): Promise<string | undefined>;
@@ -120,11 +122,15 @@ interface QueueInspection {
 
 /**
  * Copy mode: import without removing anything. RabbitMQ needs the dead-letter exchange, and the routing keys that bind
- * the service's queue to it.
+ * the service's queue to it. `catchAll` allows the key `#`, which otherwise only a fanout exchange accepts.
  */
 export type CopySetting =
   | true
-  | { readonly exchange: string; readonly routingKeys?: readonly string[] };
+  | {
+      readonly exchange: string;
+      readonly routingKeys?: readonly string[];
+      readonly catchAll?: boolean;
+    };
 
 /** Makes a {@link DeadLetterQueue}. `consumer` is the name for a consumer group or durable consumer, where one is needed. */
 export type DeadLetterAdapter = (

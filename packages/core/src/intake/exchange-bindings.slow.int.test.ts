@@ -3,7 +3,9 @@ import { describe, expect, it, type TestContext } from "vitest";
 import type { BrokerAddress } from "../brokers/broker-address.ts";
 import { decodeJson } from "../brokers/json-mapping.ts";
 import { rabbitMqBroker } from "../brokers/rabbitmq/rabbitmq-broker.ts";
+import { rabbitConnection } from "../brokers/rabbitmq/rabbitmq-connection.ts";
 import { rabbitMqDeadLetters } from "../brokers/rabbitmq/rabbitmq-dead-letters.ts";
+import { findExchangeType, lookUpExchange } from "../brokers/rabbitmq/rabbitmq-look-up.ts";
 import { connectionChecksOf } from "../projects/connection-checks.ts";
 import { watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
@@ -24,9 +26,14 @@ async function startExchange(context: TestContext, type = "topic") {
   const queues = new Set<string>();
   await channel.assertExchange(exchange, type);
   context.onTestFinished(async () => {
-    for (const queue of queues) await channel.deleteQueue(queue);
+    for (const queue of queues)
+      for (const name of [queue, `${queue}:dropped`]) await channel.deleteQueue(name);
     await channel.deleteExchange(exchange);
     await connection.close();
+  });
+  let returned = 0;
+  channel.on("return", () => {
+    returned += 1;
   });
   const inputs = watchedInputs(context);
   return {
@@ -34,7 +41,7 @@ async function startExchange(context: TestContext, type = "topic") {
     channel,
     exchange,
     queues,
-    async start(keys: Pick<BrokerAddress, "routingKey" | "routingKeys">) {
+    async start(keys: Pick<BrokerAddress, "routingKey" | "routingKeys" | "catchAll">) {
       const [broker, from] = [rabbitMqBroker({ url }), { exchange, ...keys }];
       queues.add(broker.input?.(from, "sagascope.shop.in").layout?.addresses[0] ?? "");
       const intake = inputs.startIntake({ broker, from, decode });
@@ -44,6 +51,13 @@ async function startExchange(context: TestContext, type = "topic") {
     async send(key: string, n: number) {
       channel.publish(exchange, key, Buffer.from(JSON.stringify({ order: 1, n, data: { n } })));
       await channel.waitForConfirms();
+    },
+    /** Whether the exchange routes this key to no queue. */
+    async isReturned(key: string) {
+      const before = returned;
+      channel.publish(exchange, key, Buffer.from('{"order":1,"n":0}'), { mandatory: true });
+      await channel.waitForConfirms();
+      return returned > before;
     },
     storedUpTo: (n: number) =>
       eventually(`message ${n}`, async () => inputs.stored.includes(n) && inputs.stored),
@@ -70,50 +84,71 @@ describe.skipIf(isMissing)("an intake on a RabbitMQ exchange", () => {
     expect(queues.size).toBe(1);
   });
 
-  it("unbinds a removed key, which makes its messages unroutable again", async (context) => {
-    const { start, send, storedUpTo, channel, exchange } = await startExchange(context);
-    await (await start({ routingKeys: ["#"] })).stop();
-    const intake = await start({ routingKeys: ["a"] });
-    let isReturned = false;
-    channel.on("return", () => {
-      isReturned = true;
-    });
-    await eventually("a returned message", async () => {
-      await intake.report();
-      channel.publish(exchange, "b", Buffer.from('{"order":1,"n":0}'), { mandatory: true });
-      return isReturned;
-    });
-    await send("b", 1);
-    await send("a", 2);
-    expect((await storedUpTo(2)).filter((n) => n > 0)).toEqual([2]);
-  });
+  it.for([{ routingKeys: ["#"] }, { routingKey: "#" }])(
+    "unbinds the former %j, which makes its messages unroutable again",
+    async (former, context) => {
+      const { start, send, storedUpTo, isReturned } = await startExchange(context);
+      await (await start({ ...former, catchAll: true })).stop();
+      expect(await isReturned("b")).toBe(false);
+      const intake = await start({ routingKeys: ["a"] });
+      await eventually("a returned message", () => intake.report().then(() => isReturned("b")));
+      await send("b", 1);
+      await send("a", 2);
+      expect((await storedUpTo(2)).filter((n) => n > 0)).toEqual([2]);
+    },
+  );
 
   it.for([
-    ["topic", { routingKey: "#" }, /alternate exchange.*'mandatory'.*delete_queue/],
-    ["topic", { routingKeys: ["a", "#"] }, /alternate exchange.*own queues"}]$/],
-    [
-      "direct",
-      { routingKey: "#" },
-      /^\[{"found":"on a direct exchange, the key '#' is no wildcard/,
-    ],
-    ["topic", { routingKeys: ["order.#"] }, /^\[]$/],
-    ["fanout", { routingKey: "#" }, /^\[]$/],
-    ["headers", { routingKey: "#" }, /^\[]$/],
-  ] as const)("of type %s with %j gets the warnings %s", async ([type, keys, text], context) => {
+    ["topic", { routingKey: "#" }, /alternate exchange.*'mandatory'/],
+    ["topic", { routingKeys: ["a", "*.#"] }, /alternate exchange/],
+    ["headers", { routingKey: "#" }, /alternate exchange/],
+    ["direct", { routingKey: "#" }, /no wildcard/],
+    ["topic", { routingKeys: ["#"], catchAll: true }, /^accepted$/],
+    ["topic", { routingKeys: ["order.#", "*"] }, /^accepted$/],
+    ["fanout", { routingKey: "#" }, /^accepted$/],
+  ] as const)("of type %s with %j is checked as %s", async ([type, keys, text], context) => {
     const { exchange } = await startExchange(context, type);
     const input = closedAfterTest(rabbitMqBroker({ url })).input?.({ exchange, ...keys }, "g");
-    expect(JSON.stringify(await input?.findWarnings?.())).toMatch(text);
+    expect(await input?.check().then(() => "accepted", String)).toMatch(text);
+  });
+
+  it("binds no catch-all key if the worker's start could not check it", async (context) => {
+    const { exchange, startIntake, isReturned } = await startExchange(context);
+    const intake = startIntake({
+      broker: rabbitMqBroker({ url }),
+      from: { exchange, routingKeys: ["#"] },
+    });
+    await intake.reports({ state: "failing" });
+    expect(await isReturned("b")).toBe(true);
   });
 
   it("creates no exchange when it asks for the type of a deleted one", async () => {
-    const input = closedAfterTest(rabbitMqBroker({ url })).input?.(
-      { exchange: uniqueName(), routingKey: "#" },
-      "g",
-    );
-    await input?.findWarnings?.();
-    await expect(input?.check()).rejects.toThrow("does not exist");
+    const connection = closedAfterTest(rabbitConnection({ url, timeoutMs: 30_000 }));
+    const exchange = uniqueName();
+    await findExchangeType(connection, exchange);
+    await expect(lookUpExchange(connection, exchange)).rejects.toThrow("does not exist");
   });
 });
+
+it.skipIf(isMissing)(
+  "a copy on a topic exchange needs keys, and then loses its former binding of '#'",
+  async (context) => {
+    const { channel, exchange, queues, isReturned } = await startExchange(context);
+    for (const queue of [exchange, `${exchange}.copy`])
+      queues.add((await channel.assertQueue(queue)).queue);
+    await channel.bindQueue(`${exchange}.copy`, exchange, "#");
+    const open = (routingKeys?: string[]) =>
+      closedAfterTest(
+        rabbitMqDeadLetters({ url, queue: exchange })(exchange, {
+          copy: { exchange, routingKeys },
+        }),
+      ).open();
+    await expect(open()).rejects.toThrow("copy.routingKeys is required");
+    await expect(open(["#"])).rejects.toThrow("alternate exchange");
+    await (await open(["a"])).close();
+    expect([await isReturned("a"), await isReturned("b")]).toEqual([false, true]);
+  },
+);
 
 describe.skipIf(isMissing).for(["routingKey", "routingKeys", "copy"] as const)(
   "after its exchange is deleted and declared again, an input with %s",
@@ -121,7 +156,7 @@ describe.skipIf(isMissing).for(["routingKey", "routingKeys", "copy"] as const)(
     async function startInput(context: TestContext) {
       const scene = await startExchange(context);
       const { channel, exchange, queues } = scene;
-      const copy = { exchange };
+      const copy = { exchange, routingKeys: ["b"] };
       const adapter = rabbitMqDeadLetters({ url, queue: exchange });
       const startCopy = async () => {
         queues.add((await channel.assertQueue(exchange)).queue).add(`${exchange}.copy`);

@@ -38,6 +38,8 @@ export interface ImportOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly outcomes: ReadOutcomes;
+  /** Whether an earlier worker has read the source. */
+  readonly hasRunBefore?: () => Promise<boolean>;
   /** The size of the messages in one commit; by default derived from the heap's limit. */
   readonly bytesMax?: number;
 }
@@ -126,7 +128,7 @@ export async function importDeadLetters(
   while (!signal.aborted) {
     let reader: DeadLetterReader | undefined;
     try {
-      reader = await queue.open({ onExpired });
+      reader = await queue.open({ onExpired, hasRunBefore: options.hasRunBefore });
       await drain(reader);
     } catch (error) {
       if (!signal.aborted) for (const watch of [broker, outcomes]) watch.failed(error);

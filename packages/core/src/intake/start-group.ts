@@ -2,7 +2,7 @@ import type { IntakeRecord, IntakeStore } from "../ports/intake-store.ts";
 import type { Project } from "../projects/define-project.ts";
 import { decideGroupStart } from "../projects/group-start.ts";
 import { type IntakeDefinition, inputOf, intakeTopic } from "../projects/intake.ts";
-import { isOnlyObserved } from "../projects/observers.ts";
+import { intakeUseOf } from "./input-use.ts";
 import { intakeName } from "./intake.ts";
 
 /**
@@ -34,9 +34,8 @@ export function createGroupStarter(
   return async () => {
     if (isStarted) return;
     const hasStarted = (await update({}))?.hasStarted;
-    const isObserved =
-      isOnlyObserved(project, topic) && !(await store.listConsumedTypes?.(topic, true))?.length;
-    await group.create(await decideGroupStart(group, { isOnlyObserved: isObserved, hasStarted }));
+    const isOnlyObserved = await intakeUseOf(project, intake, store).isOnlyObserved();
+    await group.create(await decideGroupStart(group, { isOnlyObserved, hasStarted }));
     await update({ hasStarted: true });
     isStarted = true;
   };

@@ -79,7 +79,7 @@ function problemOfSettings(source: Source): Problem {
   const flag = wrong(SWITCHES, (value) => typeof value === "boolean");
   if (flag !== undefined) return [flag, "must be true or false"];
   if (wrong(["copy"], isCopySetting) !== undefined)
-    return ["copy", "must be true, false, or { exchange, routingKeys? } for RabbitMQ"];
+    return ["copy", "must be true, false, or { exchange, routingKeys?, catchAll? } for RabbitMQ"];
   for (const name of FIELDS) {
     const problem = problemOfField(source[name]);
     if (problem !== undefined) return [name, problem];
@@ -89,9 +89,19 @@ function problemOfSettings(source: Source): Problem {
 
 function isCopySetting(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return typeof value === "boolean";
-  const { exchange, routingKeys = [], ...others } = value as Readonly<Record<string, unknown>>;
+  const {
+    exchange,
+    routingKeys = [],
+    catchAll = false,
+    ...others
+  } = value as Readonly<Record<string, unknown>>;
   const hasKeys = Array.isArray(routingKeys) && routingKeys.every((key) => typeof key === "string");
-  return typeof exchange === "string" && hasKeys && Object.keys(others).length === 0;
+  return (
+    typeof exchange === "string" &&
+    hasKeys &&
+    typeof catchAll === "boolean" &&
+    Object.keys(others).length === 0
+  );
 }
 
 function problemOfCombination(source: Source): Problem {

@@ -111,14 +111,18 @@ function intakeChecks(project: Checked): ConnectionCheck[] {
         ...namesakeCheck(`intake '${from}'`, broker, from),
         checkPermissions: broker.checkPermissions?.bind(broker, from),
       };
-    const input = inputOf(name, { ...intake, from });
+    const facts = { isOnlyObserved: isOnlyObserved(project, intakeTopic(intake)) };
+    const input = inputOf(
+      name,
+      { ...intake, from },
+      { isOnlyObserved: async () => facts.isOnlyObserved },
+    );
     return {
       what: `intake from ${addressName(from)}`,
       mustExist: true,
       intake,
       async run() {
         const result = await checkEndpoint(input, `exists; the intake ${input.effect}`);
-        const facts = { isOnlyObserved: isOnlyObserved(project, intakeTopic(intake)) };
         // A missing permission is left to `checkPermissions`, which names it.
         if (input.group)
           await decideGroupStart(input.group, facts).catch((error: unknown) => {

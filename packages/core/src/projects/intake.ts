@@ -8,6 +8,7 @@ import type {
   PublishOptions,
 } from "../brokers/broker.ts";
 import { addressName, type BrokerAddress } from "../brokers/broker-address.ts";
+import type { InputUse } from "../brokers/input-use.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { RelayDelivery, RelayPublish } from "./relay-publish.ts";
 
@@ -98,8 +99,9 @@ export function intakeTopic(intake: IntakeDefinition): string {
 export function inputOf(
   project: string,
   { broker, from, topic }: IntakeDefinition & { readonly from: BrokerAddress },
+  use?: InputUse,
 ): BrokerInput {
-  return broker.input?.(from, `sagascope.${project}.${topic}`) ?? noAddresses(broker);
+  return broker.input?.(from, `sagascope.${project}.${topic}`, use) ?? noAddresses(broker);
 }
 
 function noAddresses({ name }: Broker): never {

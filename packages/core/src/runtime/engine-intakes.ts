@@ -2,6 +2,7 @@ import querystring from "node:querystring";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
+import { hasRunBefore, intakeUseOf } from "../intake/input-use.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
 import { createIntake, intakeName } from "../intake/intake.ts";
 import { createIntakeDecoder } from "../intake/intake-decoder.ts";
@@ -69,6 +70,7 @@ export function createEngineIntakes(options: {
       store: stores.intake,
       hold: holds.get(intake),
       startGroup: starters.get(intake),
+      use: intakeUseOf(project, intake, stores.intake),
       decoder: createIntakeDecoder(project, intake, stores.intake, logger),
       onFirstMessage: () => reporter?.runIn(0),
     }),
@@ -90,7 +92,14 @@ export function createEngineIntakes(options: {
     const lanes = keyed ? joiningLanes(stores.lanes, keyed) : stores.lanes;
     imports.push(
       importDeadLetters(
-        { ...open, ...parts, intakes: project.intakes, lanes, outcomes },
+        {
+          ...open,
+          ...parts,
+          intakes: project.intakes,
+          lanes,
+          outcomes,
+          hasRunBefore: () => hasRunBefore(stores.intake, `source ${open.source.name}`),
+        },
         stopped.signal,
       ),
     );

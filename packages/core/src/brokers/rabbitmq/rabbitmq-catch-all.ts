@@ -1,28 +1,43 @@
-import type { SetupWarning } from "../../kernel/setup-warning.ts";
+import { InvalidConfigError } from "../../kernel/errors.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { findExchangeType } from "./rabbitmq-look-up.ts";
 
-const EFFECTS = {
-  topic:
-    "makes every message routable, which switches off the exchange's alternate exchange and its returns of 'mandatory' messages",
-  direct: "is no wildcard, so it receives only messages whose routing key is '#'",
-};
+/** Whether a topic exchange matches this binding key with every routing key that has a word. */
+export function isCatchAllKey(key: string): boolean {
+  const words = key.split(".").filter((word) => word !== "#");
+  return key.includes("#") && ["", "*"].includes(words.join("."));
+}
 
 /**
- * Warn of what the binding key `#` does on an existing exchange.
+ * Refuse a catch-all key on an existing exchange, unless it is a fanout exchange. AMQP cannot list bindings, so only the user
+ * knows whether the exchange already routes everything.
  *
- * @param cleanup - how to remove the binding, if changing the keys does not
+ * @param owner - `from` or `copy`
+ * @throws {InvalidConfigError}
  */
-export async function findCatchAllWarnings(
+export async function refuseCatchAll(
   connection: RabbitConnection,
-  exchange: string,
-  cleanup: string | undefined,
-): Promise<readonly SetupWarning[]> {
+  owner: string,
+  {
+    exchange,
+    keys,
+    catchAll,
+  }: {
+    readonly exchange: string;
+    readonly keys: readonly string[];
+    readonly catchAll?: boolean | undefined;
+  },
+): Promise<void> {
+  const key = keys.find(isCatchAllKey);
+  if (key === undefined || catchAll) return;
   const type = await findExchangeType(connection, exchange);
-  const effects = Object.entries(EFFECTS)
-    .filter(([kind]) => kind === (type ?? kind))
-    .map(([kind, effect]) => `on a ${kind} exchange, the key '#' ${effect}`);
-  const then = cleanup === undefined ? "" : `; then delete the former queue: ${cleanup}`;
-  const advice = `set 'routingKeys' to the keys that bind the services' own queues${then}`;
-  return effects.length === 0 ? [] : [{ found: effects.join("; "), advice }];
+  if (type === "fanout") return;
+  const effect =
+    type === "direct"
+      ? `'${key}' is no wildcard on the direct exchange '${exchange}'`
+      : `binding '${key}' would make every message of exchange '${exchange}' routable, which switches off its alternate exchange and its returns of 'mandatory' messages`;
+  throw new InvalidConfigError(
+    `${owner}.routingKeys`,
+    `must list the keys that bind your own queues, because ${effect}. If one of those queues is bound the same way, set 'catchAll: true' in '${owner}'`,
+  );
 }

@@ -2,24 +2,25 @@ import { InvalidConfigError } from "../../kernel/errors.ts";
 import { plural } from "../../kernel/plural.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import type { CopySetting } from "../dead-letter-queue.ts";
+import { refuseCatchAll } from "./rabbitmq-catch-all.ts";
 import { isAmqpName } from "./rabbitmq-connection.ts";
 import { shortString } from "./rabbitmq-deaths.ts";
 import { findExchangeType } from "./rabbitmq-look-up.ts";
 import type { RabbitClient } from "./rabbitmq-routes.ts";
-
-/** Exchange types for which a binding with the key `#` and no arguments matches every message. */
-const MATCHES_ALL: readonly string[] = ["topic", "fanout", "headers"];
 
 /** A queue that Sagascope owns, bound to the service's dead-letter exchange. */
 export interface RabbitCopy {
   readonly queue: string;
   readonly exchange: string;
   readonly routingKeys?: readonly string[];
+  readonly catchAll?: boolean;
 }
 
 /** @throws {InvalidConfigError} if the setting names no exchange that a queue can be bound to */
 export function rabbitCopy(consumer: string, setting: CopySetting): RabbitCopy {
-  const { exchange, routingKeys } = (setting === true ? {} : setting) as Partial<RabbitCopy>;
+  const { exchange, routingKeys, catchAll } = (
+    setting === true ? {} : setting
+  ) as Partial<RabbitCopy>;
   if (exchange === "" || exchange === "amq.default")
     throw new InvalidConfigError(
       "copy.exchange",
@@ -37,7 +38,7 @@ export function rabbitCopy(consumer: string, setting: CopySetting): RabbitCopy {
   const queue = copyQueueOf(consumer);
   if (!isAmqpName(queue))
     throw new InvalidConfigError("name", "is too long for the name of a RabbitMQ queue");
-  return { queue, exchange, routingKeys };
+  return { queue, exchange, routingKeys, catchAll };
 }
 
 function copyQueueOf(consumer: string): string {
@@ -61,36 +62,42 @@ export async function leftoverCopy(
 }
 
 /**
- * The routing keys with which to bind the copy queue: the configured keys, or else one that matches every message.
- * Creates nothing.
+ * The routing keys with which to bind the copy queue. Creates nothing.
  *
- * @throws {InvalidConfigError} if no keys are configured and the exchange has no key that matches everything
+ * @throws {InvalidConfigError} if the keys are missing, or would change what the exchange routes
  */
 export async function copyBindingKeys(
   client: RabbitClient,
-  { exchange, routingKeys }: RabbitCopy,
+  { exchange, routingKeys, catchAll }: RabbitCopy,
 ): Promise<readonly string[]> {
   await client.inspector.requireExchange(exchange);
-  if (routingKeys !== undefined) return routingKeys;
+  if (routingKeys !== undefined) {
+    await refuseCatchAll(client.consuming, "copy", { exchange, keys: routingKeys, catchAll });
+    return routingKeys;
+  }
   const type = await findExchangeType(client.consuming, exchange);
-  if (type !== undefined && MATCHES_ALL.includes(type)) return ["#"];
+  if (type === "fanout" || (catchAll && type !== "direct")) return ["#"];
   throw new InvalidConfigError(
     "copy.routingKeys",
     type === undefined
-      ? `is required, because the account may not read the type of exchange '${exchange}': list the keys that bind the dead-letter queue, or ["#"] for a topic, fanout or headers exchange`
-      : `is required, because '${exchange}' is a ${type} exchange: list the keys that bind the dead-letter queue`,
+      ? `is required, because the account may not read the type of exchange '${exchange}': list the keys that bind the dead-letter queue, or [""] for a fanout exchange`
+      : type === "headers"
+        ? `cannot select messages on the headers exchange '${exchange}', and copying all of them switches off its alternate exchange: if it has none, set 'catchAll: true' in 'copy'`
+        : `is required, because '${exchange}' is a ${type} exchange: list the keys that bind the dead-letter queue`,
   );
 }
 
-/** Declare and bind the copy queue. It is durable, so it collects failures while no worker runs. */
-export async function declareCopy(client: RabbitClient, copy: RabbitCopy): Promise<void> {
+/** Declare and bind the copy queue, and remove the binding of `#` that earlier settings may have left. */
+export async function bindCopy(
+  client: RabbitClient,
+  copy: RabbitCopy,
+  declare: () => Promise<void>,
+): Promise<void> {
   const { queue, exchange } = copy;
   const keys = await copyBindingKeys(client, copy);
-  // Do not redeclare an existing queue: an operator may have created it with other arguments, for example as a quorum
-  // queue.
-  const exists = (await client.inspector.findQueue(queue)) !== undefined;
+  await declare();
   await client.consuming.ask(`exchange '${exchange}'`, async (channel) => {
-    if (!exists) await channel.assertQueue(queue, { durable: true });
     for (const key of keys) await channel.bindQueue(queue, exchange, key);
+    if (!keys.includes("#")) await channel.unbindQueue(queue, exchange, "#");
   });
 }

@@ -230,12 +230,14 @@ describe
           context,
           type,
         );
-        if (type === "direct")
+        if (type !== "fanout")
           await expect(source({ copy: { exchange: dlx } }).inspect()).rejects.toThrow(
-            `copy.routingKeys is required, because '${dlx}' is a direct exchange`,
+            new RegExp(`^copy.routingKeys .* ${type} exchange`),
           );
-        const routingKeys = type === "direct" ? [key] : undefined;
-        const queue = source({ copy: { exchange: dlx, routingKeys } });
+        const routingKeys = ["direct", "topic"].includes(type) ? [key] : undefined;
+        const queue = source({
+          copy: { exchange: dlx, routingKeys, catchAll: type === "headers" },
+        });
         await fail({ messageId: "old" });
         await eventually("the old failure", async () => (await rabbit.depth(dlq)) === 1);
         expect(await queue.inspect()).toEqual({ messages: 0, originals: 1, consumers: 0 });
@@ -332,10 +334,10 @@ describe.skipIf(await isRabbitMissing())("the account of a RabbitMQ dead-letter 
       const queue = source({ url: urlOf(user) });
       await fail();
       const { message } = await take(queue);
-      const { send, warnings } = await queue.planReplay(message, work, "marker");
+      const { send, warnings, risk } = await queue.planReplay(message, work, "marker");
       await send();
       context
-        .expect([(await rabbit.next(work)).fields.routingKey, ...warnings])
+        .expect([(await rabbit.next(work)).fields.routingKey, ...warnings, ...(risk ? [risk] : [])])
         .toEqual(
           user === "documented" ? [key] : [work, context.expect.stringContaining("is replaced")],
         );
@@ -369,11 +371,11 @@ describe.skipIf(await isRabbitMissing())("the account of a RabbitMQ dead-letter 
     const { message } = await take(source({ url: urlOf("reader") }));
     const plan = (user: string) => source({ url: urlOf(user) }).planReplay(message, work, "marker");
     const replay = async (user: string) => {
-      const { send, warnings } = await plan(user);
+      const { send, warnings, risk } = await plan(user);
       await send();
       const { fields, properties } = await rabbit.next(work);
       expect(properties.headers).toEqual({ "sagascope-replay": "marker" });
-      return [fields.routingKey, ...warnings];
+      return [fields.routingKey, ...warnings, ...(risk ? [risk] : [])];
     };
     await expect(plan("reader")).rejects.toThrow("needs write on 'amq.default'");
     expect(await replay("documented")).toEqual([key]);

@@ -1,13 +1,15 @@
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import type { ExpiredMessages } from "../broker-driver.ts";
 import { checkUrl } from "../check-broker-options.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import type { DeadLetterAdapter, DeadLetterQueue, Failure } from "../dead-letter-queue.ts";
 import { BrokerRefusedError } from "../errors.ts";
+import { boundedQueue } from "./rabbitmq-bounded-queue.ts";
 import type { RabbitMqOptions } from "./rabbitmq-broker.ts";
 import { rabbitConnection, vhostOf } from "./rabbitmq-connection.ts";
 import {
+  bindCopy,
   copyBindingKeys,
-  declareCopy,
   leftoverCopy,
   type RabbitCopy,
   rabbitCopy,
@@ -65,8 +67,14 @@ export function rabbitMqDeadLetters(options: RabbitMqDeadLetterOptions): DeadLet
         await inspector.getQueue(queue);
         await consuming.use(async (session) => session.requireHeaderBytes?.());
         if (copy !== undefined) {
-          const bind = () => declareCopy(sender, copy);
-          rebind ??= rebinding(copy.exchange, bind, (loss) => events?.onExpired?.(loss));
+          const onLoss = (loss: ExpiredMessages) => events?.onExpired?.(loss);
+          const { declare } = boundedQueue(consuming, copy.queue);
+          const reader = { onLoss, hasRunBefore: events?.hasRunBefore };
+          rebind ??= rebinding(
+            copy.exchange,
+            () => bindCopy(sender, copy, () => declare(reader)),
+            onLoss,
+          );
           await rebind();
         }
         return consuming.use(async ({ openChannel }) =>
@@ -95,6 +103,7 @@ type Mode = Pick<
   | "copyQueue"
   | "created"
   | "findLeftovers"
+  | "findWarnings"
   | "inspect"
   | "planReplay"
   | "planPutBack"
@@ -124,6 +133,7 @@ function copying(
     leavesMessages: true,
     created: createdRabbitQueue(sender.vhost, copy.queue),
     copyQueue: copy.queue,
+    findWarnings: () => boundedQueue(sender.consuming, copy.queue).findWarnings(sender.vhost),
     async inspect() {
       const { messageCount: originals } = await sender.inspector.getQueue(sender.queue);
       await (rebind() ?? copyBindingKeys(sender, copy));

@@ -1,21 +1,15 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import {
-  type BrokerAddress,
-  bindingKeysOf,
-  checkAddress,
-  fillTemplate,
-} from "../broker-address.ts";
-import type { ExistingDriver } from "../broker-driver.ts";
+import { type BrokerAddress, checkAddress, fillTemplate } from "../broker-address.ts";
+import type { ExistingDriver, ExpiredMessages } from "../broker-driver.ts";
 import { createdRabbitQueue } from "../created-resource.ts";
 import { BrokerAddressMissingError, BrokerRefusedError } from "../errors.ts";
 import type { TopicLayout } from "../topic-layout.ts";
-import { findCatchAllWarnings } from "./rabbitmq-catch-all.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
+import { exchangeQueue } from "./rabbitmq-exchange-queue.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
 import { rebinding } from "./rabbitmq-rebind.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
-import { QUEUE } from "./rabbitmq-topic.ts";
 
 /** AMQP's limit on a routing key, message id or type. */
 const SHORT_BYTES_MAX = 255;
@@ -43,42 +37,33 @@ export function rabbitExisting(
 
   return {
     namesakes: (topic) => [{ queue: topic }, { queue: `${prefix}.${topic}` }],
-    input(address, group) {
+    input(address, group, use) {
       checkAddress(NAME, address, [
         [["queue"], ["dedicated"]],
-        [["exchange", "routingKey"]],
-        [["exchange", "routingKeys"]],
+        [["exchange", "routingKey"], ["catchAll"]],
+        [["exchange", "routingKeys"], ["catchAll"]],
       ]);
       checkRoutingKeys(address);
-      const { exchange, queue = ownQueueOf(group, address) } = address;
-      const created = exchange === undefined ? undefined : createdRabbitQueue(vhost, queue);
-      const ensure = async () => {
-        await check(address);
-        if (exchange === undefined) return;
-        await consuming.ask(`exchange '${exchange}'`, async (channel) => {
-          await channel.assertQueue(queue, QUEUE);
-          for (const key of bindingKeysOf(address)) await channel.bindQueue(queue, exchange, key);
-        });
-      };
+      const { exchange } = address;
+      const own =
+        exchange === undefined
+          ? undefined
+          : exchangeQueue(consuming, { ...address, exchange }, { vhost, group, use });
+      const queue = own?.name ?? address.queue ?? "";
+      const ensure = own?.check ?? (() => check(address));
       return {
         effect:
           exchange === undefined
             ? "takes messages from the queue, competing with any other consumer"
             : `gets copies through its own queue '${queue}'`,
-        created,
+        created: own && createdRabbitQueue(vhost, queue),
         layout: layoutOf({ queue }),
-        check: () => check(address),
-        async findWarnings() {
-          if (exchange === undefined || !bindingKeysOf(address).includes("#")) return [];
-          const cleanup = address.routingKeys ? undefined : created?.deleteCommand;
-          return findCatchAllWarnings(consuming, exchange, cleanup);
-        },
+        check: ensure,
+        findWarnings: own?.findWarnings,
         depth: async () => (await lookUpQueue(consuming, queue)).messageCount,
         open(inflow) {
-          const rebind =
-            exchange === undefined
-              ? undefined
-              : rebinding(exchange, ensure, (loss) => inflow.expired?.(loss));
+          const onLoss = (loss: ExpiredMessages) => inflow.expired?.(loss);
+          const rebind = own && rebinding(exchange ?? "", () => own.bind(onLoss), onLoss);
           const source = createRabbitSource(inflow, {
             queues: [queue],
             prefetch,
@@ -124,14 +109,6 @@ export function rabbitExisting(
       };
     },
   };
-}
-
-/**
- * The name does not depend on `routingKeys`, so that changing them orphans no backlog. The colon separates exchange `a.b` with
- * a list from exchange `a` with the key `b`.
- */
-function ownQueueOf(group: string, { exchange, routingKey }: BrokerAddress): string {
-  return `${group}.${exchange}${routingKey === undefined ? ":keys" : `.${routingKey}`}`;
 }
 
 function checkRoutingKeys({ routingKeys: keys = [""] }: BrokerAddress): void {

@@ -1,5 +1,5 @@
-import type { Channel, Replies } from "amqplib";
-import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
+import type { Channel, Options, Replies } from "amqplib";
+import { BrokerDeniedError, BrokerNotReadyError, isAddressMissing } from "../errors.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { codeOf, NAME } from "./rabbitmq-errors.ts";
 
@@ -16,6 +16,33 @@ export function lookUpQueue(
   name: string,
 ): Promise<Replies.AssertQueue> {
   return lookUp(connection, "queue", name, (channel) => channel.checkQueue(name));
+}
+
+/** Like {@link lookUpQueue}, but undefined if the queue does not exist. */
+export function findQueue(
+  connection: RabbitConnection,
+  name: string,
+): Promise<Replies.AssertQueue | undefined> {
+  return lookUpQueue(connection, name).catch((error: unknown) =>
+    isAddressMissing(error) ? undefined : Promise.reject(error),
+  );
+}
+
+/** Whether an existing queue was declared with these options. AMQP reveals that only by rejecting a different declaration. */
+export function hasArguments(
+  connection: RabbitConnection,
+  queue: string,
+  options: Options.AssertQueue,
+): Promise<boolean> {
+  return connection
+    .ask(`queue '${queue}'`, (channel) => channel.assertQueue(queue, options))
+    .then(
+      () => true,
+      (error: unknown) =>
+        error instanceof BrokerNotReadyError || error instanceof BrokerDeniedError
+          ? false
+          : Promise.reject(error),
+    );
 }
 
 /** @throws {BrokerAddressMissingError} or {@link BrokerDeniedError} */

@@ -242,7 +242,7 @@ describe("the configuration for a sample", () => {
           consumers: [queue, queue].map((one) => ({ name: one, receives: () => true })),
           deadLetterQueues: [{ name: queue, queue, copy, covers: () => true }],
         });
-        expect(project.intakes?.[0]?.from).toEqual(copy);
+        expect(project.intakes?.[0]?.from).toMatchObject(copy);
         expect(project.deadLetterSources).toMatchObject([{ queue, copy }]);
         expect(project.receivers).toHaveLength(2);
         expect(samples.map(read)).toMatchObject([{ subject: "order-1" }, { subject: "order-1" }]);
@@ -252,6 +252,25 @@ describe("the configuration for a sample", () => {
       },
     );
     fc.assert(check, { numRuns: sized(30, 1_000) });
+  });
+
+  it("allows a catch-all key only where a service's queue already has it", () => {
+    const samples = ["all", "some"].map((exchange) =>
+      sample(exchange, { orderId: 1 }, { properties: { routingKey: "order.placed" } }),
+    );
+    const copy = { exchange: "dlx", routingKeys: ["#"] };
+    const { project } = configure(samples, {
+      addresses: [
+        { name: "all", routingKeys: ["#"] },
+        { name: "some", routingKeys: ["order.#"] },
+      ],
+      deadLetterQueues: [{ name: "pay", queue: "pay.dlq", copy, covers: () => true }],
+    });
+    expect(project.intakes?.map(({ from }) => from)).toEqual([
+      { exchange: "all", routingKeys: ["#"], catchAll: true },
+      { exchange: "some", routingKeys: ["order.#"] },
+    ]);
+    expect(project.deadLetterSources).toMatchObject([{ copy: { ...copy, catchAll: true } }]);
   });
 
   it("holds neither a password nor a sampled id", () => {

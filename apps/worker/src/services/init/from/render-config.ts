@@ -1,4 +1,4 @@
-import { pointerNames } from "@sagascope/core/internal";
+import { isCatchAllKey, pointerNames } from "@sagascope/core/internal";
 import { PASSWORD_VARIABLE } from "../../up/broker-password.ts";
 import type { UrlSetting } from "./broker-url.ts";
 import { distinct, groupBy } from "./collections.ts";
@@ -72,9 +72,7 @@ export function renderConfig(plan: Plan, options: RenderOptions): string {
       `queue: ${literal(queue)}`,
       ...(copy === undefined
         ? []
-        : [
-            `copy: { exchange: ${literal(copy.exchange)}, routingKeys: ${list(copy.routingKeys)} }`,
-          ]),
+        : [`copy: { exchange: ${literal(copy.exchange)}, ${keysSetting(copy.routingKeys)} }`]),
       ...subjectOf(field),
     ]);
   const [sender, receiver] = isKafka ? ["Kafka", "consumer group"] : ["RabbitMQ", "queue"];
@@ -151,13 +149,18 @@ function intakeCode(intake: Intake, plan: Plan): string {
   const from =
     routingKeys === undefined
       ? `{ topic: ${literal(name)} }`
-      : `{ exchange: ${literal(name)}, routingKeys: ${list(routingKeys)} }`;
+      : `{ exchange: ${literal(name)}, ${keysSetting(routingKeys)} }`;
   const lines = [
     ...(rows.length === 0 ? ["// No message was sampled here, so check these settings."] : []),
     `broker, from: ${from}, topic: "bus",`,
     ...(intake.idField === undefined ? [] : `decode: ${decodeCode(intake, plan)},`.split("\n")),
   ];
   return ["{", ...lines.map((line) => `  ${line}`), "}"].join("\n");
+}
+
+/** The keys are those of the services' own bindings, so a catch-all among them makes no further message routable. */
+function keysSetting(keys: readonly string[]): string {
+  return `routingKeys: ${list(keys)}${keys.some(isCatchAllKey) ? ", catchAll: true" : ""}`;
 }
 
 function decodeCode(intake: Intake, plan: Plan): string {
