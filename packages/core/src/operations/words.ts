@@ -390,7 +390,7 @@ export function parameterFields(
     call: String(call ?? ""),
     "may run twice": Array.isArray(repeat) ? repeat.join(", ") : "",
     "moves states": moves.join(", "),
-    forced: force === true ? "yes, even if a step runs again" : "",
+    forced: force === true ? "yes, despite the checks that force overrides" : "",
   }).filter(([, value]) => value !== "");
 }
 

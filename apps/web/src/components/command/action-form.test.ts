@@ -36,6 +36,11 @@ describe("readForm", () => {
     expect(orderOf("resume", form({}))).toEqual({ kind: "resume" });
   });
 
+  it("forces a restart only if that is selected", () => {
+    expect(orderOf("restart", form({ force: false }))).toEqual({ kind: "restart" });
+    expect(orderOf("restart", form({ force: true }))).toEqual({ kind: "restart", force: true });
+  });
+
   it("omits empty fields", () => {
     expect(orderOf("migrate", form({ states: { old: " ", kept: "new" } }))).toEqual({
       kind: "migrate",

@@ -19,7 +19,7 @@ export interface ActionForm {
   readonly version: string;
   /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
   readonly states: Readonly<Record<string, string>>;
-  /** Whether a migration overrides the checks that its dry run has failed. */
+  /** Whether a migration or restart overrides the checks that its dry run has failed. */
   readonly force?: boolean;
   /** Steps that a restart may run twice. */
   readonly repeat: readonly string[];
@@ -69,7 +69,11 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
     case "cancel":
       return order({ kind });
     case "restart":
-      return order(form.repeat.length === 0 ? { kind } : { kind, repeat: [...form.repeat] });
+      return order({
+        kind,
+        ...(form.repeat.length > 0 && { repeat: [...form.repeat] }),
+        ...(form.force && { force: true }),
+      });
     case "rewind":
       return readRewind(form);
     case "migrate":

@@ -121,13 +121,18 @@ export const instancesTerminate = defineCommand({
 export const REPEAT_HELP =
   "steps without a compensation, or with a child saga, that are safe to run twice, comma-separated";
 
+export const RESTART_FORCE_HELP = "confirm that a parent whose instance is not known still waits";
+
 export const instancesRestart = defineCommand({
   summary:
     "Run a failed saga again from its first step. Undone and refused steps get new idempotency keys.",
-  usage: `KEY [--repeat STEP,…] ${CONSENT}`,
+  usage: `KEY [--repeat STEP,…] [--force] ${CONSENT}`,
   arguments: ["KEY"],
-  options: { ...OPTIONS, repeat: commaList(REPEAT_HELP) },
-  run: (invocation) => act(invocation, { kind: "restart", repeat: invocation.options.repeat }),
+  options: { ...OPTIONS, repeat: commaList(REPEAT_HELP), force: flag(RESTART_FORCE_HELP) },
+  run: async (invocation) => {
+    const { repeat, force } = invocation.options;
+    await act(invocation, { kind: "restart", repeat, ...(force && { force }) });
+  },
 });
 
 export const instancesRewind = defineCommand({

@@ -7,8 +7,16 @@ import { UsageError } from "../errors.ts";
 import { commaList, flag, type OptionValues, parsed, text } from "../options.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
-import { FORCE_HELP, mappingOf, REPEAT_HELP, readPayload } from "./instance-actions.ts";
+import {
+  FORCE_HELP,
+  mappingOf,
+  REPEAT_HELP,
+  RESTART_FORCE_HELP,
+  readPayload,
+} from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
+
+const FORCE = flag(`migrate: ${FORCE_HELP}; restart: ${RESTART_FORCE_HELP}`);
 
 const FILTER_OPTIONS = {
   machine: text("instances of this machine (required)"),
@@ -44,11 +52,11 @@ const ACTION_OPTIONS = {
   compensate: {},
   cancel: {},
   retry: {},
-  restart: { repeat: commaList(`restart: ${REPEAT_HELP}`) },
+  restart: { repeat: commaList(`restart: ${REPEAT_HELP}`), force: FORCE },
   migrate: {
     to: text("migrate: the target version (default: the current one)"),
     states: parsed("migrate: OLD=NEW,… for states missing from the target version", mappingOf),
-    force: flag(`migrate: ${FORCE_HELP}`),
+    force: FORCE,
   },
 };
 
@@ -67,7 +75,7 @@ export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start.",
   usage:
-    "send|resume|compensate|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,… --force]",
+    "send|resume|compensate|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…] [--force]",
   arguments: ["ACTION"],
   options: OPTIONS,
   run: async (invocation) => {
@@ -101,7 +109,7 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
     case "retry":
       return { kind };
     case "restart":
-      return { kind, repeat: options.repeat };
+      return { kind, repeat: options.repeat, ...(options.force && { force: true }) };
     case "migrate":
       return {
         kind,

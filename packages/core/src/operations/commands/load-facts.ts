@@ -8,7 +8,7 @@ import { parentKeyOf } from "../../ports/family-members.ts";
 import type { CommandRecord, FamilyMember, LetterRecord } from "../../ports/records.ts";
 import type { MemberKey } from "../../ports/step-commit.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
-import { consumersOfRestart } from "../failures/restart-consumers.ts";
+import { consumersOfRestart, keyOfConsumer } from "../failures/restart-consumers.ts";
 import { isOfFailedStep } from "../letters/lost-timeouts.ts";
 import { parentCommandIn } from "../letters/parent-command-letter.ts";
 import type { OperationDependencies } from "../operation-dependencies.ts";
@@ -45,7 +45,7 @@ export async function loadFacts(
     // No call has this key, so only their instances are read.
     ...(await readMembers(
       deps,
-      consumers.map((one) => ({ ...one, callKey: "" })),
+      consumers.flatMap((one) => keyOfConsumer(one) ?? []).map((one) => ({ ...one, callKey: "" })),
     )),
   ];
   const byKey = new Map<string, Member>();

@@ -6,7 +6,12 @@ import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { effectFindings } from "../failures/effect-findings.ts";
-import { consumersOf, parentFinding } from "../failures/restart-consumers.ts";
+import {
+  type Consumer,
+  consumersOf,
+  keyOfConsumer,
+  parentFinding,
+} from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";
@@ -90,16 +95,25 @@ export function allowsRestart(
   instance: InstanceFacts,
   repeat: readonly string[],
 ): boolean {
-  const { machineId, subject, chart, ledger = [] } = instance;
+  const { subject, chart, ledger = [] } = instance;
   const saga = sagaModelOf(chart);
   const isCancelled = facts.events.some(
     (event) => event.subject === subject && defaultEventName(event.type) === CANCEL_EVENT,
   );
   if (saga === undefined || isCancelled || ledger.some(({ isPending }) => isPending)) return false;
-  const topic = facts.machines.find((one) => one.machineId === machineId)?.topic;
-  const routes = facts.routes.filter((one) => one.topic === topic && one.machineId !== machineId);
-  const ofConsumers = consumersOf(chart, routes).map((one) =>
-    parentFinding(one, facts.instances.find(isAt({ machineId: one.machineId, subject }))),
-  );
+  const known = [...facts.instances, ...(facts.consumers ?? [])];
+  const ofConsumers = consumersIn(facts, instance).map((one) => {
+    const key = keyOfConsumer(one);
+    return parentFinding(one, key && known.find(isAt(key)));
+  });
   return allows([...effectFindings(saga, ledger, repeat), ...ofConsumers]);
+}
+
+/** The consumers that a restart of the saga depends on. */
+export function consumersIn(
+  { machines, routes }: Pick<SubjectFacts, "machines" | "routes">,
+  saga: InstanceFacts,
+): readonly Consumer[] {
+  const topic = machines.find(({ machineId }) => machineId === saga.machineId)?.topic;
+  return consumersOf({ ...saga, snapshot: saga.reading?.instance.snapshot }, topic, routes);
 }

@@ -209,6 +209,9 @@ export interface RouteFacts {
   readonly event: string;
   /** Whether the instance key comes from `keyFrom`, in which case a producer may run under another subject. */
   readonly isKeyed: boolean;
+  /** The route's own `keyFrom`, and its topic's. */
+  readonly keyFrom?: string | null | undefined;
+  readonly topicKeyFrom?: string | null | undefined;
 }
 
 /** A registered machine with its current chart. */
@@ -257,6 +260,8 @@ export interface SubjectFacts {
     readonly machineId?: string | null;
   }[];
   readonly routes: readonly RouteFacts[];
+  /** The instances that need the result of a failed saga and are not among `instances`. Never shown. */
+  readonly consumers?: readonly (Position & Pick<InstanceFacts, "status" | "states" | "chart">)[];
   readonly machines: readonly MachineFacts[];
   readonly observers: readonly {
     readonly name: string;

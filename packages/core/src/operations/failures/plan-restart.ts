@@ -66,7 +66,9 @@ export function planRestart(situation: Restart, deps: Planning): InstancePlan {
       ...(failure && failure.reason !== "compensation" && { failedStep: failure.step }),
       effects: commit.effects.map(reportedCall),
     };
-    return donePlan(command, done, commit, action.repeat ? { repeat: action.repeat } : {});
+    const { repeat, force } = action;
+    const detail = { ...(repeat && { repeat }), ...(force && { isForced: true }) };
+    return donePlan(command, done, commit, detail);
   } catch (error) {
     return failedPlan(situation, report, error);
   }

@@ -4,9 +4,11 @@ import type { Chart } from "../../charts/chart.ts";
 import { transitionEventType } from "../../charts/graph.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
 import { defaultEventName } from "../../envelope/event-names.ts";
+import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
+import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { awaitedEvents, declaresType } from "../diagnosis/awaited-events.ts";
@@ -17,75 +19,116 @@ import type { Planning } from "../operation-dependencies.ts";
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
 
-/** A machine that has routes for a saga's events. */
+/** The sources of a key whose value a new run can change, or that say nothing about the run. */
+const UNKNOWN_KEY =
+  /^(?:\/data\/results(?:\/.*)?|id|type|source|time|causationid|correlationid|machineid|machineversion|traceparent)$/;
+
+/** A machine that has routes for a saga's events, and the instance that they reach. */
 export interface Consumer {
   readonly machineId: string;
+  /** Undefined if the instance's key is not known before the saga runs. */
+  readonly subject: string | undefined;
   /** Its chart's names for the saga events that report success. */
   readonly events: readonly string[];
   /** Whether it consumes the saga's completion, or reacts to both its successes and its failures. */
   readonly needsResult: boolean;
-  /** Whether a route takes the key from the event's data, so that its instance is not known. */
-  readonly isKeyed: boolean;
 }
 
-/** @param routes - those of other machines on the saga's topic */
-export function consumersOf(chart: Chart, routes: readonly RouteFacts[]): readonly Consumer[] {
-  const completion = transitionEventType(chart.id, "completed");
-  const taken = routes.filter(({ type }) => declaresType(chart, type));
-  return [...new Set(taken.map(({ machineId }) => machineId))].map((machineId) => {
+/** What a restart depends on of a consumer's instance. */
+export interface ConsumerState {
+  readonly status: string;
+  readonly states: readonly string[];
+  readonly chart?: Chart;
+}
+
+type ConsumerRoute = Omit<RouteFacts, "isKeyed">;
+
+/** @param topic - the one that the saga publishes to */
+export function consumersOf(
+  saga: InstanceKey & { readonly chart: Chart; readonly snapshot: unknown },
+  topic: string | undefined,
+  routes: readonly ConsumerRoute[],
+): readonly Consumer[] {
+  const completion = transitionEventType(saga.chart.id, "completed");
+  const taken = routes.filter(
+    (one) =>
+      one.topic === topic && one.machineId !== saga.machineId && declaresType(saga.chart, one.type),
+  );
+  // A restart keeps the input. Of the events that report success, only the completion has data.
+  const { input } = contextOf(saga.snapshot);
+  const keyOf = (route: ConsumerRoute): string | undefined =>
+    foreseenKey(route, saga.subject, route.type === completion ? { input } : {});
+  return [...new Set(taken.map(({ machineId }) => machineId))].flatMap((machineId) => {
     const own = taken.filter((route) => route.machineId === machineId);
     const ofSuccess = own.filter(({ type }) => !FAILURE_TYPE.test(type));
     const takesBoth = ofSuccess.length > 0 && ofSuccess.length < own.length;
-    return {
+    const needsResult = takesBoth || own.some(({ type }) => type === completion);
+    const subjects = needsResult ? new Set(ofSuccess.map(keyOf)) : [undefined];
+    return [...subjects].map((subject) => ({
       machineId,
-      events: ofSuccess.map(({ event }) => event),
-      needsResult: takesBoth || own.some(({ type }) => type === completion),
-      isKeyed: own.some(({ isKeyed }) => isKeyed),
-    };
+      subject,
+      events: ofSuccess.filter((route) => keyOf(route) === subject).map(({ event }) => event),
+      needsResult,
+    }));
   });
 }
 
-/** The consumers' instances with the saga's subject. */
+/** The instance key that a route will give to an event of the new run. Only a topic's `keyFrom` falls back to the subject. */
+function foreseenKey(
+  { keyFrom, topicKeyFrom }: ConsumerRoute,
+  subject: string,
+  data: object,
+): string | undefined {
+  const source = keyFrom ?? topicKeyFrom ?? "subject";
+  if (UNKNOWN_KEY.test(source)) return undefined;
+  const key = instanceKeyOf(JSON.stringify({ subject, data }), source);
+  return keyFrom ? key : (key ?? subject);
+}
+
+/** The key of a consumer's instance, if that is known. */
+export function keyOfConsumer({ machineId, subject }: Consumer): InstanceKey | undefined {
+  return subject === undefined ? undefined : { machineId, subject };
+}
+
+/** The consumers in the saga's own project. */
 export function consumersOfRestart(
   { routes, project, env }: Pick<Planning, "routes" | "project" | "env">,
-  { machineId: own, subject, chartId }: InstanceRecord,
-): readonly (Consumer & InstanceKey)[] {
-  const lookup = env.machines.version(own, chartId);
+  saga: InstanceRecord,
+): readonly Consumer[] {
+  const lookup = env.machines.version(saga.machineId, saga.chartId);
   if (lookup.kind === "missing") return [];
-  const topic = outboundTopicOf(lookup.runtime.definition);
-  const isTopicKeyed = project?.topics.some((one) => one.name === topic && one.keyFrom) === true;
-  const others = routes
-    .filter((route) => route.topic === topic && route.machine !== own)
-    .map(({ type, machine, event, keyFrom }) => ({
+  return consumersOf(
+    { ...saga, chart: lookup.runtime.compiled.chart },
+    outboundTopicOf(lookup.runtime.definition),
+    routes.map(({ topic, type, machine, event, keyFrom }) => ({
       topic,
       type,
       machineId: machine,
       event: event ?? defaultEventName(type),
-      isKeyed: isTopicKeyed || keyFrom !== undefined,
-    }));
-  return consumersOf(lookup.runtime.compiled.chart, others).map((one) => ({ ...one, subject }));
+      keyFrom,
+      topicKeyFrom: project?.topics.find(({ name }) => name === topic)?.keyFrom,
+    })),
+  );
 }
 
 export function consumerFindings(deps: Planning, saga: InstanceRecord): readonly Finding[] {
   return consumersOfRestart(deps, saga).map((consumer) => {
-    const { instance, lookup } = deps.facts.member(consumer) ?? {};
+    const { instance, lookup } = deps.facts.member(keyOfConsumer(consumer)) ?? {};
     const known = lookup?.kind === "found" && { chart: lookup.runtime.compiled.chart };
     return parentFinding(consumer, instance && { ...instance, ...known });
   });
 }
 
-/**
- * Check that a consumer can still accept the saga's result. If it has moved on, a successful restart would be wasted.
- *
- * @param instance - the consumer's instance with the saga's subject
- */
+/** Check that a consumer can still accept the saga's result. If it has moved on, a successful restart would be wasted. */
 export function parentFinding(
-  { machineId, events, needsResult, isKeyed }: Consumer,
-  instance:
-    | { readonly status: string; readonly states: readonly string[]; readonly chart?: Chart }
-    | undefined,
+  { machineId, subject, events, needsResult }: Consumer,
+  instance: ConsumerState | undefined,
 ): Finding {
-  if (instance === undefined || isKeyed || !needsResult) {
+  if (needsResult && subject === undefined) {
+    const detail = `machine '${machineId}' needs this saga's result, but its instance is not known, because 'keyFrom' names no field of the saga's input: check that it still waits`;
+    return finding("Parent", "forcible", detail);
+  }
+  if (instance === undefined || !needsResult) {
     const detail = `machine '${machineId}' consumes this saga's events and is not rewound`;
     return finding("Parent", "warning", detail);
   }

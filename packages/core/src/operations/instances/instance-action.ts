@@ -102,6 +102,8 @@ export interface RestartAction extends Guarded {
    * taken effect.
    */
   readonly repeat?: readonly string[];
+  /** Restart although a parent's instance is not known, and so may no longer wait for the saga. */
+  readonly force?: boolean;
 }
 
 export interface MigrateAction extends Guarded {
@@ -123,7 +125,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   retry: [],
   compensate: ["abandonPivot", "answer"],
   rewind: ["revision"],
-  restart: ["repeat"],
+  restart: ["repeat", "force"],
   migrate: ["version", "states", "force"],
 };
 
@@ -185,7 +187,7 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
     case "rewind":
       return { kind, revision: readRevision(kind, "revision", fields.revision), ...guarded };
     case "restart":
-      return { kind, ...optional("repeat", readNames), ...guarded };
+      return { kind, ...optional("repeat", readNames), ...optional("force", readFlag), ...guarded };
     case "migrate":
       return {
         kind,

@@ -19,7 +19,7 @@ export type BulkAction =
   | { readonly kind: "retry" }
   | { readonly kind: "cancel" }
   | { readonly kind: "compensate" }
-  | { readonly kind: "restart"; readonly repeat?: readonly string[] }
+  | { readonly kind: "restart"; readonly repeat?: readonly string[]; readonly force?: boolean }
   | {
       readonly kind: "migrate";
       readonly version?: string;

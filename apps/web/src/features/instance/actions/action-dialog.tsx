@@ -34,6 +34,11 @@ interface ActionDialogProps {
   readonly renderPreview: (preview: ActionPreview) => ReactNode;
 }
 
+const FORCE_LABELS: Partial<Record<ActionKind, string>> = {
+  migrate: "Force: accept that a step may run twice, or never be compensated.",
+  restart: "Force: I have checked that the parent still waits for this saga.",
+};
+
 /** Any action on an instance, whether or not its diagnosis advises it. */
 export function ActionDialog(props: ActionDialogProps) {
   const { moment, pastRevision, call = "", kind, onKind, onClose, renderPreview } = props;
@@ -88,6 +93,7 @@ export function ActionDialog(props: ActionDialogProps) {
             options={shown.map((value) => ({ value, ...actionWords(actionOf(value)) }))}
             onChange={(next) => {
               command.clear();
+              setForm((old) => ({ ...old, force: false }));
               onKind(next);
             }}
           />
@@ -132,9 +138,9 @@ export function ActionDialog(props: ActionDialogProps) {
             }}
             errors={isTyped ? { [read.field]: read.why } : {}}
           />
-          {kind === "migrate" && (form.force || (report && isForcible(report))) && (
+          {FORCE_LABELS[kind] && (form.force || (report && isForcible(report))) && (
             <Checkbox
-              label="Force: accept that a step may run twice, or never be compensated."
+              label={FORCE_LABELS[kind]}
               checked={form.force === true}
               onChange={({ target: { checked } }) => {
                 command.clear();

@@ -21,7 +21,11 @@ const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("compensate") }),
   z.strictObject({ kind: z.literal("cancel") }),
   z.strictObject({ kind: z.literal("retry") }),
-  z.strictObject({ kind: z.literal("restart"), repeat: z.array(name).max(STEPS_MAX).optional() }),
+  z.strictObject({
+    kind: z.literal("restart"),
+    repeat: z.array(name).max(STEPS_MAX).optional(),
+    force: z.boolean().optional(),
+  }),
   z.strictObject({
     kind: z.literal("migrate"),
     version: name.optional(),

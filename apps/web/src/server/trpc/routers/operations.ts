@@ -144,11 +144,16 @@ export const operationsRouter = router({
 
   /** Run a failed saga again from its first step. */
   restart: protectedProcedure("operate")
-    .input(orderInput.extend({ repeat: z.array(name).max(STEPS_MAX).optional() }))
-    .mutation(({ ctx, input: { repeat, ifRevision, ...order } }) =>
+    .input(
+      orderInput.extend({
+        repeat: z.array(name).max(STEPS_MAX).optional(),
+        force: z.boolean().optional(),
+      }),
+    )
+    .mutation(({ ctx, input: { repeat, force, ifRevision, ...order } }) =>
       runInstanceCommand(ctx, ctx.actor, {
         ...order,
-        action: { kind: "restart", repeat, ifRevision },
+        action: { kind: "restart", repeat, force, ifRevision },
       }),
     ),
 

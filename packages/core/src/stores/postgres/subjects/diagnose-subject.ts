@@ -27,6 +27,7 @@ import { listInputs } from "../workers/list-inputs.ts";
 import { hasExpired } from "./has-expired.ts";
 import { listSubjectsOfId } from "./list-subjects-of-id.ts";
 import { readCommandFacts } from "./read-command-facts.ts";
+import { readConsumers } from "./read-consumers.ts";
 import { readSubjectFacts } from "./read-subject-facts.ts";
 
 /** A subject's diagnosis, with its status and that of each instance. */
@@ -170,7 +171,8 @@ async function diagnoseInStory(
   const requesting = new Set(facts.instances.filter(awaitedRequest).map((one) => one.subject));
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
-  const read = { ...facts, ...commands, isPartial, readAt: new Date() };
+  const consumers = await readConsumers(sql, facts);
+  const read = { ...facts, ...commands, consumers, isPartial, readAt: new Date() };
   const plain = diagnose(read);
   const compared = story.subject === subject ? story.comparison : undefined;
   const found = shownCausesOf(plain.diagnosis).some(

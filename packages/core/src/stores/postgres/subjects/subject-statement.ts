@@ -158,7 +158,8 @@ const SUBJECTS = `
  */
 export const READ_SUBJECT = `
   WITH routes AS MATERIALIZED (
-    SELECT s.topic, s.type, s.sink AS "machineId", s.event, coalesce(s.key_from, t.key_from) IS NOT NULL AS "isKeyed"
+    SELECT s.topic, s.type, s.sink AS "machineId", s.event, coalesce(s.key_from, t.key_from) IS NOT NULL AS "isKeyed",
+           s.key_from AS "keyFrom", t.key_from AS "topicKeyFrom"
     FROM sagascope.subscription s LEFT JOIN sagascope.topic t ON t.name = s.topic
     WHERE s.kind = 'queue' AND s.type <> '*' ORDER BY s.type, s.topic
   ), own AS MATERIALIZED (
