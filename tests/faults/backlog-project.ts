@@ -1,4 +1,4 @@
-// Orders whose events come from a broker, with a deadline. It also runs on 0.8.0, which ignores `holdTimersMs`.
+// Orders whose events come from a broker, with a deadline.
 import { env } from "node:process";
 import { defineProject, rabbitMqBroker, redisStreamsBroker } from "@sagascope/core";
 
@@ -27,5 +27,5 @@ export default defineProject({
     type,
     machine: "order",
   })),
-  intakes: [{ broker, from, topic: "parcels", holdTimersMs: 120_000 }],
+  intakes: [{ broker, from, topic: "parcels" }],
 });

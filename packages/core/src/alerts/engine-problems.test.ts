@@ -47,6 +47,20 @@ const stuck = (count: number, more: object = {}) => ({
 
 it.each<[string, object[], string[]]>([
   ["nothing is wrong", [source({}), source({ state: "paused" }), due("timer", 59)], []],
+  ["timers that wait briefly for an intake", [source({ timersHeldMs: 59_000 })], []],
+  [
+    "timers that wait for a long backlog",
+    [source({ timersHeldMs: 300_000 })],
+    ["delayed: Intake billing is behind, so the timers of its machines wait"],
+  ],
+  [
+    "timers that stopped waiting for an intake that has recovered since",
+    [source({ timersFiredAgoMs: 600_000 })],
+    [
+      "stalled: Intake billing stayed behind, so timers stopped waiting and fired ahead of its backlog",
+    ],
+  ],
+  ["timers that stopped waiting an hour ago", [source({ timersFiredAgoMs: 3_600_000 })], []],
   [
     "a restart",
     [down(19), due("delivery", 19)],

@@ -17,6 +17,8 @@ import type { Harm } from "./incident-facts.ts";
 const LASTING_SECONDS = 5 * 60;
 /** A backlog that is being processed needs a person only if it is this old. */
 const BACKLOG_SECONDS = 15 * 60;
+/** Timers that fired ahead of an intake's backlog stay listed for this long, so that its recovery does not hide them. */
+const FIRED_LISTED_MS = 3_600_000;
 
 interface Described {
   readonly key: string;
@@ -88,6 +90,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...stalledWork(facts),
     ...unreadInputs(facts),
     ...lostMessages(facts),
+    ...timersOfIntakes(facts),
     ...heldInstances(facts),
     ...stuckInstances(facts),
     ...refusedSteps(facts),
@@ -212,6 +215,28 @@ function lostMessages({ inputs }: EngineFacts): EngineProblem[] {
         harm: expired ? "lost-messages" : undefined,
       },
     ];
+  });
+}
+
+/** A held timer does not count as late, so a long hold is reported here instead. */
+function timersOfIntakes({ inputs }: EngineFacts): EngineProblem[] {
+  return inputs.flatMap((input): EngineProblem[] => {
+    const { project, name, timersHeldMs = 0, timersFiredAgoMs = Infinity } = input;
+    const common = {
+      kind: "input",
+      ...{ key: `timers intake ${project} ${name}`, place: `intake ${name}` },
+      ...{ label: "Intake", name, count: 1, isUnread: false },
+      link: { label: "Status", path: "/pipes#sources" },
+    } as const;
+    const owners = [project, name];
+    if (timersFiredAgoMs < FIRED_LISTED_MS) {
+      const detail = "stayed behind, so timers stopped waiting and fired ahead of its backlog";
+      const action = "Check the broker, and the instances whose deadlines expired meanwhile.";
+      return [{ ...common, owners, detail, action, ageMs: timersFiredAgoMs, harm: "stalled" }];
+    }
+    const harm = harmAfter(timersHeldMs / 1_000, "stalled", BACKLOG_SECONDS);
+    const detail = "is behind, so the timers of its machines wait";
+    return harm ? [{ ...common, owners, detail, ageMs: timersHeldMs, harm }] : [];
   });
 }
 

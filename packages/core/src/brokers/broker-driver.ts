@@ -132,8 +132,12 @@ export type Requeued =
   | { readonly kind: "kept"; readonly redeliveries?: number }
   | { readonly kind: "returned" };
 
-/** Whether reading has passed a marked end. It is called repeatedly, until it passes or throws. */
-export type EndCheck = () => Promise<boolean>;
+/**
+ * Whether reading has passed a marked end. It is called repeatedly, until it passes or throws.
+ *
+ * @param notePosition - to be called for each part that has not passed, with a value that changes only as it comes closer
+ */
+export type EndCheck = (notePosition?: (position: number | string) => void) => Promise<boolean>;
 
 /** A topic being consumed. */
 export interface BrokerSource {

@@ -18,6 +18,7 @@ import {
 import { createLanes } from "./lanes.ts";
 import { createMessageIdentities } from "./message-identity.ts";
 import { rawMessageOf, stampAttempt } from "./read-arrival.ts";
+import type { LeasedInflow, ReaderLease } from "./reader-lease.ts";
 
 const DEFAULT_WINDOW = 256;
 /** Delay before retrying to store an undecodable message. */
@@ -28,6 +29,10 @@ const EMPTY_POLL_INTERVAL_MS = 20;
 const RENEWALS_PER_LEASE = 3;
 /** How long `finish` waits for the buffer to be stored, which may be impossible during an outage. */
 const FINISH_MS = 5_000;
+/** How long the check of a marked end waits for the last messages before it, which are usually being stored. */
+const SETTLE_WAIT_MS = 200;
+/** How often that check polls a source that cannot mark its end. Under steady traffic, the first poll is rarely empty. */
+const DRAINED_POLLS_MAX = 3;
 
 /** The options that only an intake passes. A `Broker` that was not made by `createBroker` ignores them. */
 export interface IntakeSubscribeOptions extends SubscribeOptions {
@@ -45,6 +50,8 @@ export interface IntakeSubscribeOptions extends SubscribeOptions {
   readonly onArrived?: () => void;
   /** Creates an existing stream's consumer group. Nothing is read while it rejects. */
   readonly startGroup?: (() => Promise<void>) | undefined;
+  /** For a source whose broker would divide a subject's messages among the workers. */
+  readonly readerLease?: ReaderLease | undefined;
   readonly onUndecodable?: StoreUndecodable;
 }
 
@@ -127,7 +134,8 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
   const used = (): number =>
     lanes.size() + inFlight.size + recording.size + Math.max(0, acking - windowMax);
 
-  const inflow: SizedInflow = {
+  const inflow: SizedInflow & LeasedInflow = {
+    readerLease: settings.readerLease,
     room: () =>
       isClosed || releasing.size > 0
         ? 0
@@ -350,17 +358,37 @@ export function createSubscription(parts: SubscriptionParts): SubscriptionInUse 
     return isEmpty && !isBusy();
   };
 
-  /** A source with a full buffer calls itself empty. */
-  const isDrained: EndCheck = async () =>
-    inflow.room() > 0 && (await source.isEmpty()) && inflow.room() > 0;
+  /** A source also calls itself empty while its buffer is full, and may withhold the subjects that have a message here. */
+  const markDrained = (): EndCheck => {
+    let withheld: readonly string[] | undefined;
+    return async (notePosition) => {
+      for (let polls = 0; polls < DRAINED_POLLS_MAX && withheld?.length !== 0; polls += 1) {
+        const [held, isAcking] = [unsettled(), acking > 0];
+        if (inflow.room() === 0 || !(await source.isEmpty()) || inflow.room() === 0) continue;
+        if (isAcking) continue;
+        const busy = new Set([...held, ...unsettled()].map(({ lane }) => lane));
+        withheld = [...(withheld ?? busy)].filter((lane) => busy.has(lane));
+      }
+      notePosition?.(withheld?.length ?? arrived);
+      return withheld?.length === 0;
+    };
+  };
   const markEnd = async (): Promise<EndCheck> => {
-    const isDelivered = (await source.markEnd?.()) ?? isDrained;
+    const isDelivered = (await source.markEnd?.()) ?? markDrained();
     let awaited: ReadonlySet<Held> | undefined;
-    return async () => {
-      if (awaited === undefined && (await isDelivered())) awaited = new Set(unsettled());
+    const countAwaited = (): number => unsettled().filter((held) => awaited?.has(held)).length;
+    return async (notePosition) => {
+      if (awaited === undefined && (await isDelivered(notePosition))) {
+        awaited = new Set(unsettled());
+        const untilMs = clock.nowMs() + SETTLE_WAIT_MS;
+        while (countAwaited() > 0 && clock.nowMs() < untilMs)
+          await changedOrAt(changes.next(), untilMs - clock.nowMs());
+      }
       // A lost message is back at the broker.
       if (isClosed || [...(awaited ?? [])].some(({ isLost }) => isLost)) awaited = undefined;
-      return awaited !== undefined && !unsettled().some((held) => awaited?.has(held));
+      if (awaited === undefined) return false;
+      notePosition?.(countAwaited());
+      return countAwaited() === 0;
     };
   };
 

@@ -36,6 +36,10 @@ export interface InputReport {
   readonly withoutSubject?: number;
   /** Set if an intake has never received a message: when that was first recorded, in epoch milliseconds by the store's clock. */
   readonly silentSinceMs?: number;
+  /** For how long timers have been waiting for an intake that is behind. */
+  readonly timersHeldMs?: number;
+  /** Time since this worker last fired a timer that had stopped waiting for the intake. */
+  readonly timersFiredAgoMs?: number;
   /** Set once an observed intake's `decode` has found a subject. */
   readonly hasFoundSubject?: boolean;
 }

@@ -36,6 +36,10 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly withoutSubject?: number;
   /** Set if every live worker reports that an intake has never received a message. See `InputReport`. */
   readonly silentSinceMs?: number;
+  /** For how long timers have been waiting for an intake that is behind. */
+  readonly timersHeldMs?: number;
+  /** Time since a live or recently stopped worker fired a timer that had stopped waiting for the intake. */
+  readonly timersFiredAgoMs?: number;
   /** The numbers of live workers that can and cannot read the input. */
   readonly workers: { readonly reading: number; readonly failing: number };
 }
@@ -139,6 +143,7 @@ function statusOf(
     depth,
     backlog: state === "paused" || described?.countsImported ? null : depth,
     ...lossOf(seen),
+    ...timersOf(seen),
     ...withoutSubjectOf(inState("reading")),
     ...(isSilent && { silentSinceMs: best?.silentSinceMs }),
     workers: { reading: inState("reading").length, failing: failing.length },
@@ -159,14 +164,28 @@ function lossOf(
   const expired = seen.some((one) => one.isExpiredFoundByAll)
     ? Math.max(...counts)
     : counts.reduce((sum, count) => sum + count, 0);
-  const ages = seen.flatMap((one) =>
-    one.expiredAgoMs === undefined ? [] : one.now.getTime() - one.at.getTime() + one.expiredAgoMs,
-  );
+  const ages = agesOf(seen, "expiredAgoMs");
   return {
     ...(expired > 0 && { expired }),
     ...(ages.length > 0 && { expiredAgoMs: Math.min(...ages) }),
     ...(seen.some((one) => one.mayHaveLost) && { mayHaveLost: true }),
   };
+}
+
+function timersOf(seen: readonly Seen[]): Pick<InputStatus, "timersHeldMs" | "timersFiredAgoMs"> {
+  const held = seen.flatMap(({ isAlive, timersHeldMs }) => (isAlive && timersHeldMs) || []);
+  const fired = agesOf(seen, "timersFiredAgoMs");
+  return {
+    ...(held.length > 0 && { timersHeldMs: Math.max(...held) }),
+    ...(fired.length > 0 && { timersFiredAgoMs: Math.min(...fired) }),
+  };
+}
+
+/** The current ages of something that workers have reported. */
+function agesOf(seen: readonly Seen[], field: "expiredAgoMs" | "timersFiredAgoMs"): number[] {
+  return seen.flatMap(({ now, at, [field]: agoMs }) =>
+    agoMs === undefined ? [] : now.getTime() - at.getTime() + agoMs,
+  );
 }
 
 function before({ at }: Seen, agoMs: number): Date {

@@ -1,5 +1,9 @@
 import type { HoldState } from "../ports/intake-store.ts";
 
+/** By default, timers wait only for an intake that is further behind than this. */
+export const BEHIND_MS = 5_000;
+/** By default, they stop waiting after this much running time without progress. */
+const STALLED_MS = 60_000;
 /** The most running time that one update adds. */
 const STEP_MAX_MS = 3_000;
 /** What the first update after an outage adds. It is not zero, so that workers which keep crashing reach the bound. */
@@ -20,11 +24,19 @@ const RELEASED_MS = 60_000;
 export interface HoldReport {
   readonly reader: string;
   readonly machines: readonly string[];
-  readonly holdMs: number;
+  /** The intake's `holdTimersMs`, which progress does not extend. */
+  readonly holdMs: number | undefined;
   /** The time up to which it has found every message stored; undefined if it cannot reach the broker. */
   readonly caughtUpMs: number | undefined;
-  /** Set if it stops and holds no message. */
-  readonly isLeaving?: boolean;
+  /** Whether it has come closer to catching up since its last report. */
+  readonly hasAdvanced?: boolean;
+  /** Set if it is a standby, or stops and holds no message. Its view of the broker then counts for nothing. */
+  readonly readsNothing?: boolean;
+}
+
+/** Whether timers have stopped waiting for an intake that is still behind. */
+export function isExceeded(waitedMs = 0, holdMs = STALLED_MS): boolean {
+  return waitedMs >= holdMs;
 }
 
 /**
@@ -40,20 +52,27 @@ export function planHold(
   const isAfterOutage = nowMs - before.updatedMs > OUTAGE_MS;
   const passedMs = Math.max(0, Math.min(nowMs - before.updatedMs, STEP_MAX_MS));
   const stepMs = isAfterOutage ? RESTART_MS : passedMs;
-  const isReplaced = report.caughtUpMs !== undefined || report.isLeaving;
+  const ownMs = report.readsNothing ? undefined : report.caughtUpMs;
+  const isReplaced = ownMs !== undefined || report.readsNothing;
   const readers = Object.entries(before.readers)
     .map(([id, one]) => [id, { ...one, silentMs: one.silentMs + passedMs }] as const)
     .filter(
       ([id, { silentMs }]) => !(isReplaced && id === report.reader) && silentMs < SILENT_MAX_MS,
     );
-  if (report.caughtUpMs !== undefined && !report.isLeaving)
-    readers.push([report.reader, { caughtUpMs: report.caughtUpMs, silentMs: 0 }]);
+  if (ownMs !== undefined) readers.push([report.reader, { caughtUpMs: ownMs, silentMs: 0 }]);
   const slowestMs = readers.length > 0 ? Math.min(...readers.map(([, one]) => one.caughtUpMs)) : 0;
   const caughtUpMs = Math.min(nowMs, Math.max(before.caughtUpMs, slowestMs));
   // Only a hold that had ended starts again after an outage. Otherwise workers that keep crashing would never end it.
-  const startsAgain = isAfterOutage && before.waitedMs >= report.holdMs;
-  const waitedMs = startsAgain ? 0 : Math.min(before.waitedMs + stepMs, nowMs - caughtUpMs);
-  const isLong = waitedMs < report.holdMs && nowMs - caughtUpMs > EXCUSE_MS;
+  const startsAgain = isAfterOutage && isExceeded(before.waitedMs, report.holdMs);
+  // Only the slowest reader's progress counts. Otherwise a healthy one would hold the timers forever for one that is stuck.
+  const hasProgress =
+    caughtUpMs > before.caughtUpMs || (report.hasAdvanced && (ownMs ?? Infinity) <= caughtUpMs);
+  const isDefault = report.holdMs === undefined;
+  const behindMs = nowMs - caughtUpMs;
+  const waitedMs =
+    startsAgain || (isDefault && hasProgress) ? 0 : Math.min(before.waitedMs + stepMs, behindMs);
+  const isLong =
+    !isExceeded(waitedMs, report.holdMs) && behindMs > (isDefault ? BEHIND_MS : EXCUSE_MS);
   return {
     ...{ machines: report.machines, caughtUpMs, waitedMs, updatedMs: nowMs },
     readers: Object.fromEntries(readers),

@@ -44,7 +44,7 @@ async function afterOutage({ onTestFinished }: TestContext, server: TestBrokerSe
   const stopWorkers = () => Promise.all(stops.splice(0).map((stop) => stop()));
   onTestFinished(() => stopWorkers().then(() => database.drop()));
 
-  const startWorker = async (holdTimersMs: number): Promise<void> => {
+  const startWorker = async (holdTimersMs?: number): Promise<void> => {
     const broker = server.connect();
     const project = defineProject({
       name: "shop",
@@ -61,7 +61,7 @@ async function afterOutage({ onTestFinished }: TestContext, server: TestBrokerSe
     const engine = await startTestEngine(database, project);
     stops.push(() => engine.stop().then(() => broker.close()));
   };
-  const startWorkers = (holdMs: number) => Promise.all([startWorker(holdMs), startWorker(holdMs)]);
+  const startWorkers = (holdMs?: number) => Promise.all([startWorker(holdMs), startWorker(holdMs)]);
   const rows = async (query: string) => (await pool.query(query)).rows;
   const awaitCount = (what: string, count: number) =>
     eventually(
@@ -73,7 +73,7 @@ async function afterOutage({ onTestFinished }: TestContext, server: TestBrokerSe
   const producer = server.connect();
   onTestFinished(() => producer.close());
   await producer.createTopics([from]);
-  await startWorkers(WAIT_MS);
+  await startWorkers();
   for (const subject of ALL)
     for (const type of ["issued", "placed"]) await publish(pool, "in", type, subject);
   await publish(pool, "other", "issued", "unrelated");
@@ -117,13 +117,13 @@ const LONGER_OUTAGE = `
   UPDATE sagascope.timer SET due_at = due_at - interval '30 minutes';
   UPDATE sagascope.instance i SET started_at = now() - interval '30 minutes' - coalesce(v.time_budget_ms, 0) * interval '1 ms'
   FROM sagascope.machine_version v WHERE v.id = i.chart_id;
-  UPDATE sagascope.setting SET value = (value::jsonb - 'excused') || jsonb_build_object('caughtUpMs', (value ->> 'caughtUpMs')::bigint - ${HOUR_MS})
+  UPDATE sagascope.setting SET value = (value::jsonb - 'excused') || jsonb_build_object('readers', '{}'::jsonb, 'caughtUpMs', (value ->> 'caughtUpMs')::bigint - ${HOUR_MS})
   WHERE starts_with(key, '${HOLD_KEY_PREFIX}')`;
 const ONLY_SILENT = ["invoice silent", "order silent", "unrelated unrelated"];
 
 const brokers = (await testBrokers()).filter(({ name }) => name !== "memory");
 
-describe.each(brokers)("holdTimersMs on $name", ({ name, isMissing, open }) => {
+describe.each(brokers)("held timers on $name", ({ name, isMissing, open }) => {
   describe.skipIf(isMissing)(`with two workers${skipReason(isMissing, name)}`, () => {
     let server: TestBrokerServer;
     beforeAll(async () => {
@@ -131,16 +131,20 @@ describe.each(brokers)("holdTimersMs on $name", ({ name, isMissing, open }) => {
     }, 120_000);
     afterAll(() => server.close());
 
-    it("applies the events and replies of the backlog before their deadlines, and fires the other timers while more arrive", async (context) => {
-      const { startWorkers, awaitCount, withTraffic, timedOut } = await afterOutage(
-        context,
-        server,
-      );
-      await startWorkers(HOUR_MS);
-      await withTraffic(awaitCount("instance WHERE status = 'active'", 0));
-      context.expect(await timedOut()).toEqual(ONLY_SILENT);
-      await awaitCount("instance WHERE machine_id = 'order' AND phase = 'completed'", 20);
-    });
+    it.for([undefined, HOUR_MS])(
+      "applies the events and replies of the backlog before their deadlines, and fires the other timers while more arrive (holdTimersMs: %s)",
+      async (holdMs, context) => {
+        const { pool, startWorkers, awaitCount, withTraffic, timedOut } = await afterOutage(
+          context,
+          server,
+        );
+        await pool.query(LONGER_OUTAGE);
+        await startWorkers(holdMs);
+        await withTraffic(awaitCount("instance WHERE status = 'active'", 0));
+        context.expect(await timedOut()).toEqual(ONLY_SILENT);
+        await awaitCount("instance WHERE machine_id = 'order' AND phase = 'completed'", 20);
+      },
+    );
 
     it("delays timers only for the bound while the broker is down, and reports nothing as late", async (context) => {
       const holdMs = 25_000; // on a busy machine too, it must outlast the checks below
@@ -169,6 +173,11 @@ describe.each(brokers)("holdTimersMs on $name", ({ name, isMissing, open }) => {
       await awaitCount("instance WHERE status = 'active'", 0);
       context.expect(performance.now() - startedMs).toBeLessThan(2 * holdMs);
       context.expect(await timedOut()).toHaveLength(2 * ALL.length + 1);
+      await eventually("the incident", async () =>
+        listEngineProblems(await readEngineFacts(sql)).some(
+          ({ harm, detail }) => harm && detail.includes("timers stopped waiting"),
+        ),
+      );
     });
   });
 });

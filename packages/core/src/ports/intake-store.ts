@@ -1,3 +1,4 @@
+import type { ReaderClaim } from "../brokers/reader-lease.ts";
 import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 
@@ -17,13 +18,13 @@ export interface ReceivedCounts {
   readonly deliveries: number;
 }
 
-/** What the workers share about an intake with `holdTimersMs`. Times are epoch milliseconds by the store's clock. */
+/** What the workers share about an intake that holds timers. Times are epoch milliseconds by the store's clock. */
 export interface HoldState {
   /** The machines whose timers it holds. */
   readonly machines: readonly string[];
   /** Every message that the broker had at this time is stored. 0 until that is first known. */
   readonly caughtUpMs: number;
-  /** For how long workers have run since `caughtUpMs`. */
+  /** For how long workers have run since `caughtUpMs`; without `holdTimersMs`, since the intake's last progress. */
   readonly waitedMs: number;
   readonly updatedMs: number;
   /** Each worker that can reach the broker: its own `caughtUpMs`, and for how long others have run since it reported. */
@@ -98,6 +99,13 @@ export interface IntakeStore {
     intake: string,
     change: (stored: HoldState | undefined, nowMs: number) => HoldState,
   ): Promise<HoldState>;
+  /** Records which worker reads an intake that must have one reader. Absent if the store serves only one process. */
+  readonly readers?: {
+    /** Become the reader, unless another live worker is. @returns undefined if another one is */
+    claim(intake: string): Promise<ReaderClaim | undefined>;
+    /** See `HeldLease.release`. */
+    release(intake: string, isSettled: boolean): Promise<void>;
+  };
   /** Like `updateHold`, for an intake's record. */
   updateRecord?(
     intake: string,

@@ -25,9 +25,9 @@ export interface IntakeDefinition {
   /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
   readonly decode?: DecodeMessage<"skip">;
   /**
-   * Hold each timer of the machines that consume `topic` until the intake has stored the messages that the broker had
-   * when it became due, and apply those first. The value bounds the wait, in milliseconds of running workers. A late
-   * event can then pass as punctual. By default, timers do not wait for the broker.
+   * By default, while the intake is over five seconds behind, each timer of the machines that consume `topic` waits for the
+   * messages that the broker had when it became due, until a minute passes without progress. With a value, every such timer
+   * waits, for at most that many milliseconds of running workers. With 0, none does.
    */
   readonly holdTimersMs?: number;
 }

@@ -29,9 +29,9 @@ export function requireIntakes(project: ProjectDefinition, topics: ReadonlySet<s
     if (intake.decode !== undefined && typeof intake.decode !== "function") {
       throw new InvalidProjectError(`${field}.decode`, "must be a function");
     }
-    const { holdTimersMs = 1 } = intake;
-    if (!Number.isSafeInteger(holdTimersMs) || holdTimersMs < 1) {
-      throw new InvalidProjectError(`${field}.holdTimersMs`, "must be a positive integer");
+    const { holdTimersMs = 0 } = intake;
+    if (!Number.isSafeInteger(holdTimersMs) || holdTimersMs < 0) {
+      throw new InvalidProjectError(`${field}.holdTimersMs`, "must be 0 or a positive integer");
     }
     if (!topics.has(topic)) {
       throw new InvalidProjectError(`${field}.topic`, `'${topic}' is not among the topics`);

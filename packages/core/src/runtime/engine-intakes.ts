@@ -1,4 +1,5 @@
 import querystring from "node:querystring";
+import { createReaderLease, type ReaderLease } from "../brokers/reader-lease.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
@@ -9,7 +10,7 @@ import { createIntakeDecoder } from "../intake/intake-decoder.ts";
 import { joiningLanes } from "../intake/join-dead-letters.ts";
 import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { createGroupStarter } from "../intake/start-group.ts";
-import { createTimerHold, heldAfterOf, type TimerHold } from "../intake/timer-hold.ts";
+import { createTimerHold, type TimerHold, withoutHeldTimers } from "../intake/timer-hold.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { PeriodicTask } from "../kernel/every.ts";
@@ -52,14 +53,15 @@ export function createEngineIntakes(options: {
   readonly limits?: { readonly inFlightBytesMax?: number };
   /** How often the status reports are stored. */
   readonly reportMs: number;
-  /** How often an intake with `holdTimersMs` asks its broker how far it has read. */
-  readonly holdIntervalMs: number;
+  /** How often an intake asks its broker how far it has read, and the store whether it is the reader. */
+  readonly pollMs: number;
 }): EngineIntakes {
   const { project, stores, capture, keys, logger, clock = systemClock } = options;
   const readers = (project.intakes?.length ?? 0) + (project.deadLetterSources?.length ?? 0);
   const bytesMax = divideReadBytes(readBytesOf(options.limits?.inFlightBytesMax), readers);
   const parts = { project: project.name, lanes: stores.lanes, capture, clock, logger, bytesMax };
-  const holds = createHolds(project, stores.intake, { intervalMs: options.holdIntervalMs, logger });
+  const shared = { project, store: stores.intake, intervalMs: options.pollMs, logger };
+  const holds = new Map(project.intakes?.map((intake) => [intake, holdOf(intake, shared)]));
   const starters = new Map(
     project.intakes?.map((intake) => [intake, createGroupStarter(project, intake, stores.intake)]),
   );
@@ -69,14 +71,13 @@ export function createEngineIntakes(options: {
       intake,
       store: stores.intake,
       hold: holds.get(intake),
+      readerLease: readerLeaseOf(intake, shared),
       startGroup: starters.get(intake),
       use: intakeUseOf(project, intake, stores.intake),
       decoder: createIntakeDecoder(project, intake, stores.intake, logger),
       onFirstMessage: () => reporter?.runIn(0),
     }),
   );
-  const dueTimers: LaneStore["dueTimers"] = async (shards, limit, after) =>
-    stores.lanes.dueTimers(shards, limit, after, await heldAfterOf([...holds.values()]));
   const stopped = createSharedAbortController();
   const watches: InputWatch[] = intakes.map(({ watch }) => watch);
   const imports: Promise<void>[] = [];
@@ -125,30 +126,52 @@ export function createEngineIntakes(options: {
       await Promise.all([reporter?.stop(), ...intakes.map((intake) => intake.stop()), ...imports]);
     },
     reports,
-    lanes: holds.size === 0 ? stores.lanes : { ...stores.lanes, dueTimers },
+    lanes: withoutHeldTimers(
+      stores.lanes,
+      [...holds.values()].flatMap((hold) => hold ?? []),
+    ),
   };
 }
 
-function createHolds(
-  { intakes = [], routes }: Project,
-  store: EngineStores["intake"],
-  parts: { readonly intervalMs: number; readonly logger: Logger },
-): ReadonlyMap<IntakeDefinition, TimerHold> {
-  const holds = new Map<IntakeDefinition, TimerHold>();
-  const names: string[] = [];
-  for (const intake of intakes) {
-    const { holdTimersMs: holdMs } = intake;
-    if (holdMs === undefined) continue;
-    const updateHold = store.updateHold?.bind(store);
-    if (updateHold === undefined)
-      throw new InvalidConfigError("holdTimersMs", "needs an intake store with updateHold");
-    const consumers = routes.filter(({ topic }) => topic === intakeTopic(intake));
-    const machines = [...new Set(consumers.map(({ machine }) => machine))];
-    names.push(intakeName(intake));
-    const name = numbered(intakeName(intake), names.filter((one) => one === names.at(-1)).length);
-    holds.set(intake, createTimerHold({ ...parts, name, machines, holdMs, updateHold }));
-  }
-  return holds;
+/** What an intake needs to coordinate with the other workers. */
+interface SharedParts {
+  readonly project: Project;
+  readonly store: EngineStores["intake"];
+  readonly intervalMs: number;
+  readonly logger: Logger;
+}
+
+function holdOf(
+  intake: IntakeDefinition,
+  { project, store, ...parts }: SharedParts,
+): TimerHold | undefined {
+  const { holdTimersMs: holdMs } = intake;
+  const updateHold = store.updateHold?.bind(store);
+  if (holdMs && updateHold === undefined)
+    throw new InvalidConfigError("holdTimersMs", "needs an intake store with updateHold");
+  const consumers = project.routes.filter(({ topic }) => topic === intakeTopic(intake));
+  const machines = [...new Set(consumers.map(({ machine }) => machine))];
+  if (holdMs === 0 || machines.length === 0 || updateHold === undefined) return undefined;
+  const name = storedNameOf(intake, project);
+  return createTimerHold({ ...parts, name, machines, holdMs, updateHold });
+}
+
+function readerLeaseOf(
+  intake: IntakeDefinition,
+  { project, store: { readers }, intervalMs }: SharedParts,
+): ReaderLease | undefined {
+  if (readers === undefined) return undefined;
+  const name = storedNameOf(intake, project);
+  return createReaderLease({
+    claim: () => readers.claim(name),
+    release: (isSettled) => readers.release(name, isSettled),
+    intervalMs,
+  });
+}
+
+function storedNameOf(intake: IntakeDefinition, { intakes = [] }: Project): string {
+  const name = intakeName(intake);
+  return numbered(name, intakes.filter((one) => intakeName(one) === name).indexOf(intake) + 1);
 }
 
 function watchSource({ source, queue }: OpenSource, capture: LetterCapture): InputWatch {

@@ -178,7 +178,7 @@ export function createEngineWith(
     sources: parts.sources,
     limits: options.limits,
     reportMs: 2 * timings.balanceMs,
-    holdIntervalMs: timings.claimMs,
+    pollMs: timings.claimMs,
   });
 
   const dispatcher: Dispatcher = createDispatcher({

@@ -124,13 +124,15 @@ export function kafkaConnection(options: KafkaSettingsInUse): KafkaConnection {
     );
   const markEnd = async (from: GroupReading): Promise<EndCheck> => {
     const marked = [...(await uncommitted(from))].filter(([, { start, end }]) => start < end);
-    return async () => {
+    return async (notePosition) => {
       if (marked.length === 0) return true;
       const now = await uncommitted(from);
-      return marked.every(([partition, { end }]) => {
+      const behind = marked.flatMap(([partition, { end }]) => {
         const range = now.get(partition);
-        return range === undefined || range.start >= Math.min(end, range.end); // a recreated topic ends earlier
+        return range && range.start < Math.min(end, range.end) ? range.start : []; // a recreated topic ends earlier
       });
+      for (const offset of behind) notePosition?.(offset);
+      return behind.length === 0;
     };
   };
   const startGroup = async (from: GroupReading, at: GroupStart) => {

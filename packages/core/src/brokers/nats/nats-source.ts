@@ -3,7 +3,9 @@ import type { Msg } from "@nats-io/transport-node";
 import { sleep } from "../../kernel/wait.ts";
 import { createBroadcast } from "../broadcast.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
+import { createCountedEnd } from "../counted-end.ts";
 import { createPullSource } from "../pull-source.ts";
+import type { LeasedInflow } from "../reader-lease.ts";
 import { hasActiveReader, pullHead, type ShardRequests } from "./nats-batches.ts";
 import { type NatsParts, rawHeadersOf } from "./nats-connection.ts";
 import { isDenied } from "./nats-errors.ts";
@@ -17,6 +19,7 @@ import {
   setPrefetch,
 } from "./nats-prefetch.ts";
 import { nak, type Pulled, renewLease } from "./nats-pull.ts";
+import { createSoleReader } from "./nats-sole-reader.ts";
 import { createStallWatch, findNext } from "./nats-stall.ts";
 
 export interface NatsSourceParts {
@@ -49,7 +52,7 @@ const EMPTY_CHECK_INTERVAL_MS = 50;
 const IN_TRANSIT_MAX_MS = 1_000;
 
 /** Pulls from all shards concurrently: one batch at a time from a batched shard, and otherwise one message. */
-export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): BrokerSource {
+export function createNatsSource(inflow: LeasedInflow, parts: NatsSourceParts): BrokerSource {
   const { use, stream, leaseMs, timeoutMs, ensure } = parts;
   const unsettled = new Map<Arrival, Pulled>();
   /** Each shard's share of the buffer, so that blocked shards cannot fill it. */
@@ -94,6 +97,12 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
     return arrival;
   };
 
+  const releaseUnsettled = (): void => {
+    const held = [...unsettled.keys()];
+    inflow.lost(held);
+    for (const arrival of held) arrival.release(false).catch(() => undefined);
+  };
+
   const readShard = (consumer: string): BrokerSource => {
     const health = pullHealth(inflow.apart());
     const batch = new Set<Pulled>();
@@ -113,6 +122,10 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       health: inflow.apart(),
     });
 
+    const sole =
+      inflow.readerLease &&
+      createSoleReader(inflow.readerLease, { onStandby: health.pulled, onLost: releaseUnsettled });
+
     const pullNext = async (nats: NatsParts, signal: AbortSignal): Promise<readonly Arrival[]> => {
       const { connection } = nats;
       const manager = await nats.manager();
@@ -122,8 +135,18 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
         repair: (sample) => stall.check({ connection, manager }, sample),
       };
       const earlier = state;
-      if (state === undefined || !isDelivering) {
-        state = await shard.state();
+      const isStale = state === undefined || !isDelivering;
+      if (state === undefined || isStale) state = await shard.state();
+      const isShared =
+        sole !== undefined &&
+        !parts.ownsConsumers &&
+        !isBatched(state) &&
+        state.config.max_ack_pending !== 1;
+      if (isShared && !(await sole.mayPull(state, signal))) {
+        isDelivering = false;
+        return [];
+      }
+      if (isStale) {
         await parts.expiry?.note(state);
         const isHolding = single !== undefined && unsettled.has(single);
         if (!isHolding && (await shard.repair(state))) return [];
@@ -153,7 +176,9 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
           const position = { stream_seq: sequence, consumer_seq: deliverySequence };
           if (redeliveries === 0) await parts.expiry?.note(state, position);
         }
-        const arrivals = pulled.map((one) => toArrival(one));
+        // Nothing else keeps the next message of a shared consumer from overtaking this one.
+        if (isShared) for (const one of pulled) batch.add(one);
+        const arrivals = pulled.map((one) => toArrival(one, isShared ? onSettled : undefined));
         isDelivering = arrivals.length > 0;
         single = arrivals[0] ?? single;
         return arrivals;
@@ -165,7 +190,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
       return head.map((pulled) => toArrival(pulled, onSettled));
     };
 
-    return createPullSource(
+    const source = createPullSource(
       { ...inflow, worked: health.polled, failed: health.failed },
       {
         leaseMs,
@@ -187,9 +212,10 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
           await Promise.all(arrivals.map((arrival) => arrival.release(false)));
           return [];
         },
-        close: async () => undefined,
+        close: async () => sole?.close(),
       },
     );
+    return { ...source, isStandby: sole?.isStandby };
   };
   const sources = parts.consumers.map(readShard);
 
@@ -210,6 +236,7 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
 
   return {
     leaseMs,
+    isStandby: () => sources.some((source) => source.isStandby?.()),
     async renew(arrivals) {
       for (const arrival of arrivals) {
         const pulled = unsettled.get(arrival);
@@ -234,17 +261,22 @@ export function createNatsSource(inflow: Inflow, parts: NatsSourceParts): Broker
         const info = await (await nats.manager()).streams.info(stream).catch((error: unknown) => {
           if (!isDenied(error)) throw error;
         });
-        return info?.state.last_seq ?? Infinity;
+        return info?.state.last_seq;
       });
-      let waiting = parts.consumers;
-      return () =>
+      let waiting = parts.consumers.map((name) => ({ name, isCounted: createCountedEnd() }));
+      return (notePosition) =>
         use(async (nats) => {
           const { consumers } = await nats.manager();
-          const infos = await Promise.all(waiting.map((name) => consumers.info(stream, name)));
-          waiting = infos
-            .filter((one) => one.num_pending + one.num_ack_pending > 0)
-            .filter((one) => one.ack_floor.stream_seq < end)
-            .map(({ name }) => name);
+          const passed = await Promise.all(
+            waiting.map(async ({ name, isCounted }) => {
+              const { ack_floor: floor, ...info } = await consumers.info(stream, name);
+              const length = info.num_pending + info.num_ack_pending;
+              if (end === undefined) return isCounted(length, floor.consumer_seq, notePosition);
+              notePosition?.(floor.stream_seq);
+              return length === 0 || floor.stream_seq >= end;
+            }),
+          );
+          waiting = waiting.filter((_, at) => !passed[at]);
           return waiting.length === 0;
         });
     },

@@ -12,6 +12,7 @@ import { perShard } from "../topic-layout.ts";
 import { publishedVhostOf, rabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitExisting } from "./rabbitmq-existing.ts";
+import { silenceMaxMsOf } from "./rabbitmq-session.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
 import { makeRabbitTopic } from "./rabbitmq-topic.ts";
 
@@ -63,6 +64,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
   // be able to ack.
   const [publishing, consuming] = [rabbitConnection(options), rabbitConnection(options)];
   const vhost = publishedVhostOf(options.url);
+  const reading = { prefetch, silenceMaxMs: silenceMaxMsOf(options.url) };
   const queueOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
   const topics = createTopicCache((topic, isRepair) =>
     consuming.use(({ openChannel }) => {
@@ -105,7 +107,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
     open: (topic, inflow) =>
       createRabbitSource(inflow, {
         queues: Array.from({ length: shards }, (_, shard) => queueOf(topic, shard)),
-        prefetch,
+        ...reading,
         ensure: () => topics.ensure(topic),
         onMissing: () => topics.forget(topic),
         openChannel: () => consuming.use(({ openChannel }) => openChannel()),
@@ -115,7 +117,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
       addresses: perShard(shards, (shard) => queueOf(topic, shard)),
       vhost,
     }),
-    existing: rabbitExisting(publishing, consuming, vhost, prefix, prefetch),
+    existing: rabbitExisting(publishing, consuming, vhost, prefix, reading),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

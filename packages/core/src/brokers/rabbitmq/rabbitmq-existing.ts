@@ -9,7 +9,7 @@ import { NAME } from "./rabbitmq-errors.ts";
 import { exchangeQueue } from "./rabbitmq-exchange-queue.ts";
 import { lookUpExchange, lookUpQueue } from "./rabbitmq-look-up.ts";
 import { rebinding } from "./rabbitmq-rebind.ts";
-import { createRabbitSource } from "./rabbitmq-source.ts";
+import { createRabbitSource, type RabbitSourceParts } from "./rabbitmq-source.ts";
 
 /** AMQP's limit on a routing key, message id or type. */
 const SHORT_BYTES_MAX = 255;
@@ -23,7 +23,7 @@ export function rabbitExisting(
   consuming: RabbitConnection,
   vhost: string,
   prefix: string,
-  prefetch: number,
+  reading: Pick<RabbitSourceParts, "prefetch" | "silenceMaxMs">,
 ): ExistingDriver {
   const check = async ({ queue, exchange = "" }: BrokerAddress): Promise<void> => {
     if (queue !== undefined) await lookUpQueue(consuming, queue);
@@ -66,7 +66,7 @@ export function rabbitExisting(
           const rebind = own && rebinding(exchange ?? "", () => own.bind(onLoss), onLoss);
           const source = createRabbitSource(inflow, {
             queues: [queue],
-            prefetch,
+            ...reading,
             ensure: rebind ?? ensure,
             onMissing: () => undefined,
             openChannel: () => consuming.use(({ openChannel }) => openChannel()),

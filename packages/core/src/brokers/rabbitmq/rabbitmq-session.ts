@@ -7,6 +7,12 @@ import { classifyRabbitMqError, NAME } from "./rabbitmq-errors.ts";
 
 const HEARTBEAT_S = 10;
 
+/** How long RabbitMQ may take to close the connection of a frozen client: three heartbeats, and some slack. */
+export function silenceMaxMsOf(url: string): number {
+  const heartbeatS = Number(new URL(url).searchParams.get("heartbeat")) || 0;
+  return (3 * Math.max(heartbeatS, HEARTBEAT_S) + 5) * 1_000;
+}
+
 /** A connection and its confirm channel. Every call has a time limit. */
 export interface RabbitSession {
   /** @returns false if the message is unroutable; on the default exchange, the routing key is the queue's name */

@@ -1,7 +1,9 @@
-import type { Channel, ConsumeMessage } from "amqplib";
+import type { Channel, ConsumeMessage, Replies } from "amqplib";
 import { exponentialDelayMs } from "../../kernel/exponential-delay.ts";
-import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
-import { BrokerUnavailableError } from "../errors.ts";
+import type { Arrival, BrokerSource } from "../broker-driver.ts";
+import { createCountedEnd } from "../counted-end.ts";
+import { BrokerDeniedError, BrokerUnavailableError } from "../errors.ts";
+import type { HeldLease, LeasedInflow } from "../reader-lease.ts";
 import { SOURCE_BACKOFF } from "../source-backoff.ts";
 import { classifyRabbitMqError, NAME } from "./rabbitmq-errors.ts";
 import { headersOf } from "./rabbitmq-headers.ts";
@@ -14,11 +16,14 @@ export interface RabbitSourceParts {
   /** Called after consuming fails, since a queue may have been deleted. */
   readonly onMissing: () => void;
   readonly openChannel: () => Promise<Channel>;
+  /** How long RabbitMQ may take to close the connection of a frozen client. */
+  readonly silenceMaxMs?: number;
 }
 
 /** How many consecutive checks must find the queues empty, to allow for messages in transit. */
 const EMPTY_CHECKS = 2;
 const EMPTY_CHECK_INTERVAL_MS = 50;
+const CONSUMER_CHECK_INTERVAL_MS = 250;
 
 /**
  * Create a source that uses one channel per queue, and reopens all channels when any is lost. A consumer stops by
@@ -30,9 +35,12 @@ const EMPTY_CHECK_INTERVAL_MS = 50;
  * channel returns its messages in order, and a successor with the same prefetch is assigned all of them in one step, so
  * order survives any number of takeovers. A successor with a lower prefetch gets only some, and would return them
  * behind the rest. A consumer cannot see the others' prefetch, so the default stays at 1, as in every release.
+ *
+ * An intake consumes only while it has its reader lease. That orders a queue without a single active consumer, and tells a
+ * standby that it is one, which AMQP does not.
  */
-export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): BrokerSource {
-  const { prefetch = 1 } = parts;
+export function createRabbitSource(inflow: LeasedInflow, parts: RabbitSourceParts): BrokerSource {
+  const { prefetch = 1, silenceMaxMs = 0 } = parts;
   const stopped = new AbortController();
   const { signal } = stopped;
   /** The open channels, by queue name. */
@@ -40,7 +48,11 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
   /** The unacked messages of each queue that has any. */
   const unacked = new Map<string, Set<Arrival>>();
   let arrived = 0;
-  let isConsuming = false;
+  /** The number of messages that each queue has delivered; undefined while not consuming. */
+  let taken: Map<string, number> | undefined;
+  let lease: HeldLease | undefined;
+  /** Whether a lost connection, of this source or an earlier reader, may still hold messages. */
+  let mayBeHeld = false;
   const ended = new Promise<void>((resolve) => signal.addEventListener("abort", () => resolve()));
 
   const wait = (ms: number) =>
@@ -147,6 +159,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     await channel.consume(queue, (message) => {
       if (message === null) return void channel.close().catch(() => undefined); // the queue was deleted
       arrived += 1;
+      taken?.set(queue, (taken.get(queue) ?? 0) + 1);
       if (signal.aborted || channels.get(queue) !== channel) return; // drop the message; it is requeued when its channel closes
       const arrival = toArrival(channel, id, queue, message);
       unacked.set(queue, (unacked.get(queue) ?? new Set<Arrival>()).add(arrival));
@@ -162,61 +175,96 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
     await Promise.all(parts.queues.map(releaseQueue));
   };
 
-  /** Resolves when a channel is lost or the source stops; rejects if a channel cannot be opened. */
+  /** The queues' numbers of consumers and of undelivered messages; undefined if the account may not look them up. */
+  const lookUp = async (queues: readonly string[]): Promise<Replies.AssertQueue[] | undefined> => {
+    const opened = await parts.openChannel();
+    let closedBy: unknown;
+    opened.on("error", (error) => {
+      closedBy = error;
+    });
+    try {
+      return await Promise.all(queues.map((queue) => opened.checkQueue(queue)));
+    } catch (error) {
+      if (classifyRabbitMqError(closedBy ?? error) instanceof BrokerDeniedError) return undefined;
+      throw error;
+    } finally {
+      await opened.close().catch(() => undefined);
+    }
+  };
+
+  /**
+   * A frozen reader keeps its unacknowledged messages until RabbitMQ closes its connection, and later ones would overtake them. A
+   * consumer that outlasts that time belongs to another service.
+   */
+  const awaitLostReader = async (isEnded: () => boolean): Promise<void> => {
+    const untilMs = performance.now() + silenceMaxMs;
+    while (mayBeHeld && !isEnded()) {
+      const isUsed = (await lookUp(parts.queues))?.some(({ consumerCount }) => consumerCount > 0);
+      if (isUsed && performance.now() < untilMs) await wait(CONSUMER_CHECK_INTERVAL_MS);
+      else mayBeHeld = false;
+    }
+  };
+
+  /** Resolves when the lease is lost or the source stops; rejects if a channel is lost or cannot be opened. */
   const consume = async (): Promise<void> => {
     await parts.ensure();
+    if (inflow.readerLease !== undefined) {
+      lease = await inflow.readerLease.acquire(signal, inflow.worked);
+      mayBeHeld ||= lease?.followsLostReader === true;
+      const isEnded = (): boolean => signal.aborted || lease?.lost.aborted === true;
+      await awaitLostReader(isEnded);
+      if (isEnded()) return;
+    }
     let onGone = () => {};
-    const gone = new Promise<void>((resolve) => {
-      onGone = resolve;
+    const gone = new Promise<"gone" | "replaced">((resolve) => {
+      onGone = () => resolve("gone");
+      lease?.lost.addEventListener("abort", () => resolve("replaced"));
     });
+    taken = new Map();
     const opened = await Promise.allSettled(
       parts.queues.map((queue) => consumeQueue(queue, onGone)),
     );
     if (signal.aborted) return releaseIdleQueues(); // also closes channels that finished opening after the stop
     const refused = opened.find(({ status }) => status === "rejected");
     if (refused?.status === "rejected") throw refused.reason;
-    isConsuming = true;
     inflow.worked();
-    await Promise.race([gone, ended]);
+    if ((await Promise.race([gone, ended])) === "gone")
+      throw new BrokerUnavailableError(NAME, "a channel was closed");
+  };
+
+  const releaseLease = async (): Promise<void> => {
+    await lease?.release(!mayBeHeld);
+    lease = undefined;
   };
 
   const loop = async (): Promise<void> => {
     let failures = 0;
     while (!signal.aborted) {
       const startedMs = performance.now();
-      const problem = await consume().then(
-        () => new BrokerUnavailableError(NAME, "a channel was closed"),
-        classifyRabbitMqError,
-      );
-      isConsuming = false;
+      const problem = await consume().catch(classifyRabbitMqError);
+      taken = undefined;
+      mayBeHeld ||= problem instanceof BrokerUnavailableError && lease !== undefined;
       if (signal.aborted) return;
-      parts.onMissing();
-      inflow.failed(problem);
+      if (problem !== undefined) {
+        parts.onMissing();
+        inflow.failed(problem);
+      }
       for (const queue of parts.queues) lose(queue);
       await releaseAllQueues();
+      await releaseLease();
       failures = performance.now() - startedMs > SOURCE_BACKOFF.maxMs ? 1 : failures + 1;
       await wait(exponentialDelayMs(SOURCE_BACKOFF, failures));
     }
   };
   const looping = loop();
 
-  /** Those of the queues that have messages which no consumer has received. */
-  const withReady = async (queues: readonly string[]): Promise<readonly string[]> => {
-    const opened = await parts.openChannel();
-    opened.on("error", () => undefined);
-    try {
-      const answers = await Promise.all(queues.map((queue) => opened.checkQueue(queue)));
-      return queues.filter((_, at) => answers[at]?.messageCount !== 0);
-    } finally {
-      await opened.close().catch(() => undefined);
-    }
-  };
   return {
     leaseMs: undefined,
+    isStandby: () => inflow.readerLease !== undefined && taken === undefined,
     async isEmpty() {
       await parts.ensure();
       for (let checks = 0; checks < EMPTY_CHECKS; checks += 1) {
-        if (!isConsuming && !signal.aborted) {
+        if (taken === undefined && !signal.aborted) {
           await wait(EMPTY_CHECK_INTERVAL_MS);
           return false;
         }
@@ -224,20 +272,29 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
         // Ready messages are not always deliverable: a queue with unacked messages may deliver nothing more until they
         // are settled.
         const blocked = unacked.size === parts.queues.length;
-        const waiting = (await withReady(parts.queues)).length;
+        const hasReady = (await lookUp(parts.queues))?.some(({ messageCount }) => messageCount > 0);
         await wait(EMPTY_CHECK_INTERVAL_MS);
         if (arrived > before) return false;
-        if (waiting > 0 && unacked.size === 0 && !blocked) return false;
+        if (hasReady && unacked.size === 0 && !blocked) return false;
       }
       return true;
     },
     async markEnd() {
-      let waiting = parts.queues;
-      return async () => {
-        waiting = await withReady(waiting);
-        if (waiting.length > 0) return false;
-        await wait(EMPTY_CHECK_INTERVAL_MS);
-        return true;
+      const counted = taken;
+      let waiting = parts.queues.map((queue) => ({ queue, isPassed: createCountedEnd() }));
+      return async (notePosition) => {
+        const before = new Map(counted);
+        const found = await lookUp(waiting.map(({ queue }) => queue));
+        await wait(EMPTY_CHECK_INTERVAL_MS); // for messages in transit
+        if (counted === undefined || counted !== taken)
+          throw new BrokerUnavailableError(NAME, "the queue is not being consumed");
+        waiting = waiting.filter(({ queue, isPassed }, at) => {
+          const count = counted.get(queue);
+          const isIdle = count === before.get(queue) && !unacked.has(queue);
+          const ready = found?.[at]?.messageCount ?? (isIdle ? 0 : Infinity);
+          return !isPassed(ready, count ?? 0, notePosition);
+        });
+        return waiting.length === 0;
       };
     },
     async pause() {
@@ -249,6 +306,7 @@ export function createRabbitSource(inflow: Inflow, parts: RabbitSourceParts): Br
       await releaseAllQueues();
       await looping;
       await Promise.all(closing); // the connection may close only after its channels
+      await releaseLease();
     },
   };
 }

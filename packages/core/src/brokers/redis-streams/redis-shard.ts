@@ -1,6 +1,6 @@
 import type { Arrival, EndCheck, Inflow } from "../broker-driver.ts";
 import type { RedisArgument } from "./redis-connection.ts";
-import { RELEASE, RENEW, SETTLE, TAKE, UNSETTLED_END } from "./shard-scripts.ts";
+import { FIRST_UNSETTLED, RELEASE, RENEW, SETTLE, TAKE } from "./shard-scripts.ts";
 
 /** Sends a command; strings in the reply are returned as buffers. */
 export type SendRedis = (command: readonly RedisArgument[]) => Promise<unknown>;
@@ -37,6 +37,9 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
   const held = new Set<string>();
   let checkAtMs = 0;
   let position = "0-0";
+  let taken = 0;
+  /** How often a fetch has found no further entry. */
+  let timesDrained = 0;
   const run = (script: string, ...args: readonly string[]) =>
     send(["EVAL", script, "1", key, group, consumer, ...args]);
 
@@ -99,12 +102,15 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
       const limits = [String(leaseMs), String(max), ids, String(bytes)];
       const answer = await run(TAKE, ...limits, checks ? "" : position);
       if (checks) checkAtMs = performance.now() + IDLE_CHECK_MS;
-      const [entries, lost, where, at] = answer as readonly [
+      const [entries, lost, where, at, isBlocked] = answer as readonly [
         readonly unknown[],
         number,
         Buffer,
-        Buffer?,
+        (Buffer | null)?,
+        number?,
       ];
+      taken += entries.length;
+      if (entries.length === 0 && !isBlocked) timesDrained += 1;
       position = at?.toString() ?? position;
       if (Number(lost) > 0)
         parts.onExpired?.({ messages: Number(lost), where: `stream ${key}, entries ${where}` });
@@ -115,10 +121,15 @@ export function createRedisShard(parts: RedisShardParts): RedisShard {
     },
     held: () => held.size,
     async markEnd() {
-      let end = String(await run(UNSETTLED_END, ""));
-      return async () => {
-        if (end !== "") end = String(await run(UNSETTLED_END, end));
-        return end === "";
+      const findUnsettled = async (upTo: string) =>
+        ((await run(FIRST_UNSETTLED, upTo)) as readonly Buffer[]).map(String);
+      const drainedBefore = timesDrained;
+      let [end = "", first = ""] = await findUnsettled("");
+      return async (notePosition) => {
+        if (first !== "") [end = "", first = ""] = await findUnsettled(end);
+        if (first === "denied" && timesDrained > drainedBefore) first = "";
+        if (first !== "") notePosition?.(first === "denied" ? taken : first);
+        return first === "";
       };
     },
   };

@@ -101,7 +101,8 @@ export function createRedisSource(inflow: SizedInflow, parts: RedisSourceParts):
     ...source,
     async markEnd() {
       const checks = await Promise.all(all.map((shard) => shard.markEnd()));
-      return async () => (await Promise.all(checks.map((check) => check()))).every(Boolean);
+      return async (notePosition) =>
+        (await Promise.all(checks.map((check) => check(notePosition)))).every(Boolean);
     },
     async pause() {
       await source.pause();

@@ -53,7 +53,8 @@ end`;
  * KEYS: stream. ARGV: group, consumer, lease in ms, maximum count, the ids this consumer holds as one string with
  * commas around each, the size in bytes at which to stop, the group's position as last returned. Removed entries are looked
  * for only if there is an entry after that position, or if it is empty. Returns the entries as {id, earlier deliveries,
- * fields}, the number of entries that were removed unread, where they were, and the group's position if it was read.
+ * fields}, the number of entries that were removed unread, where they were, the group's position if it was read, and 1 if it
+ * stopped at a pending entry.
  */
 export const TAKE = `
 local stream, group, me = KEYS[1], ARGV[1], ARGV[2]
@@ -74,7 +75,7 @@ for _, entry in ipairs(pending) do
   if owner == me and string.find(held, ',' .. id .. ',', 1, true) then
     -- already in flight in this consumer
   elseif (owner ~= me and idle < lease) or #taken == room or bytesLeft <= 0 then
-    return {taken, lost, where} -- later entries must wait, to keep the order
+    return {taken, lost, where, false, 1} -- later entries must wait, to keep the order
   else
     local claimed = redis.call('XCLAIM', stream, group, me, 0, id)
     if claimed[1] then
@@ -159,23 +160,28 @@ return 1
 `;
 
 /**
- * Returns the given id, or without one the stream's last, if the group has an unread or unacknowledged entry up to it, and
- * otherwise an empty string. KEYS: stream. ARGV: group, consumer, id or an empty string.
+ * Finds the group's first unread or unacknowledged entry up to an end. KEYS: stream. ARGV: group, consumer, the end's id or an empty
+ * string for the stream's last. Returns the end, and that entry's id, an empty string if there is none, or `denied` if an ACL hides
+ * the unread entries.
  */
-export const UNSETTLED_END = `
+export const FIRST_UNSETTLED = `
 local stream, group, last = KEYS[1], ARGV[1], ARGV[3]
 if last == '' then
-  local entry = redis.call('XREVRANGE', stream, '+', '-', 'COUNT', 1)[1]
-  if not entry then return '' end
-  last = entry[1]
+  local newest = redis.pcall('XREVRANGE', stream, '+', '-', 'COUNT', 1)
+  if not newest.err and not newest[1] then return {'', ''} end
+  last = newest.err and '+' or newest[1][1]
 end
-if redis.call('XPENDING', stream, group, '-', last, 1)[1] then return last end
-for _, fields in ipairs(redis.call('XINFO', 'GROUPS', stream)) do
+local pending = redis.call('XPENDING', stream, group, '-', last, 1)[1]
+if pending then return {last, pending[1]} end
+for _, fields in ipairs(last == '+' and {} or redis.pcall('XINFO', 'GROUPS', stream)) do
   local info = {}
   for at = 1, #fields, 2 do info[fields[at]] = fields[at + 1] end
-  if info.name == group and redis.call('XRANGE', stream, '(' .. info['last-delivered-id'], last, 'COUNT', 1)[1] then return last end
+  if info.name == group then
+    local unread = redis.pcall('XRANGE', stream, '(' .. info['last-delivered-id'], last, 'COUNT', 1)
+    if not unread.err then return {last, unread[1] and unread[1][1] or ''} end
+  end
 end
-return ''
+return {last, 'denied'}
 `;
 
 /** Renews the leases of the entries that this consumer still owns. KEYS: stream. ARGV: group, consumer, ids. */

@@ -1,7 +1,8 @@
 import type { Message } from "@aws-sdk/client-sqs";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { Arrival, BrokerSource, Inflow } from "../broker-driver.ts";
-import { BrokerNotReadyError } from "../errors.ts";
+import { createCountedEnd } from "../counted-end.ts";
+import { BrokerDeniedError, BrokerNotReadyError } from "../errors.ts";
 import { createPullSource, type PullSource } from "../pull-source.ts";
 import type { SqsParts } from "./sqs-connection.ts";
 import { createDeleter, repeated } from "./sqs-delete.ts";
@@ -19,6 +20,8 @@ export interface SqsSourceParts {
 const WAIT_S = 1;
 /** How long after a stop a failed delete or release is still repeated; less than a worker's default time to stop. */
 const STOPPING_MS = 7_000;
+/** How long the queue's messages are not counted after that was denied. */
+const DENIED_MS = 600_000;
 const COUNTS = ["ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"] as const;
 
 /**
@@ -31,6 +34,8 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   let isIdle = false;
   /** Whether the last poll got fewer messages than it asked for. */
   let isDrained = false;
+  let taken = 0;
+  let deniedAtMs = Number.NEGATIVE_INFINITY;
   let stoppedAtMs = Number.POSITIVE_INFINITY;
   const receipts = new Map<Arrival, string>();
   const groups = new WeakMap<Arrival, string | undefined>();
@@ -99,7 +104,12 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     if (signal.aborted) return [];
     const waitS = isIdle && receipts.size === 0 && !hurry?.aborted ? LONG_POLL_S : WAIT_S;
     isIdle = false;
-    const arrivals = (await receiveMessages(use, { ...request, waitS })).map(toArrival);
+    const received = await receiveMessages(use, { ...request, waitS }).catch((error: unknown) => {
+      isDrained = false;
+      throw error;
+    });
+    const arrivals = received.map(toArrival);
+    taken += arrivals.length;
     isIdle = arrivals.length === 0;
     isDrained = arrivals.length < request.max;
     // A consumer that has only stopped fetching still has room, and settles what the last poll received.
@@ -149,13 +159,20 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
     for (const arrival of arrivals) renewedAtMs.set(arrival, startedMs);
   };
 
-  /** The counts can trail the queue by a minute, so the last poll must agree with them. */
-  const hasNoBacklog = async (): Promise<boolean> => {
+  /** The number of visible and hidden messages; 0 if the account may not count them. */
+  const count = async (): Promise<number> => {
+    if (performance.now() - deniedAtMs < DENIED_MS) return 0;
     const request = { QueueUrl: await parts.url(), AttributeNames: [...COUNTS] };
-    const { Attributes = {} } = await use(({ sdk, client }) =>
-      client.send(new sdk.GetQueueAttributesCommand(request), limit()),
-    );
-    return isDrained && COUNTS.every((name) => Number(Attributes[name] ?? 0) === 0);
+    try {
+      const { Attributes = {} } = await use(({ sdk, client }) =>
+        client.send(new sdk.GetQueueAttributesCommand(request), limit()),
+      );
+      return COUNTS.reduce((sum, name) => sum + Number(Attributes[name] ?? 0), 0);
+    } catch (error) {
+      if (!(error instanceof BrokerDeniedError)) throw error;
+      deniedAtMs = performance.now();
+      return 0;
+    }
   };
 
   const source = createPullSource(inflow, {
@@ -168,7 +185,14 @@ export function createSqsSource(inflow: Inflow, parts: SqsSourceParts): BrokerSo
   return {
     ...source,
     isReleaseFailure: true, // every receive counts towards a redrive policy's `maxReceiveCount`
-    markEnd: async () => hasNoBacklog,
+    async markEnd() {
+      const isPassed = createCountedEnd();
+      return async (notePosition) => {
+        // The counts can trail the queue by a minute, so the last poll must agree that it is empty.
+        const length = (await count()) || (isDrained ? 0 : Infinity);
+        return isPassed(length, taken, notePosition);
+      };
+    },
     pause() {
       stoppedAtMs = Math.min(stoppedAtMs, performance.now());
       return source.pause();

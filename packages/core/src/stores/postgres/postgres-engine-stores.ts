@@ -20,6 +20,7 @@ import { fromPgPool } from "./sql.ts";
 import { HOLD_KEY_PREFIX } from "./timers/timer-holds.ts";
 import { updateSetting } from "./update-setting.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
+import { postgresIntakeReaders } from "./workers/intake-readers.ts";
 import { postgresWakeUps } from "./workers/listen.ts";
 import { postgresUpkeepStore } from "./workers/postgres-upkeep-store.ts";
 import { postgresWorkerStore, type ReleaseSwitches } from "./workers/postgres-worker-store.ts";
@@ -104,6 +105,7 @@ export function postgresEngineStores(settings: PostgresEngineSettings): EngineSt
       receiveUnidentified: (intake, ...batch) =>
         receiveUnidentified(sql, `recent.${project} ${intake}`, ...batch),
       keepPartitions: (...topic) => keepPartitions(sql, project, ...topic),
+      readers: postgresIntakeReaders(sql, owner),
       updateHold: (intake, change) =>
         updateSetting(sql, `${HOLD_KEY_PREFIX}${project} ${intake}`, change),
       updateRecord: (intake, change) => updateSetting(sql, `intake.${project} ${intake}`, change),
