@@ -326,7 +326,8 @@ describe("the event <step>.compensated", () => {
       saga.step("pay", { ...lost, compensate: fail, compensateRetry: retry }),
     );
     await bench.replay();
-    const machines = [sagaBuilder("order", { version: "2" }).step("pay", lost).machine()];
+    const next = sagaBuilder("order", { version: "2" }).step("pay", lost).machine();
+    const machines = [{ ...next, compatibleWith: ["1"] }];
     const { database, clock } = bench;
     await createMemoryEngine(defineProject({ name: "shop", machines }), {
       database,

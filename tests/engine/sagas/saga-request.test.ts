@@ -11,6 +11,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { letterKey } from "../../../packages/core/src/stores/memory/commit/write-letters.ts";
+import { keyOf } from "../../../packages/core/src/stores/memory/table.ts";
 import {
   publishedBy,
   sagaBench,
@@ -279,16 +280,19 @@ describe("a request that times out", () => {
     expect([await state(), await bench.reported()]).toEqual(["failed", []]);
   });
 
+  const WITH_SECRET = { ...CH_1, password: "hunter2" };
   it.each([
-    ["gives it to the compensation", CH_1, [CH_1]],
-    ["refuses the replay if it is masked", { ...CH_1, password: "hunter2" }, []],
+    ["gives it to the compensation", CH_1, false, [CH_1]],
+    ["takes masked fields from the stored reply", WITH_SECRET, true, [WITH_SECRET]],
+    ["refuses the replay if it is masked and the reply is gone", WITH_SECRET, false, []],
   ])(
     "handles a late result when there is no encryption key to preserve the original payload: %s",
-    async (_title, result, refunds) => {
+    async (_title, result, isStored, refunds) => {
       const { bench, commands, reply } = await start();
       await bench.advance(TIMEOUT_MS);
       await reply("charged", result);
-      const { letters } = bench.database;
+      const { letters, events } = bench.database;
+      for (const { seq } of isStored ? [] : events.rows()) events.remove(keyOf(seq));
       for (const row of letters.rows()) letters.put(letterKey(row), { ...row, sealed: undefined });
       const report = await bench.replay();
       expect(commands.slice(1).map(({ data }) => data)).toEqual(refunds);

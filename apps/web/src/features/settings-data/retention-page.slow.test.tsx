@@ -41,7 +41,7 @@ describe("RetentionPage", () => {
     draw({ ...RETENTION, policies: RETENTION.policies.map((each) => ({ ...each, policy })) });
     const [shop = []] = cellsOf(await screen.findByRole("table", { name: "Policies" }));
     expect(shop.slice(1, 6).map(({ textContent }) => textContent)).toEqual([
-      ...["30 d", "forever", "forever", "7 d", "90 d"],
+      ...["30 d", "forever", "forever", "7 d, or while running", "90 d"],
     ]);
   });
 
