@@ -114,13 +114,19 @@ const typeErrors = () =>
 function takesOptions(symbol) {
   const checker = service.getProgram().getTypeChecker();
   const type = checker.getTypeOfSymbol(symbol).getNonNullableType();
-  return (type.isUnion() ? type.types : [type]).every(
-    (one) =>
-      one.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection) &&
-      one.getCallSignatures().length === 0 &&
-      !one.isClass() &&
-      !checker.isArrayType(one) &&
-      !one.getProperty("~standard"),
+  const forms = (type.isUnion() ? type.types : [type]).filter(
+    (one) => one !== checker.getFalseType(),
+  );
+  return (
+    forms.length > 0 &&
+    forms.every(
+      (one) =>
+        one.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection) &&
+        one.getCallSignatures().length === 0 &&
+        !one.isClass() &&
+        !checker.isArrayType(one) &&
+        !one.getProperty("~standard"),
+    )
   );
 }
 

@@ -100,9 +100,7 @@ it("project check fails if the new code could not finish an ended saga's compens
     stdout: expect.stringMatching(
       /no running instances\n\n.*\norder +1 +\d+ +1 +cannot be compensated/,
     ),
-    stderr: expect.stringMatching(
-      /^sagascope: note: saga 'order' .*\no-1: .*\n.*could not safely finish compensating 1 ended saga/,
-    ),
+    stderr: expect.stringMatching(/^o-1: .*\n.*could not safely finish compensating 1 ended saga/),
   });
 
   await cli("dlq", "resolve", deadLetterId, "--no-dry-run", "--yes", "--reason", "refunded");

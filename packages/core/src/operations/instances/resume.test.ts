@@ -102,7 +102,7 @@ describe("resuming from a dead-letter state", () => {
     const { engine, find, shop } = orderBench();
     await engine.handle(orderEvent("PLACE"));
     await engine.advance(HOUR_MS);
-    await engine.handle(orderEvent("SHIPPED")); // leaves it in its state, so the dead letter stays open
+    await engine.handle(orderEvent("PLACE")); // leaves it in its state, so the dead letter stays open
     const { id: letterId } = await onlyLetter(engine);
     expect((await operate(engine, { kind: "resume", letterId })).refusals).toEqual([
       "the instance moved on to revision 4 since it failed at 3: resume this instance with 'From revision' on its dead letter, or with --revision",
