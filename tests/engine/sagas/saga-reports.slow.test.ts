@@ -327,7 +327,7 @@ describe("the event <step>.compensated", () => {
     );
     await bench.replay();
     const next = sagaBuilder("order", { version: "2" }).step("pay", lost).machine();
-    const machines = [{ ...next, compatibleWith: ["1"] }];
+    const machines = [{ ...next, compatibleWith: ["0.0.0"] }];
     const { database, clock } = bench;
     await createMemoryEngine(defineProject({ name: "shop", machines }), {
       database,

@@ -283,7 +283,7 @@ describe("a request that times out", () => {
   const WITH_SECRET = { ...CH_1, password: "hunter2" };
   it.each([
     ["gives it to the compensation", CH_1, false, [CH_1]],
-    ["takes masked fields from the stored reply", WITH_SECRET, true, [WITH_SECRET]],
+    ["uses the stored reply if it is masked", WITH_SECRET, true, [CH_1]],
     ["refuses the replay if it is masked and the reply is gone", WITH_SECRET, false, []],
   ])(
     "handles a late result when there is no encryption key to preserve the original payload: %s",

@@ -38,7 +38,7 @@ import type { InstanceReport } from "./instance-report.ts";
 
 const shop = fakeShop();
 const aborted = new Set<string>();
-const project = orderProject(shop);
+const project = orderProject(shop, { ...orderMachine(shop), compatibleWith: ["2"] });
 
 let database: TestDatabase;
 let engine: Engine;

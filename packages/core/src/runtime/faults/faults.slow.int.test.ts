@@ -136,7 +136,7 @@ describe.each<StatementFault>(["refused", "answer lost"])(
 );
 
 describe("a service call that returns after the instance has left the invoking state", () => {
-  it("has its result recorded as late, and does not change the instance [SAG-19] [LIM-07]", async () => {
+  it("has its result recorded and reported as late, and does not change the instance [SAG-19] [LIM-07]", async () => {
     await publish(database.pool, "commands", "wait", "o-1");
     await eventually("the wait to time out", async () => {
       const { rows } = await database.pool.query(
@@ -158,6 +158,13 @@ describe("a service call that returns after the instance has left the invoking s
       return rows[0]?.late as object | undefined;
     });
     expect(late).toEqual({ at: expect.any(String), output: "at last" });
-    expect(await storyOf(database.pool, "patience", "o-1")).toEqual(tired);
+    const reported = await eventually("its dead letter", async () => {
+      const story = await storyOf(database.pool, "patience", "o-1");
+      return story.letters.length > 0 && story;
+    });
+    expect(reported).toEqual({
+      ...tired,
+      letters: [expect.objectContaining({ reason: "unknown_outcome" })],
+    });
   });
 });
