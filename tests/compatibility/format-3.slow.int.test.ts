@@ -162,7 +162,8 @@ describe("after upgrading a database written by an older Sagascope version (form
     expect(await cli("audit", "verify")).toMatchObject({ intact: true });
   });
 
-  it("no dead letter remains open", async () => {
-    await expect.poll(() => cli("dlq", "list"), SOON).toMatchObject({ dead_letters: [] });
+  it("no dead letter remains open, but that of the runs which the schedule has missed since the dump", async () => {
+    const open = { dead_letters: [{ reason: "missed_runs" }] };
+    await expect.poll(() => cli("dlq", "list"), SOON).toMatchObject(open);
   });
 });

@@ -129,7 +129,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
         let mayAnswer = false;
         bench.bank.beforePay = async (name) => {
           if (name === "pay") await bench.delayUntil(() => mayAnswer);
-          await failFor(failing)(name);
+          await failFor(failing, Object.assign(new Error("busy"), { outcomeUnknown: false }))(name);
         };
         await bench.client.start("bill", "only", {});
         await bench.until(() => bench.bank.requests.includes("pay pay"));

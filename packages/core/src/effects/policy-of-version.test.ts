@@ -24,6 +24,7 @@ function deployment(version: string, answersErrors: boolean): Project {
             over: { type: "final" },
           },
         },
+        compatibleWith: version === "1" ? [] : ["1"],
         logic: {
           services: {
             pay: async () => {

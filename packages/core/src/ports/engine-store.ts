@@ -180,7 +180,7 @@ export interface LaneStore {
    * The types of the events that followed a relay's or feed's dead letter on its topic and subject, apart from those that
    * are pending or dead-lettered for the same consumer.
    */
-  findOvertakingTypes(letter: LetterRecord): Promise<readonly string[]>;
+  findOvertakingTypes?(letter: LetterRecord): Promise<readonly string[]>;
 
   /** Whether any receipt of a scope has the fingerprint. Without this method, only an event's id shows that it is a repeat. */
   hasFingerprint?(scope: string, fingerprint: string): Promise<boolean>;

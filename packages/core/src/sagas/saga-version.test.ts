@@ -44,7 +44,7 @@ it("the deploy check reports missing logic after a saga step is renamed, unless 
     checkDeploy(defineProject({ name: "p", machines: [machine] }), inUse)[0]?.problem;
   const renamed = rental({ version: "2" }, "charge");
 
-  expect(problemWith(rental({ version: "2" }))).toBeUndefined();
+  expect(problemWith({ ...rental({ version: "2" }), compatibleWith: ["1"] })).toBeUndefined();
   expect(problemWith(renamed)).toContain("version 1 needs logic that is missing");
   expect(problemWith({ ...renamed, previous: [v1] })).toBeUndefined();
 });

@@ -116,7 +116,7 @@ async function overtakingTypesOf(
   letter: LetterRecord,
   { types }: { readonly types?: readonly string[] },
 ): Promise<readonly string[]> {
-  const later = await lanes.findOvertakingTypes(letter);
+  const later = (await lanes.findOvertakingTypes?.(letter)) ?? [];
   return later.filter((type) => types?.includes(type) ?? true);
 }
 

@@ -84,7 +84,7 @@ export function watchStore(
       commit: (commits) => track("commit", lanes.commit(commits)),
       dueTimers: (...request) => track("timers", lanes.dueTimers(...request)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
-      findOvertakingTypes: (letter) => lanes.findOvertakingTypes(letter),
+      findOvertakingTypes: lanes.findOvertakingTypes?.bind(lanes),
       findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
       findLedger: async (key) => lanes.findLedger?.(key),
       findLetter: async (letterId) => lanes.findLetter?.(letterId),
