@@ -67,6 +67,8 @@ describe.each(Object.keys(CALLS))("a call of the kind %s", (kind) => {
     ["a promise as result[0]", async () => [Promise.reject(refusal), new Promise(() => {})]],
     ["a list with an error (declined)", async () => ["ch_1", refusal]],
     ["a list with an error (no)", async () => [{ data: null, error: { message: "no" } }]],
+    ["a list with an error (declined);", () => Promise.allSettled([succeed(), refuse()])],
+    ["a list with an error (undefined)", () => Promise.allSettled([Promise.reject()])],
   ])("is unknown, and not retried, if it returns %s", async (problem, code) => {
     expect(await run(kind, code)).toMatchObject({
       attempts: 1,
@@ -101,6 +103,15 @@ describe("a step's result", () => {
   ])("is data: %j", async (charge) => {
     const { order } = await run("step", async () => charge);
     expect(order).toMatchObject({ state: "completed", results: { charge }, letters: [] });
+  });
+
+  it("is data if it lists fulfilled entries or rejected rows, or is a single rejection", async () => {
+    const rejected = { status: "rejected", reason: "fraud" };
+    const fulfilled = await Promise.allSettled([succeed()]);
+    for (const charge of [fulfilled, [{ id: 7, ...rejected }], rejected]) {
+      const { order } = await run("step", async () => charge);
+      expect(order).toMatchObject({ state: "completed", results: { charge }, letters: [] });
+    }
   });
 
   it("keeps a deeper error, a successful response and an instance without data", async () => {

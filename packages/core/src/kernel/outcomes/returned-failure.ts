@@ -45,7 +45,8 @@ export function throwReturnedFailure(result: unknown): void {
  * 1. A promise at any depth leaves the outcome unknown.
  * 2. An `Error`, or the error of `{ data: null, error }`, counts as thrown.
  * 3. A failed HTTP response at any depth leaves the outcome unknown.
- * 4. So does an error in a list, whose other requests may have succeeded. A deeper error is data.
+ * 4. So does an error in a list, whose other requests may have succeeded, or a rejected entry of `Promise.allSettled`.
+ *    Any other deeper error is data.
  */
 function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
   if (!isObject(result)) return undefined;
@@ -61,8 +62,9 @@ function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
   if (error) return { error, promises };
   if (failedResponse)
     return unknown(`${failedResponse}; throw if it is not ok, and otherwise return its data`);
-  const cause = Array.isArray(result) && errorIn(result.find(errorIn));
-  if (!cause) return undefined;
+  const failed = Array.isArray(result) && result.find((one) => errorIn(one) || isRejection(one));
+  if (!failed) return undefined;
+  const cause: unknown = errorIn(failed) ?? failed.reason;
   const { message } = describeThrown(cause);
   return unknown(`a list with an error (${message}); throw it, or use forEach`, { cause });
 }
@@ -82,6 +84,16 @@ function errorIn(value: unknown): unknown {
       : undefined;
   } catch {
     return undefined; // A getter threw, so the result cannot be stored.
+  }
+}
+
+/** Whether a value is a rejected entry of `Promise.allSettled`. With any other field, it may be a table's row. */
+function isRejection(value: unknown): boolean {
+  try {
+    if (!isFresh(value) || value.status !== "rejected") return false;
+    return "reason" in value && Object.keys(value).length === 2;
+  } catch {
+    return false; // A getter threw, so the result cannot be stored.
   }
 }
 
