@@ -320,9 +320,11 @@ function uncompensatedSteps({ uncompensatedSteps }: EngineFacts): EngineProblem[
     ...{ label: `Step ${step} of`, name: machine, owners: [machine] },
     place: `${machine} › ${step}`,
     detail: `was not undone in ${counted(count, "saga")} that failed or ${count === 1 ? "was" : "were"} cancelled`,
-    action: isOfOlderChart
-      ? "They started on a version in which it has neither compensate nor readOnly. Undo it by hand, and migrate the sagas that still run on that version."
-      : "Give it compensate, or declare readOnly: true if it changes nothing, or compensate: false if its effect may stay.",
+    action: `Undo the effects that remain by hand; 'sagascope instances list --status effect_remains' lists the sagas. ${
+      isOfOlderChart
+        ? "They started on a version in which the step has neither compensate nor readOnly, so migrate the sagas that still run on that version."
+        : "Give the step compensate, or declare readOnly: true if it changes nothing, or compensate: false if its effect may stay."
+    }`,
     link: listOf({ is: "effect_remains", machine, ended: "7d" }),
   }));
 }

@@ -165,7 +165,7 @@ describe("a saga declaration", () => {
 
   it("is rejected if its retry is not a RetryPolicy, or its failure action is blank [SAG-03]", () => {
     expect(() => step("a", { retry: { maxAttempts: 3 } as never })).toThrow(
-      "must be a RetryPolicy",
+      "retry must be a RetryPolicy; write new RetryPolicy({ … })",
     );
     expect(() => sagaBuilder("s").onFailure(" ")).toThrow("onFailure must be a non-empty string");
   });

@@ -248,7 +248,7 @@ export function checkFlag(option: string, flag: unknown): void {
 /** @throws {InvalidSagaError} unless the option is absent or a `RetryPolicy` */
 export function checkPolicy(option: string, policy: unknown): void {
   if (policy === undefined || policy instanceof RetryPolicy) return;
-  throw new InvalidSagaError(`${option} must be a RetryPolicy, got ${quoted(policy)}`);
+  throw new InvalidSagaError(`${option} must be a RetryPolicy; write new RetryPolicy({ … })`);
 }
 
 /**

@@ -107,6 +107,7 @@ it("warns once per step, without an alert or a dead letter, and keeps the failur
   const [warning, ...others] = await listWarnings();
   expect(others).toEqual([]);
   expect(warning).toMatchObject({ name: "order", step: "charge", count: 2 });
+  expect(warning?.action).toMatch(/by hand.*instances list --status effect_remains/);
   expect(warning?.action).toMatch(/compensate,.*readOnly.*compensate: false/);
   expect(warning?.harm).toBeUndefined();
   expect(await database.prisma.deadLetter.count()).toBe(0);
@@ -142,7 +143,7 @@ it("a deploy of compensate keeps the status, and warns only of sagas that end af
   await client.cancel("order", "running");
   expect(await statusOf("order", "running")).toBe("effect_remains");
   expect(await listWarnings()).toMatchObject([
-    { count: 1, action: expect.stringContaining("by hand") },
+    { count: 1, action: expect.stringMatching(/by hand.*migrate the sagas/) },
   ]);
 });
 
