@@ -1,5 +1,5 @@
 import { and } from "xstate";
-import { cloneJson } from "../kernel/to-json-value.ts";
+import { cloneJson } from "../kernel/json.ts";
 import type { Chart, ChartGuard, ChartTransition } from "./chart.ts";
 import { graphTransition, transitionEventType } from "./graph.ts";
 import type { MachineLogic } from "./logic.ts";

@@ -27,6 +27,7 @@ import {
   eventJson,
   idOfMachine,
   requireHintKey,
+  requireOptions,
   requireSubject,
   requireTimeout,
   startInputJson,
@@ -172,18 +173,21 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
 
   return {
     async start(machine, subject, ...[input, options]) {
+      requireOptions("start", options);
       const body = { input: startInputJson(machine, input), ...bodyOptions(options) };
       const { alreadyKnown } = await request({ machine, subject, path: "/start", body });
       return { alreadyKnown: alreadyKnown === true } as never;
     },
 
     async send(machine, subject, event, options) {
+      requireOptions("send", options);
       const { type, data } = eventJson(event);
       const body = { event: { ...data, type }, id: options?.id, ...bodyOptions(options) };
       await request({ machine, subject, path: "/events", body });
     },
 
     async cancel(machine, subject, options) {
+      requireOptions("cancel", options);
       const body = { ...cancelJson(options?.reason), id: options?.id, ...bodyOptions(options) };
       await request({ machine, subject, path: "/cancel", body });
     },
@@ -200,15 +204,19 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
     },
 
     async result(machine, subject, waiting) {
+      requireOptions("result", waiting);
       return (await waitFor({ machine, subject, path: "/result" }, waiting)).output as never;
     },
 
     async step(machine, subject, step, waiting) {
+      requireOptions("step", waiting);
       const path = `/steps/${encodeURIComponent(step)}`;
       return (await waitFor({ machine, subject, path }, waiting)).step as never;
     },
 
-    async wake(machine, subject, { key } = {}) {
+    async wake(machine, subject, options) {
+      requireOptions("wake", options);
+      const key = options?.key;
       requireHintKey(key);
       await request({ machine, subject, path: "/wake", body: { key } });
     },

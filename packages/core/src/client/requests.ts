@@ -3,12 +3,41 @@ import { isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
+import { fieldsOf, findUnknownOption } from "../kernel/unknown-options.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
+import type {
+  CancelOptions,
+  ResultOptions,
+  SendOptions,
+  WakeOptions,
+  WriteOptions,
+} from "./client.ts";
 import { InvalidInputError } from "./errors.ts";
 
 export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
+
+const WRITE_OPTIONS = { transaction: true, correlationId: true } as const;
+const WAIT_OPTIONS = fieldsOf<ResultOptions>({ timeoutMs: true, signal: true });
+const OPTIONS = {
+  start: fieldsOf<WriteOptions>(WRITE_OPTIONS),
+  send: fieldsOf<SendOptions>({ ...WRITE_OPTIONS, id: true }),
+  cancel: fieldsOf<CancelOptions>({ ...WRITE_OPTIONS, id: true, reason: true }),
+  wake: fieldsOf<WakeOptions>({ key: true }),
+  result: WAIT_OPTIONS,
+  step: WAIT_OPTIONS,
+};
+
+/** @throws {InvalidConfigError} unless `options` is absent, or an object with only the method's options */
+export function requireOptions(method: keyof typeof OPTIONS, options: object | undefined): void {
+  if (options === undefined) return;
+  if (typeof options !== "object" || options === null)
+    throw new InvalidConfigError("options", `of ${method} must be an object`);
+  const found = findUnknownOption(options, OPTIONS[method]);
+  if (found)
+    throw new InvalidConfigError(found.option, `is not an option of ${method}; ${found.advice}`);
+}
 
 /** The machine id of any kind of `MachineRef`. */
 export function idOfMachine(machine: MachineRef): string {
@@ -57,7 +86,7 @@ export function startInputJson(machine: MachineRef, input: unknown): JsonValue |
   const json = inputJson(input);
   const schema = (machine as Partial<MachineDefinition> | null)?.logic?.inputSchema;
   const refuse = (field: string, problem: string): Error => new InvalidInputError(field, problem);
-  if (schema !== undefined) parseWith(schema, json, "input", refuse);
+  if (schema !== undefined) parseWith(schema, json, "input", refuse, () => null);
   return json;
 }
 

@@ -12,7 +12,7 @@ import { requireOwnSubject } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { isOtherInput } from "../ports/first-start.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
-import type { Client, ResultOptions, SendOptions } from "./client.ts";
+import type { Client, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
 import { StartConflictError } from "./errors.ts";
@@ -23,6 +23,7 @@ import {
   eventJson,
   idOfMachine,
   requireHintKey,
+  requireOptions,
   requireSubject,
   requireTimeout,
   startInputJson,
@@ -105,6 +106,7 @@ export function createStoreClient(
 
   return {
     async start(machine, subject, ...[input, options]) {
+      requireOptions("start", options);
       const event = { type: START_EVENT, data: startInputJson(machine, input) };
       const key = await keyOf(machine, subject);
       const envelope = envelopeOf(key, event, options);
@@ -117,22 +119,25 @@ export function createStoreClient(
       return { alreadyKnown } as never;
     },
 
-    send: async (machine, subject, event, options) =>
-      send(machine, subject, eventJson(event), options),
+    async send(machine, subject, event, options) {
+      requireOptions("send", options);
+      return send(machine, subject, eventJson(event), options);
+    },
 
-    cancel: async (machine, subject, options) =>
-      send(machine, subject, { type: CANCEL_EVENT, data: cancelJson(options?.reason) }, options),
+    async cancel(machine, subject, options) {
+      requireOptions("cancel", options);
+      const event = { type: CANCEL_EVENT, data: cancelJson(options?.reason) };
+      return send(machine, subject, event, options);
+    },
 
     async get(machine, subject) {
       const reading = await store.readState(await keyOf(machine, subject));
       return reading && (reportOf(reading) as never);
     },
 
-    async result(
-      machine,
-      subject,
-      { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal }: ResultOptions = {},
-    ) {
+    async result(machine, subject, options = {}) {
+      requireOptions("result", options);
+      const { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = options;
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
       const ledgers = retryingLedgers(store, timeoutMs, signal);
@@ -142,7 +147,9 @@ export function createStoreClient(
       throw await readTimeout(store, key, reading);
     },
 
-    async step(machine, subject, step, { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = {}) {
+    async step(machine, subject, step, options = {}) {
+      requireOptions("step", options);
+      const { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = options;
       requireTimeout(timeoutMs);
       const key = await keyOf(machine, subject);
       const name = `${key.machineId}/${step}`;
@@ -152,7 +159,9 @@ export function createStoreClient(
       return (await waitForStep(store, settling, key, step, { timeoutMs, signal })) as never;
     },
 
-    async wake(machine, subject, { key: wanted } = {}) {
+    async wake(machine, subject, options) {
+      requireOptions("wake", options);
+      const wanted = options?.key;
       requireHintKey(wanted);
       const isMeant = (key: string): boolean =>
         wanted === undefined || wanted === key || wanted.toLowerCase() === uuidOfKey(key);

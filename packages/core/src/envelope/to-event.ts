@@ -1,6 +1,4 @@
-import type { JsonObject } from "../kernel/json.ts";
-import { isJsonObject } from "../kernel/json.ts";
-import { cloneJson } from "../kernel/to-json-value.ts";
+import { cloneJson, isJsonObject, type JsonObject } from "../kernel/json.ts";
 import { ensureEnvelope } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";

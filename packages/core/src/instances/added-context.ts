@@ -1,8 +1,7 @@
 import type { AddedField } from "../charts/added-fields.ts";
 import { ROOT_MACHINE } from "../charts/xstate/loaded-machine.ts";
-import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { cloneJson, isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import type { Revival } from "../kernel/stored-value.ts";
-import { cloneJson } from "../kernel/to-json-value.ts";
 import type { StoredActor } from "./actors/tree-snapshot.ts";
 
 /** Fill in the initial values of added context fields wherever the root or a child machine lacks them. */

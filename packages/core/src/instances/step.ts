@@ -1,8 +1,7 @@
 import type { AnyActorScope, AnyMachineSnapshot } from "xstate";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { cloneJson, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { isError } from "../kernel/realm.ts";
-import { cloneJson } from "../kernel/to-json-value.ts";
 import { instanceIdOf } from "./actors/instance-id.ts";
 import { stepInSendOrder } from "./actors/sent-events.ts";
 import { stepTree } from "./actors/step-tree.ts";

@@ -2,10 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { canonicalJson } from "./canonical-json.ts";
 import { InvalidConfigError, InvalidJsonError } from "./errors.ts";
-import type { JsonValue } from "./json.ts";
-import { jsonDepthExceeds } from "./json.ts";
+import { cloneJson, type JsonValue, jsonDepthExceeds } from "./json.ts";
 import { parseJson } from "./parse-json.ts";
-import { cloneJson, toJsonValue } from "./to-json-value.ts";
+import { toJsonValue } from "./to-json-value.ts";
 
 const limits = { maxBytes: 1_000_000 };
 

@@ -45,3 +45,31 @@ export function someJson(value: unknown, test: (part: unknown, depth: number) =>
   }
   return false;
 }
+
+/** A mutable deep copy, for passing JSON to user or third-party code. */
+export function cloneJson<T extends JsonValue>(value: T): T {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(cloneJson) as unknown as T;
+  const copy: Record<string, JsonValue> = { ...(value as JsonObject) };
+  for (const key of Object.keys(copy)) {
+    const part = copy[key] as JsonValue;
+    if (typeof part === "object") copy[key] = cloneJson(part);
+  }
+  return copy as unknown as T;
+}
+
+/** Set an own property. Plain assignment to `__proto__` would change the prototype instead. */
+export function setProperty(
+  object: Record<string, JsonValue>,
+  key: string,
+  value: JsonValue,
+): void {
+  if (key !== "__proto__") object[key] = value;
+  else
+    Object.defineProperty(object, key, {
+      value,
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
+}

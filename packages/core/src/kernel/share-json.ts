@@ -1,8 +1,13 @@
-import type { JsonObject, JsonValue } from "./json.ts";
-import { isJsonObject, MAX_JSON_DEPTH } from "./json.ts";
+import {
+  isJsonObject,
+  type JsonObject,
+  type JsonValue,
+  MAX_JSON_DEPTH,
+  setProperty,
+} from "./json.ts";
 import { warnIfLossy } from "./lost-values.ts";
 import { isCachedResult } from "./result-texts.ts";
-import { asUnreadable, copySafely, isPlain, setProperty, toJsonValue } from "./to-json-value.ts";
+import { asUnreadable, copySafely, isPlain, toJsonValue } from "./to-json-value.ts";
 
 /**
  * `toJsonValue` with structural sharing: properties that are identical to those of `known` are reused rather than

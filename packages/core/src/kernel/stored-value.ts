@@ -1,10 +1,9 @@
 import { fromBase64, toBase64 } from "./base64.ts";
 import { readMember, restoredClassOf, type StoredClass } from "./class-facts.ts";
 import { SagascopeError } from "./errors.ts";
-import { type JsonObject, type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
+import { cloneJson, type JsonObject, type JsonValue, MAX_JSON_DEPTH, setProperty } from "./json.ts";
 import { isBytes, isDate, isError, isMap, isPlainPrototype, isSet } from "./realm.ts";
 import type { ClassRestoring, KnownClasses } from "./stored-class.ts";
-import { cloneJson, setProperty } from "./to-json-value.ts";
 
 /** Keys and indexes from the root of a value down to one of its parts. */
 type ValuePath = readonly (string | number)[];

@@ -1,7 +1,7 @@
 import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
-import { MAX_JSON_DEPTH } from "./json.ts";
+import { MAX_JSON_DEPTH, setProperty } from "./json.ts";
 import { isBytes, isError, isMap, isSet } from "./realm.ts";
 
 /**
@@ -45,18 +45,6 @@ export function copySafely(
 export function asUnreadable(error: unknown): SagascopeError {
   if (error instanceof SagascopeError) return error;
   return new InvalidJsonError("value", "the value cannot be read", { cause: error });
-}
-
-/** A mutable deep copy, for passing JSON to user or third-party code. */
-export function cloneJson<T extends JsonValue>(value: T): T {
-  if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(cloneJson) as unknown as T;
-  const copy: Record<string, JsonValue> = { ...(value as JsonObject) };
-  for (const key of Object.keys(copy)) {
-    const part = copy[key] as JsonValue;
-    if (typeof part === "object") copy[key] = cloneJson(part);
-  }
-  return copy as unknown as T;
 }
 
 /**
@@ -116,22 +104,6 @@ function copyProperties(value: object, depthLeft: number, onInstance?: OnInstanc
     if (part !== undefined) setProperty(copy, key, part);
   }
   return Object.freeze(copy);
-}
-
-/** Set an own property. Plain assignment to `__proto__` would change the prototype instead. */
-export function setProperty(
-  object: Record<string, JsonValue>,
-  key: string,
-  value: JsonValue,
-): void {
-  if (key !== "__proto__") object[key] = value;
-  else
-    Object.defineProperty(object, key, {
-      value,
-      enumerable: true,
-      writable: true,
-      configurable: true,
-    });
 }
 
 function finite(value: number): number {

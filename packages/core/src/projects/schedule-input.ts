@@ -2,6 +2,7 @@ import type { DeclaredSchemas } from "../asyncapi/declared-schemas.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { localTime } from "../kernel/local-time.ts";
 import { errorMessage } from "../kernel/thrown.ts";
+import { toJsonValue } from "../kernel/to-json-value.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
 import { dataParsersOf, inputSchemaOf } from "./data-schemas.ts";
 import { directTopicOf } from "./names.ts";
@@ -36,6 +37,7 @@ export function refusedScheduleInputsOf(
         parse ? parse(data) : data,
         "input",
         (field, problem) => new Error(`${field} ${problem}`),
+        (output) => toJsonValue(output),
       );
       return [];
     } catch (error) {

@@ -1,8 +1,7 @@
 import { SagascopeError } from "../kernel/errors.ts";
 import { ignoringRejections } from "../kernel/ignoring-rejections.ts";
-import type { JsonValue } from "../kernel/json.ts";
+import { cloneJson, type JsonValue } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
-import { cloneJson, toJsonValue } from "../kernel/to-json-value.ts";
 
 /** The most issues that a mismatch describes. */
 const ISSUES_MAX = 5;
@@ -57,7 +56,7 @@ export function isStandardSchema(source: unknown): source is StandardSchema {
  * accepts `undefined`.
  *
  * @param root - the data's name, with which the paths of its fields begin
- * @param toJson - a worker passes one that warns of lost values, which is too large for the client's bundle
+ * @param toJson - converts the output. The client needs none, and its bundle has no room for the conversion.
  * @returns the schema's output, as it is stored
  */
 export function parseWith(
@@ -65,7 +64,7 @@ export function parseWith(
   data: JsonValue | undefined,
   root: string,
   refuse: Refuse,
-  toJson: (output: unknown, root: string) => JsonValue = (output) => toJsonValue(output),
+  toJson: (output: unknown, root: string) => JsonValue,
 ): JsonValue {
   const outcome = ignoringRejections(() => validate(schema, data, root));
   if (outcome.issues === undefined) return toJson(outcome.value, root);

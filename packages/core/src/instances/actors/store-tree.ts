@@ -1,7 +1,6 @@
 import type { AnyMachineSnapshot } from "xstate";
-import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { type JsonObject, type JsonValue, setProperty } from "../../kernel/json.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
-import { setProperty } from "../../kernel/to-json-value.ts";
 import { type Draft, isLive, nameOf, storeIn, type TreeNode, type TreeRun } from "./tree-run.ts";
 import type { StoredActor, StoredChild, TreeSnapshot } from "./tree-snapshot.ts";
 import type { ChildList, Children } from "./tree-text.ts";

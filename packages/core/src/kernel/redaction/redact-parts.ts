@@ -1,9 +1,8 @@
-import type { JsonObject, JsonValue } from "../json.ts";
+import { type JsonObject, type JsonValue, setProperty } from "../json.ts";
 import { escapePointerName } from "../json-pointer.ts";
 import { taggedDigits } from "../json-text.ts";
 import { isBytes, isDate, isError, isMap, isSet } from "../realm.ts";
 import { isCachedResult } from "../result-texts.ts";
-import { setProperty } from "../to-json-value.ts";
 import type { Holder } from "./declared-names.ts";
 import { UnredactableError } from "./errors.ts";
 import { EMBEDDED_JSON, hasNothingToMask, INDEX } from "./has-nothing-to-mask.ts";
