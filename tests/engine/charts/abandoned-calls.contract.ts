@@ -12,6 +12,10 @@ import type { Backend } from "../simulation/worker.ts";
 const REPORTED = ["unknown_outcome"];
 const MINUTE_MS = 60_000;
 const UNDOES = { verify: { undoes: { refund: "charge" } } };
+const BANK_500 = new Error("bank 500", { cause: new Response("", { status: 500 }) });
+const BANK_429 = new Error("bank 429", { cause: new Response("", { status: 429 }) });
+const RETRIED = { services: { charge: { attemptsMax: 3, backoffMs: MINUTE_MS } } };
+const ONE_ATTEMPT = { services: { charge: { attemptsMax: 1 } } };
 
 interface Call {
   readonly signal: AbortSignal;
@@ -86,6 +90,24 @@ async function openBooking(
       await pass();
     },
   };
+}
+
+/** An XState machine whose charge has no `onError`, so that the worker retries it. */
+function cancellableOf(service: Service, settings: Partial<MachineDefinition>): MachineDefinition {
+  const charge = fromPromise(({ signal }) => service({ signal } as never));
+  const order = setup({ actors: { charge } }).createMachine({
+    id: "order",
+    initial: "charging",
+    on: { "sagascope.cancel": ".ended" },
+    states: {
+      charging: {
+        invoke: { src: "charge", onDone: "ended" },
+        on: { AGAIN: { target: "charging", reenter: true } },
+      },
+      ended: { type: "final" },
+    },
+  });
+  return { ...fromXState(order), ...settings };
 }
 
 /** What becomes of a call that ends after its chart or XState machine has stopped waiting, in either store. */
@@ -167,12 +189,108 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
     },
   );
 
-  it("a timeout that the machine has handled is reported only if the call then succeeds", async () => {
+  it("a timeout that the machine has handled is reported if the call then succeeds", async () => {
     const booking = await openBooking(await open());
     await booking.pass(30_000);
     expect([await booking.state(), await booking.letters()]).toEqual(["ended", []]);
     await booking.end(0);
     expect(await booking.letters()).toEqual(REPORTED);
+  });
+
+  it.each([
+    ["honours its signal", undefined, REPORTED],
+    ["is refused", new NonRetryableError("declined"), []],
+  ])("a call whose timeout the machine has handled then %s", async (_, error, letters) => {
+    const booking = await openBooking(await open());
+    await booking.pass(30_000);
+    await booking.end(0, error ?? booking.calls[0]?.signal.reason);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", letters]);
+  });
+
+  it.each([
+    ["is reported", {}, REPORTED],
+    ["stays quiet if it is readOnly", { services: { charge: { readOnly: true } } }, []],
+  ])("a call that throws at the moment of its timeout %s", async (_, settings, letters) => {
+    const honouring = ({ signal }: { readonly signal: AbortSignal }) =>
+      new Promise<JsonObject>((_resolve, reject) =>
+        signal.addEventListener("abort", () => reject(signal.reason)),
+      );
+    const booking = await openBooking(await open(), settings, () => bookingOf(honouring, settings));
+    await booking.pass(30_000);
+    await booking.pass(MINUTE_MS);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", letters]);
+  });
+
+  it("an error that the service throws into onError is the machine's to handle", async () => {
+    const booking = await openBooking(await open());
+    await booking.end(0, BANK_500);
+    await booking.pass(MINUTE_MS);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", []]);
+  });
+
+  it.each([
+    ["a 500", BANK_500, REPORTED],
+    ["a 429", BANK_429, []],
+  ])("a cancellation on another worker, in the backoff after %s", async (_, error, letters) => {
+    const booking = await openBooking(await open(), RETRIED, cancellableOf);
+    await booking.end(0, error);
+    expect(await booking.letters()).toEqual([]);
+    await booking.deploy(cancellableOf(async () => ({}), RETRIED));
+    await booking.cancel();
+    await booking.pass();
+    expect([booking.calls.length, await booking.letters()]).toEqual([1, letters]);
+  });
+
+  it("a call in its backoff stays quiet if the machine repeats it, or an operator takes over", async () => {
+    const repeated = await openBooking(await open(), RETRIED, cancellableOf);
+    await repeated.end(0, BANK_500);
+    await repeated.send("AGAIN");
+    await repeated.end(1);
+    await repeated.pass(MINUTE_MS);
+    expect([await repeated.state(), await repeated.letters()]).toEqual(["ended", []]);
+    for (const action of [{ kind: "cancel" }, { kind: "skip", output: {} }] as const) {
+      const booking = await openBooking(await open(), RETRIED, cancellableOf);
+      await booking.end(0, BANK_500);
+      expect(await booking.operate(action)).toMatchObject({ outcome: "processed" });
+      await booking.pass(MINUTE_MS);
+      expect(await booking.letters()).toEqual([]);
+    }
+  });
+
+  it("after a cancellation, the advice for a dead-lettered call names its effect and works", async () => {
+    const backend = await open();
+    const booking = await openBooking(backend, ONE_ATTEMPT, cancellableOf);
+    await booking.end(0, BANK_500);
+    await booking.operate({ kind: "compensate" });
+    await booking.pass();
+    expect(await booking.letters()).toContain("max_attempts");
+    for (const _ of await booking.letters()) {
+      const { diagnosis } = await backend.diagnose("o-1");
+      expect(diagnosis?.summary).toContain("may have taken effect");
+      const actions = diagnosis?.causes.flatMap((cause) => cause.actions) ?? [];
+      expect(actions).toMatchObject([{ kind: "resolve" }]);
+      await backend.request({
+        project: "shop",
+        actor: "operator",
+        reason: "checked",
+        dryRun: false,
+        ...actions[0]?.request,
+      } as never);
+      await booking.pass();
+    }
+    expect(await booking.letters()).toEqual([]);
+  });
+
+  it("advises resolving a cancellation that a machine did not take, once the machine has ended", async () => {
+    const backend = await open();
+    const booking = await openBooking(backend);
+    await booking.cancel();
+    await booking.end(0);
+    const { diagnosis } = await backend.diagnose("o-1");
+    expect(diagnosis?.causes.flatMap(({ actions }) => actions)).toMatchObject([
+      { kind: "resolve" },
+    ]);
+    expect(await booking.onLetter("resolve")).toMatchObject({ outcome: "processed" });
   });
 
   it("reports a child machine's promise, advises resolving, and refuses a replay", async () => {
@@ -198,8 +316,11 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
       "service 'payment/charge' succeeded after its machine had stopped waiting for it",
     );
     expect(diagnosis?.causes.flatMap(({ actions }) => actions)).toMatchObject([
-      { kind: "resolve" },
+      { kind: "resolve", answers: ["kept", "undone"] },
     ]);
+    expect(await booking.onLetter("resolve", "no-effect")).toMatchObject({
+      refusals: [expect.stringContaining("the call succeeded, so it took effect")],
+    });
     expect(await booking.onLetter("replay")).toMatchObject({
       refusals: [expect.stringContaining("only a saga's step can be compensated")],
     });

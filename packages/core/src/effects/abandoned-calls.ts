@@ -14,7 +14,7 @@ import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
 import { unconfirmedBecause } from "../planner/saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
+import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -31,13 +31,19 @@ const RECHECK_MS = { min: 1_000, max: 30_000 } as const;
 export interface AbandonedCalls {
   /** Open a dead letter for a late outcome, now or once it is clear that the machine neither retries nor undoes the call. */
   report(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
+  /** The same for an attempt that throws after its timeout, which its machine may have taken for a failure. */
+  reportTimedOut(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
+  /** The same for the errors of a call whose retry is scheduled, because the store drops the last one if its state was just left. */
+  reportRescheduled(effect: EffectRecord): Promise<void>;
+  /** The same for the failed attempts of the calls that the step with this revision has cancelled. */
+  reportCancelled(instance: InstanceKey, refs: readonly string[], revision: number): void;
   /** Decide the remaining calls now, because no other worker knows of them. */
   flush(): Promise<void>;
 }
 
 interface AbandonedCallDependencies {
   readonly env: PlanEnvironment;
-  readonly store: Pick<EffectStore, "findLaterWork">;
+  readonly store: Pick<EffectStore, "findLaterWork" | "findCancelledCalls">;
   readonly lanes: Pick<LaneStore, "load" | "commit">;
   readonly logger: Logger;
   readonly timers?: Timers;
@@ -47,6 +53,8 @@ interface LateCall {
   readonly effect: EffectRecord;
   readonly runtime: MachineRuntime;
   readonly evidence: Evidence;
+  /** Set if the evidence counts only once the call has this status. */
+  readonly onlyIf: "cancelled" | "failed" | undefined;
   readonly sinceMs: number;
   cancelRecheck?: CancelTimer;
 }
@@ -58,17 +66,19 @@ export function createAbandonedCalls(
 ): AbandonedCalls {
   const { env, store, lanes, logger, timers = systemTimers } = deps;
   const undecided = new Map<string, LateCall>();
+  const reading = new Set<Promise<void>>();
   const nowMs = (): number => env.clock.now().getTime();
 
   /** @returns whether the call is decided */
-  const decide = async ({ effect, runtime, evidence, sinceMs }: LateCall): Promise<boolean> => {
+  const decide = async (late: LateCall): Promise<boolean> => {
+    const { effect, runtime, evidence, onlyIf, sinceMs } = late;
     const { machineId, subject } = effect;
     const instance = (await lanes.load([effect], [])).instance(effect);
     const graceMs = sinceMs + GRACE_MS - nowMs();
     const work = await store.findLaterWork?.(effect.id, graceMs);
     if (instance === undefined || work === undefined || isTerminated(instance, false)) return true;
-    // The machine has received the error of a call that has failed.
-    if (evidence.kind === "unconfirmed" && work.status !== "cancelled") return true;
+    const mayYetFail = onlyIf === "failed" && work.status === "pending";
+    if (onlyIf !== undefined && work.status !== onlyIf && !mayYetFail) return true;
     const decision = decideAbandonedCall(effect, work, runtime.definition.verify);
     if (decision === "covered") return true;
     if (decision === "attempting") return stopped.aborted;
@@ -84,7 +94,7 @@ export function createAbandonedCalls(
       return true;
     } catch (error) {
       if (!(error instanceof CommitConflictError)) throw error;
-      return decide({ effect, runtime, evidence, sinceMs });
+      return decide(late);
     }
   };
 
@@ -101,19 +111,56 @@ export function createAbandonedCalls(
     late.cancelRecheck = timers.after(delayMs, () => void check(late));
   };
 
+  const runtimeOf = (effect: EffectRecord): MachineRuntime | undefined => {
+    const lookup = versionOf(env.machines, effect);
+    return lookup.kind === "found" && mayLeaveEffect(lookup.runtime, effect)
+      ? lookup.runtime
+      : undefined;
+  };
+
+  /**
+   * @param outcome - undefined if only the call's stored errors are known
+   * @param ending - by default, a doubt is not reported if the machine has received the call's error
+   */
+  const report = async (
+    effect: EffectRecord,
+    outcome: EffectOutcome | undefined,
+    ending: LateCall["onlyIf"] = "cancelled",
+  ): Promise<void> => {
+    const runtime = runtimeOf(effect);
+    const evidence = runtime && evidenceOf(env, effect, outcome);
+    if (runtime === undefined || evidence === undefined) return;
+    const earlier = undecided.get(effect.id);
+    if (earlier !== undefined && (earlier.evidence.kind === "late" || ending === "failed")) return;
+    earlier?.cancelRecheck?.();
+    const onlyIf = evidence.kind === "late" ? undefined : ending;
+    const late = { effect, runtime, evidence, onlyIf, sinceMs: nowMs() };
+    undecided.set(effect.id, late);
+    await check(late);
+  };
+
   return {
-    async report(effect, outcome) {
-      const lookup = versionOf(env.machines, effect);
-      if (lookup.kind === "missing" || !mayLeaveEffect(lookup.runtime, effect)) return;
-      const evidence = evidenceOf(env, effect, outcome);
-      const earlier = undecided.get(effect.id);
-      if (evidence === undefined || earlier?.evidence.kind === "late") return;
-      earlier?.cancelRecheck?.();
-      const late = { effect, runtime: lookup.runtime, evidence, sinceMs: nowMs() };
-      undecided.set(effect.id, late);
-      await check(late);
+    report,
+    reportTimedOut: (effect, outcome) => report(effect, outcome, "failed"),
+    async reportRescheduled(effect) {
+      if (runtimeOf(effect) === undefined || unconfirmedBecause(effect) === undefined) return;
+      const work = await whenAvailable(stopped, async () => store.findLaterWork?.(effect.id, 0));
+      if (work?.status === "cancelled") await report(effect, undefined);
     },
-    flush: async () => void (await Promise.all([...undecided.values()].map(check))),
+    reportCancelled(instance, refs, revision) {
+      const lookup = env.machines.current(instance.machineId);
+      if (lookup.kind === "found" && lookup.runtime.saga !== undefined) return;
+      const read = async () => store.findCancelledCalls?.(instance, refs, revision);
+      const task: Promise<void> = whenAvailable(stopped, read)
+        .then((calls = []) => Promise.all(calls.map((call) => report(call, undefined))))
+        .catch((error: unknown) => logger.warn("late result not reported", { ...instance, error }))
+        .then(() => void reading.delete(task));
+      reading.add(task);
+    },
+    async flush() {
+      await Promise.all(reading);
+      await Promise.all([...undecided.values()].map(check));
+    },
   };
 }
 
@@ -130,11 +177,12 @@ function mayLeaveEffect(
 function evidenceOf(
   env: PlanEnvironment,
   effect: EffectRecord,
-  outcome: EffectOutcome,
+  outcome: EffectOutcome | undefined,
 ): Evidence | undefined {
-  if (outcome.kind === "answered" || hasReturned(outcome)) return { kind: "late" };
-  const why = isRejection(outcome.error)
-    ? unconfirmedBecause(effect)
-    : effectError(env, effect, outcome.error).message;
+  if (outcome && (outcome.kind === "answered" || hasReturned(outcome))) return { kind: "late" };
+  const why =
+    outcome === undefined || isRejection(outcome.error)
+      ? unconfirmedBecause(effect)
+      : effectError(env, effect, outcome.error).message;
   return why === undefined ? undefined : { kind: "unconfirmed", why };
 }

@@ -86,7 +86,7 @@ export async function recordLateAnswer(
   await deps.abandoned.report(effect, outcome);
 }
 
-/** Record a success or an acceptance that arrived after its attempt's timeout, without waiting. A failure is logged. */
+/** Record an outcome that arrived after its attempt's timeout, without waiting. A failure is logged. */
 export function noteAfterTimeout(
   deps: CallRunDependencies,
   effect: EffectRecord,
@@ -97,6 +97,7 @@ export function noteAfterTimeout(
   if (isPendingError(thrown))
     startFollowUp(deps, effect, { after: effect.errors.length + 1, data: thrown.data }).catch(log);
   else if (hasReturned(outcome)) recordLateAnswer(deps, effect, outcome).catch(log);
+  else deps.abandoned.reportTimedOut(effect, outcome).catch(log);
 }
 
 function warn({ logger }: LateResultDependencies, { id }: EffectRecord, error: unknown): void {

@@ -250,10 +250,12 @@ async function settleAttempt(
   const isLast =
     mayBeCancelled && (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
   if (isLast) return deps.onResult(effect, outcome);
+  const errors = withError(effect.errors, record);
   await whenAvailable(controller.signal, () =>
-    deps.store.rescheduleEffect(effect, delayMs, withError(effect.errors, record)),
+    deps.store.rescheduleEffect(effect, delayMs, errors),
   );
   deps.onRescheduled(delayMs);
+  await deps.abandoned.reportRescheduled({ ...effect, errors });
 }
 
 /** Whether the call has used all of its attempts, and the last one crashed its worker in isolation. */

@@ -353,6 +353,12 @@ export interface EffectStore extends Partial<ItemStore> {
    * calls of charts and XState machines are not reported.
    */
   findLaterWork?(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
+  /** The calls with these refs that the step with this revision has cancelled, if they have had an error or a crash. */
+  findCancelledCalls?(
+    instance: InstanceKey,
+    refs: readonly string[],
+    revision: number,
+  ): Promise<readonly EffectRecord[]>;
   /** Append a note to a call, whatever its status. */
   recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
   /**

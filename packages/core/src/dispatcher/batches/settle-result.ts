@@ -80,6 +80,11 @@ function settleCommitted(
   lanes.finish(work);
   if (commit?.instance !== undefined) effects?.noteStep(commit, commit.instance.revision);
   if (commit !== undefined && commit.cancelledEffects.length > 0) {
-    effects?.cancel(commit.machineId, commit.subject, commit.cancelledEffects);
+    effects?.cancel(
+      commit.machineId,
+      commit.subject,
+      commit.cancelledEffects,
+      commit.instance?.revision,
+    );
   }
 }

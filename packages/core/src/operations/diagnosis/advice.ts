@@ -219,6 +219,9 @@ function unknownOutcomeActions(
   if (compensation === "confirmed") return [onLetter("resolve", letterId)];
   const resolve = answerLetter(letterId);
   if (problem.isRefused) return [{ ...resolve, answers: ["no-effect"] }];
+  // `offer` checks a saga's answers against its ledger, which a machine does not have.
+  if (problem.step === undefined && problem.hasSucceeded)
+    return [{ ...resolve, answers: ["kept", "undone"] }];
   if (compensation === "none" || compensation === "owed") return [resolve];
   // An operator has already decided to undo the step, and another replay repeats that call with its key.
   if (replayError !== undefined && compensation === "available")

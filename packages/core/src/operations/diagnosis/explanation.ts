@@ -179,8 +179,10 @@ interface OpenLetter {
   /** The call's id in the chart. */
   readonly ref?: string | undefined;
   readonly attempts: number;
-  /** Set if the instance has left its dead-letter state, or already has the reply to this request. A retry is then refused. */
+  /** Set if the instance has ended or left the state that needed this work, or already has this reply. A retry is then refused. */
   readonly hasMovedOn?: true;
+  /** Set if a machine no longer waits for the call, which may have taken effect. */
+  readonly isInDoubt?: true;
   /** Set for an event that found no instance, if the instance has started since. */
   readonly isEarly?: true;
   /** Set for an early event that its instance does not take yet, so that a replay would fail again. */

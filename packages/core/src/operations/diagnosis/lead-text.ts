@@ -173,6 +173,11 @@ function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-le
   const { isFailure, label } = reasonTextsOf(reason);
   if (reason === "dead_letter_state" && !problem.hasMovedOn)
     return failure(`${name} entered a dead-letter state`, error);
+  if (problem.isInDoubt)
+    return failure(
+      `${name} has an open dead letter for ${work}, which may have taken effect`,
+      error,
+    );
   if (!isFailure || problem.hasMovedOn || source === "effect")
     return failure(`${name} has an open dead letter for ${work}`, isFailure ? error : label);
   return failure(`${name} could not process ${work}`, error, attempts);

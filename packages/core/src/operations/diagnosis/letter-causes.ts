@@ -6,6 +6,7 @@ import { reports } from "../../ledger/outcome-reports.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
 import { isHeldBack } from "../ledger/contradiction-findings.ts";
@@ -71,6 +72,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     reason === "idempotency_mismatch" &&
     instance !== undefined &&
     replyTypesOf(requestsOf(instance.chart)).includes(letter.eventType);
+  const isPast = instance !== undefined && isPastReplay(letter, instance);
   const isTitle = reason === "dead_letter_state" && errorName === undefined;
   return {
     kind: "dead-letter",
@@ -82,11 +84,25 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     ref,
     attempts,
     error: isTitle ? undefined : (thrown ?? error),
-    ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply) && { hasMovedOn: true }),
+    ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply || isPast) && {
+      hasMovedOn: true,
+    }),
+    ...(isPast && source === "effect" && letter.isInDoubt && { isInDoubt: true }),
     ...(reason === "no_instance" && instance !== undefined && { isEarly: true }),
     ...(reason === "instance_done" && instance?.status === "active" && { isFromEarlierRun: true }),
     ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
+}
+
+/** Whether a machine that is not a saga no longer waits for a dead letter's call, or has ended without its event. */
+function isPastReplay(
+  { source, reason, eventType, effectId }: LetterFacts,
+  { chart, status, calls }: InstanceFacts,
+): boolean {
+  if (sagaModelOf(chart) !== undefined) return false;
+  if (source === "envelope") return status !== "active" && reason !== "foreign_subject";
+  const isCall = source === "effect" && eventType.startsWith("invoke.");
+  return isCall && (status !== "active" || !calls.some(({ id }) => id === effectId));
 }
 
 function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined): Problem {
@@ -117,6 +133,9 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
       (letter.errorName === "LateSuccess" || (isFound && awaitsDecision(entry))) && {
         hasSucceeded: true,
       }),
+    ...(instance &&
+      !sagaModelOf(instance.chart) &&
+      letter.errorName === "LateSuccess" && { hasSucceeded: true }),
     ...(isFound && { isFound: true }),
     ...(history?.isRefused &&
       !isContradicted &&

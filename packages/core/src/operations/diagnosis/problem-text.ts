@@ -312,8 +312,11 @@ function letterClause(problem: ProblemOf<"dead-letter">): string {
   if (problem.isEarly) return `${work || "an event"} arrived before the instance had started`;
   if (reason === "foreign_subject")
     return `${work || "an event"} was not processed (${error}). Its Kafka key is probably not the subject, or its producer has another partitioner than Java's. A replay forwards it to its owner, if its topic has a Kafka intake`;
+  const doubt = problem.isInDoubt
+    ? ". It may have taken effect, so check its service before you resolve the dead letter"
+    : "";
   if (source !== "state")
-    return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}`;
+    return `${source === "effect" ? callName(work, problem) : `processing ${work || "a message"}`} ${failed(attempts, error)}${doubt}`;
   if (reason === "max_attempts") return `its timer ${work} ${failed(attempts, error)}`;
   const futile = problem.isRetryRefused
     ? ". Its child saga cannot be restarted as it is, or has been and was refused again, so a resume may not help"

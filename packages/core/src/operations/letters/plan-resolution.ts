@@ -14,7 +14,7 @@ import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports
 import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { lateReportFindings } from "../commands/late-report.ts";
-import type { RepairFacts } from "../commands/repair-facts.ts";
+import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import { answerFindings, deliveryFindings, successorOf } from "../ledger/answer-findings.ts";
 import type { Proposal } from "./conclude.ts";
@@ -48,7 +48,7 @@ export function planResolution(
   const isOutdated = answer === "undone" && found !== undefined && isCalledSince(found);
   const manual = answer ? ANSWER_RESOLUTIONS[answer] : "resolved";
   const resolution = isUndone || isOutdated ? "compensated" : manual;
-  const checks = answer === undefined ? [] : checkAnswer(letter, isOfStep, found, answer);
+  const checks = answer === undefined ? [] : checkAnswer(facts, letter, isOfStep, found, answer);
   const uncorrected =
     "this only closes the report: first repeat the step by hand if it is still needed, or reverse a second compensation";
   const timers = lostTimeoutsOf(facts, letter);
@@ -101,6 +101,7 @@ function replaceAnswers(found: LetterEntry, resolution: string): readonly Settle
 }
 
 function checkAnswer(
+  facts: RepairFacts,
   letter: LetterRecord,
   isOfStep: boolean,
   found: LetterEntry | undefined,
@@ -113,6 +114,16 @@ function checkAnswer(
   const isSettled = letter.resolvedAt && !MANUAL_RESOLUTIONS.includes(letter.resolution ?? "");
   if (isSettled && !(answer === "kept" && found?.entry.isContradicted))
     return refuse(`the dead letter is settled already (${letter.resolution})`);
+  const lookup = facts.member(keyOfOwner(letter))?.lookup;
+  const isOfMachine = lookup?.kind === "found" && lookup.runtime.saga === undefined;
+  if (isOfMachine && answer === "no-effect" && letter.errorName === "LateSuccess")
+    return [
+      finding(
+        "Evidence",
+        "refusal",
+        "its service has reported that the call succeeded, so it took effect: answer that it is kept or was undone",
+      ),
+    ];
   return found === undefined
     ? [finding("Answer", "fine", "the answer is recorded on the dead letter")]
     : letterAnswerFindings(found, answer);

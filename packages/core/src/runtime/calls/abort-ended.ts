@@ -11,8 +11,9 @@ export function abortEnded(
 ): CommandOutcome {
   const { commit } = outcome;
   if (commit === undefined) return outcome;
-  const { machineId, subject, cancelledEffects, settlements } = commit;
-  if (cancelledEffects.length > 0) effects.cancel(machineId, subject, cancelledEffects);
+  const { machineId, subject, cancelledEffects, settlements, instance } = commit;
+  if (cancelledEffects.length > 0)
+    effects.cancel(machineId, subject, cancelledEffects, instance?.revision);
   effects.abort(
     settlements.flatMap((settlement) =>
       settlement.kind === "effect-cut" ? [settlement.effectId] : [],

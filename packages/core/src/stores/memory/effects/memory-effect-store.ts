@@ -175,6 +175,17 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
 
     findLaterWork: async (effectId, withinMs) => findLaterWork(db, effectId, withinMs),
 
+    findCancelledCalls: async ({ machineId, subject }, refs, revision) => {
+      const earlier = db.effects
+        .rows()
+        .filter((row) => row.machineId === machineId && row.subject === subject)
+        .filter((row) => row.kind === "invoke" && row.revision < revision);
+      return refs
+        .flatMap((ref) => earlier.findLast((row) => row.ref === ref) ?? [])
+        .filter((row) => row.status === "cancelled" && row.deaths + row.errors.length > 0)
+        .map((row) => toEffectRecord(db, row));
+    },
+
     recordLateResult: async (effectId, late) =>
       db.transaction(() => {
         const row = db.effects.get(effectId);

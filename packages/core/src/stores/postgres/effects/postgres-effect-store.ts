@@ -15,6 +15,7 @@ import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { callsOfKindSql, kindKeyOf, listDueCalls } from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
+import { findCancelledCalls } from "./find-cancelled-calls.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import {
   CLAIMABLE,
@@ -240,6 +241,9 @@ export function postgresEffectStore(
     },
 
     findLaterWork: (effectId, withinMs) => findLaterWork(sql, effectId, withinMs),
+
+    findCancelledCalls: (instance, refs, revision) =>
+      findCancelledCalls(sql, instance, refs, revision),
 
     recordLateResult: async (effectId, result) => {
       await sql.query("record late result", RECORD_LATE, [JSON.stringify(result), effectId]);
