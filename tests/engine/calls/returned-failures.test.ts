@@ -108,7 +108,7 @@ describe("a step's result", () => {
   it("is data if it lists fulfilled entries or rejected rows, or is a single rejection", async () => {
     const rejected = { status: "rejected", reason: "fraud" };
     const fulfilled = await Promise.allSettled([succeed()]);
-    for (const charge of [fulfilled, [{ id: 7, ...rejected }], rejected]) {
+    for (const charge of [fulfilled, [{ id: 7, ...rejected }], [rejected], rejected]) {
       const { order } = await run("step", async () => charge);
       expect(order).toMatchObject({ state: "completed", results: { charge }, letters: [] });
     }

@@ -44,7 +44,7 @@ export interface AbandonedCalls {
 interface AbandonedCallDependencies {
   readonly env: PlanEnvironment;
   readonly store: Pick<EffectStore, "findLaterWork" | "findCancelledCalls">;
-  readonly lanes: Pick<LaneStore, "load" | "commit">;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLetter">;
   readonly logger: Logger;
   readonly timers?: Timers;
 }
@@ -56,6 +56,8 @@ interface LateCall {
   /** Set if the evidence counts only once the call has this status. */
   readonly onlyIf: "cancelled" | "failed" | undefined;
   readonly sinceMs: number;
+  /** The dead letter of the latest commit, which may have succeeded although its response was lost. */
+  letterId?: string | undefined;
   cancelRecheck?: CancelTimer;
 }
 
@@ -71,7 +73,8 @@ export function createAbandonedCalls(
 
   /** @returns whether the call is decided */
   const decide = async (late: LateCall): Promise<boolean> => {
-    const { effect, runtime, evidence, onlyIf, sinceMs } = late;
+    const { effect, runtime, evidence, onlyIf, sinceMs, letterId } = late;
+    if (letterId !== undefined && (await lanes.findLetter?.(letterId))) return true;
     const { machineId, subject } = effect;
     const instance = (await lanes.load([effect], [])).instance(effect);
     const graceMs = sinceMs + GRACE_MS - nowMs();
@@ -88,6 +91,7 @@ export function createAbandonedCalls(
     if (mayBeCovered && !stopped.aborted) return false;
     const outcome = { call: effect, evidence };
     const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
+    late.letterId = deadLetters[0]?.id;
     const read = [{ machineId, subject, instance, version: undefined }];
     try {
       await lanes.commit([ifUnchanged(settleOnly(instance, [], { deadLetters }), read)]);

@@ -87,11 +87,11 @@ function errorIn(value: unknown): unknown {
   }
 }
 
-/** Whether a value is a rejected entry of `Promise.allSettled`. With any other field, it may be a table's row. */
+/** Whether a value is a rejected entry of `Promise.allSettled`. With any other field, or a text as its reason, it may be a table's row. */
 function isRejection(value: unknown): boolean {
   try {
     if (!isFresh(value) || value.status !== "rejected") return false;
-    return "reason" in value && Object.keys(value).length === 2;
+    return "reason" in value && typeof value.reason !== "string" && Object.keys(value).length === 2;
   } catch {
     return false; // A getter threw, so the result cannot be stored.
   }
