@@ -27,3 +27,21 @@ it("logDeadLetters logs the first dead letter immediately, and sums up those tha
   expect(lines).toMatchObject([{ count: 1 }, { count: 5 }, { count: 1 }]);
   vi.useRealTimers();
 });
+
+it("logDeadLetters counts each consumer and reason separately, and names only a shared event type", () => {
+  const lines: unknown[] = [];
+  const deadLetters = [
+    { ...letter, reason: "unknown_event" },
+    { ...letter, reason: "early_event", eventType: "PAID" },
+    { ...letter, reason: "early_event", eventType: "SENT" },
+    { ...letter, reason: "early_event", eventType: "PAID" },
+    { ...letter, reason: "early_event", consumer: "order" },
+  ];
+  const onResult = logDeadLetters({ warn: (_message, fields) => lines.push(fields) });
+  onResult({ kind: "committed", plan: { commit: { deadLetters } } } as unknown as BatchResult);
+  expect(lines).toEqual([
+    { count: 1, consumer: "loan", reason: "unknown_event", eventType: "REQUEST" },
+    { count: 3, consumer: "loan", reason: "early_event" },
+    { count: 1, consumer: "order", reason: "early_event", eventType: "REQUEST" },
+  ]);
+});
