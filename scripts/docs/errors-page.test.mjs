@@ -21,7 +21,7 @@ const GUIDANCE = {
   no_instance:
     "Check the event's subject. If the event only came too early, start the instance, then replay.",
   early_event:
-    "To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
+    "See [how to rewind](../how-to/manage-instances.md#rewind). To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
   foreign_subject: "See [Send events](../how-to/use-several-databases.md#send-events).",
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",

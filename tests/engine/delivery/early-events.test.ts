@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { REASON_TEXTS } from "../../../packages/core/src/dead-letters/reasons.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
@@ -95,6 +96,32 @@ describe("an event that only a later state takes", () => {
     expect(diagnose()?.causes[0]?.actions[0]).toMatchObject({
       request: { kind: "replay", target: { letterId } },
     });
+    await shop.replay(letterId);
+    expect([await shop.state(), await shop.early()]).toEqual(["done", []]);
+  });
+
+  it("can be replayed after a rewind if its instance has ended, and resolving does not claim that the instance waits", async () => {
+    const shop = openShop({
+      ...ORDER,
+      paying: { on: { paid: "done", placed: "expired" } },
+      expired: { type: "final" },
+    });
+    for (const type of ["placed", "paid", "reserved"]) await shop.send(type);
+    const { revision = 0 } = (await shop.engine.findInstance("order", "o-1")) ?? {};
+    await shop.send("placed", 1);
+    expect(await shop.state()).toBe("expired");
+    const [{ id: letterId = "" } = {}] = await shop.early();
+    const { advice, resolving } = REASON_TEXTS.early_event;
+    expect(advice.action).toMatch(/has ended.*rewind it and replay.*refunding/);
+    expect(resolving.warning).not.toContain("wait");
+    shop.engine.request({
+      action: { kind: "rewind", revision },
+      machineId: "order",
+      subject: "o-1",
+      reason: "test",
+      dryRun: false,
+    });
+    await shop.engine.runUntilQuiet();
     await shop.replay(letterId);
     expect([await shop.state(), await shop.early()]).toEqual(["done", []]);
   });

@@ -32,12 +32,13 @@ export const REASON_TEXTS = {
     advice: {
       situation: "the event arrived early, and was not processed",
       action:
-        "replay it once its instance has reached the state that takes it. If it is a repeat, resolve this dead letter",
+        "if its instance can still reach the state that takes it, replay it in that state. If the instance has ended or moved on, rewind it and replay, or handle the event manually, for example by refunding a payment, then resolve this dead letter. If the event is a repeat, just resolve",
     },
     replay: null,
     resolving: {
       risk: "the instance has not received the event",
-      warning: "drops the event, so the instance may wait for it in vain",
+      warning:
+        "drops the event, which its instance has not processed: resolve only if it is a repeat, or you have handled it another way",
     },
   },
   foreign_subject: {
