@@ -199,7 +199,11 @@ export type { Seen } from "./ports/records.ts";
 export { isReferring } from "./ports/referring-form.ts";
 export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
-export { type ConnectionCheck, connectionChecksOf } from "./projects/connection-checks.ts";
+export {
+  type ConnectionCheck,
+  connectionChecksOf,
+  preventsStart,
+} from "./projects/connection-checks.ts";
 export { describeCreatedResources } from "./projects/created-resources.ts";
 export { openDeadLetterQueue } from "./projects/dead-letter-source.ts";
 export { type BrokerUse, brokersOf, brokerUsesOf } from "./projects/intake.ts";

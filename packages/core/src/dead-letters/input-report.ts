@@ -22,6 +22,8 @@ export interface InputReport {
   readonly failingMs?: number;
   /** The last error, with secrets masked. It is kept after recovery. */
   readonly error?: { readonly message: string; readonly agoMs: number };
+  /** Set if that error is a message that cannot become a dead letter, because the worker has no seal key. */
+  readonly needsSealKey?: boolean;
   /** Messages in the queue. Absent if the broker does not report it, or did not respond. */
   readonly depth?: number;
   /** Messages that the broker deleted unread, as found by this worker since it started. Absent if there are none. */

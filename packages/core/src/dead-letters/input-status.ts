@@ -17,6 +17,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly lastSuccessAt: Date | null;
   /** The last read error. It is kept after the input recovers. */
   readonly lastError: { readonly message: string; readonly at: Date } | null;
+  /** Set if a live worker fails because it has no seal key with which to keep a message as a dead letter. */
+  readonly needsSealKey?: boolean;
   /**
    * How long no worker has been able to read the input. Null unless the state is `failing` or `missing`; also null for
    * an optional queue that has never existed.
@@ -139,6 +141,7 @@ function statusOf(
     state,
     lastSuccessAt,
     lastError,
+    ...(failing.some((one) => one.needsSealKey) && { needsSealKey: true }),
     failingMs: isBroken ? Math.max(...failingMs) : null,
     depth,
     backlog: state === "paused" || described?.countsImported ? null : depth,

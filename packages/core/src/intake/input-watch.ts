@@ -48,6 +48,7 @@ export interface InputWatchOptions {
 interface Problem {
   readonly message: string;
   readonly isMissing: boolean;
+  readonly needsSealKey: boolean;
   readonly atMs: number;
 }
 
@@ -66,7 +67,12 @@ export function watchInput(options: InputWatchOptions): InputWatch {
   const fail = (part: "read" | "probe", error: unknown): void => {
     const text = isError(error) ? error.message || error.name : String(error);
     const message = storable(options.scrub(text).slice(0, ERROR_CHARACTERS_MAX));
-    problems.last = { message, isMissing: isAddressMissing(error), atMs: nowMs() };
+    problems.last = {
+      message,
+      isMissing: isAddressMissing(error),
+      needsSealKey: lacksSealKey(error),
+      atMs: nowMs(),
+    };
     problems[part] = problems.last;
     times.empty = undefined;
     times.zero = undefined;
@@ -172,6 +178,7 @@ export function watchInput(options: InputWatchOptions): InputWatch {
         caughtUpAgoMs: agoIf(times.caughtUp),
         failingMs: agoIf(problems.sinceMs),
         error: last && { message: last.message, agoMs: ago(last.atMs) },
+        ...(last?.needsSealKey && { needsSealKey: true }),
         depth,
         ...(lost && { expired: lost.messages, expiredAgoMs: ago(lost.atMs) }),
         ...(lost?.isPossible && { mayHaveLost: true }),
@@ -179,6 +186,12 @@ export function watchInput(options: InputWatchOptions): InputWatch {
       };
     },
   };
+}
+
+function lacksSealKey(error: unknown): boolean {
+  for (let at = error; isError(at); at = at.cause)
+    if ("setting" in at && at.setting === "SAGASCOPE_SEAL_KEYS") return true;
+  return false;
 }
 
 function isRefusal(error: unknown): boolean {

@@ -4,6 +4,7 @@ import type { DeadLetterQueue } from "../brokers/dead-letter-queue.ts";
 import { isAddressMissing } from "../brokers/errors.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import { plural } from "../kernel/plural.ts";
+import { isError } from "../kernel/realm.ts";
 import type { SetupWarning } from "../kernel/setup-warning.ts";
 import {
   type DeadLetterSourceDefinition,
@@ -51,6 +52,13 @@ type Checked = Pick<ProjectDefinition, "name" | "intakes" | "relays" | "deadLett
 /** The checks of a project's dead-letter sources, intakes and relays, for a worker's start and for `doctor`. */
 export function connectionChecksOf(project: Checked): readonly ConnectionCheck[] {
   return [...sourceChecks(project), ...intakeChecks(project), ...relayChecks(project)];
+}
+
+const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
+
+/** Whether a worker refuses to start after this error of a `mustExist` check. */
+export function preventsStart(error: unknown): error is Error {
+  return isError(error) && "code" in error && FATAL.includes(error.code);
 }
 
 function sourceChecks({ name, deadLetterSources = [] }: Checked): ConnectionCheck[] {

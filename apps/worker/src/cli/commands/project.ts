@@ -10,7 +10,7 @@ import { tableText } from "../table-text.ts";
 
 export const projectCheck = defineCommand({
   summary:
-    "Before a deploy, count the running instances that this code could not continue or may not be meant for, and the ended sagas that it could not finish compensating. Also name removed sources that have open dead letters, and the intakes, sources and feeds that a worker would refuse.",
+    "Before a deploy, count the running instances that this code could not continue or may not be meant for, and the ended sagas that it could not finish compensating. Also name removed sources that have open dead letters, and the intakes, relays, sources and feeds that a worker would refuse.",
   usage: "[--project FILE] [--history AGE [--save]] [--dead-letters]",
   options: { project: PROJECT_FILE, ...PREVIEW_OPTIONS },
   run: async (invocation) => {

@@ -11,7 +11,7 @@ import {
 } from "@sagascope/core/internal";
 import { plural } from "../plural.ts";
 import { causeOf, codeOf, messageOf, nameOf } from "./error-facts.ts";
-import { type Finding, ok, problem, warning } from "./finding.ts";
+import { FIX_SEAL_KEY, type Finding, ok, problem, warning } from "./finding.ts";
 import { loadProjectOrFinding } from "./load-project-or-finding.ts";
 import { readSourceState, type SourceState } from "./read-source-state.ts";
 import { settingFinding } from "./setting-finding.ts";
@@ -36,7 +36,7 @@ const USES_SHOWN = 3;
  * configured queues exist. The project is loaded as a worker would load it, but not run: nothing is created, consumed
  * or sent on a broker.
  *
- * @param databaseUrl - supplies the open dead letters and the running importers
+ * @param databaseUrl - supplies the open dead letters, the running importers and the registered feeds
  */
 export async function checkBrokers(
   file: string,
@@ -45,7 +45,7 @@ export async function checkBrokers(
 ): Promise<readonly Finding[]> {
   const project = await loadProjectOrFinding(file, limits.loadMs);
   if (isFinding(project)) return [project];
-  const state = databaseUrl ? await readSourceState(databaseUrl, project.name) : undefined;
+  const state = databaseUrl ? await readSourceState(databaseUrl, project) : undefined;
   const intakes = intakesOfShare(project, state?.share, async (topic, found, replaces) =>
     replaces ? found : (state?.partitions?.get(topic) ?? found),
   );
@@ -62,7 +62,10 @@ export async function checkBrokers(
     ({ name, found, advice }) => warning(`dead-letter source '${name}'`, found, advice),
   );
   const brokers = await Promise.all(brokerUsesOf(project).map((use) => checkBroker(use, limits)));
-  return [...brokers, ...named.flat(), ...undeclared, ...failingInputs(state)];
+  const feeds = (state?.feedRefusals ?? []).map(({ message }) =>
+    problem("feeds", message, "correct the project's settings"),
+  );
+  return [...brokers, ...named.flat(), ...undeclared, ...feeds, ...failingInputs(state)];
 }
 
 /**
@@ -72,11 +75,13 @@ export async function checkBrokers(
 function failingInputs(state: SourceState | undefined): readonly Finding[] {
   return (state?.inputs ?? [])
     .filter((input) => input.state !== "missing" && input.workers.failing > 0)
-    .map(({ kind, name, workers, lastError }) =>
+    .map(({ kind, name, workers, lastError, needsSealKey }) =>
       warning(
         `${kind === "source" ? "dead-letter source" : "intake"} '${name}'`,
         `${plural(workers.failing, "running worker")} cannot read it: ${lastError?.message}`,
-        "check the workers' credentials and network; 'sagascope workers list' shows the status",
+        needsSealKey
+          ? FIX_SEAL_KEY
+          : "check the workers' credentials and network; 'sagascope workers list' shows the status",
       ),
     );
 }

@@ -2,13 +2,14 @@ import {
   type DueWork,
   describeDueWork,
   type EngineProblem,
+  type InputStatus,
   listEngineProblems,
   readEngineFacts,
 } from "@sagascope/core/internal";
 import { findSilentIntakes, silenceText } from "@sagascope/core/internal/words";
 import type { Sql } from "@sagascope/core/postgres";
 import { plural } from "../plural.ts";
-import { type Finding, ok, problem, warning } from "./finding.ts";
+import { FIX_SEAL_KEY, type Finding, ok, problem, warning } from "./finding.ts";
 
 const CHECK_WORKERS = "check that the project's workers run and keep up: 'sagascope workers list'";
 const CHECK_LANE = `look for held or retrying instances, and ${CHECK_WORKERS}`;
@@ -32,7 +33,7 @@ export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
   const facts = await readEngineFacts(sql);
   const { silentIntakes = [] } = findSilentIntakes(facts.inputs);
   const found = [
-    ...listEngineProblems(facts).flatMap(findingsOf),
+    ...listEngineProblems(facts).flatMap((one) => findingsOf(one, facts.inputs)),
     ...silentIntakes.map(({ name, sinceMs }) =>
       warning(
         "inputs",
@@ -57,14 +58,14 @@ export async function checkEngine(sql: Sql): Promise<readonly Finding[]> {
 }
 
 /** Work that waits for a cron job's next run is healthy. */
-function findingsOf(found: EngineProblem): Finding[] {
-  if (found.explainedBy !== "next-run") return [findingOf(found)];
+function findingsOf(found: EngineProblem, inputs: readonly InputStatus[]): Finding[] {
+  if (found.explainedBy !== "next-run") return [findingOf(found, inputs)];
   return found.kind === "late"
     ? [ok("due work", `${describeDueWork(found.work)} for the next run`)]
     : [];
 }
 
-function findingOf(found: EngineProblem): Finding {
+function findingOf(found: EngineProblem, inputs: readonly InputStatus[]): Finding {
   const { label, name, detail, error } = found;
   const text = [`${label} ${name} ${detail}`, error].filter(Boolean).join(": ");
   switch (found.kind) {
@@ -100,8 +101,16 @@ function findingOf(found: EngineProblem): Finding {
       return warning("steps", text, "check the step's provider and the last deploy");
     case "uncompensated-step":
       return warning("steps", text, found.action ?? "");
-    case "input":
-      return warning("inputs", text, "check its broker: 'sagascope workers list'");
+    case "input": {
+      const needsSealKey = inputs.some(
+        (one) => one.needsSealKey && one.name === name && found.owners.includes(one.project),
+      );
+      return warning(
+        "inputs",
+        text,
+        needsSealKey ? FIX_SEAL_KEY : "check its broker: 'sagascope workers list'",
+      );
+    }
     case "loss":
       return warning(
         "inputs",

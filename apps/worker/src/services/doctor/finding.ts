@@ -19,3 +19,7 @@ export function warning(what: string, found: string, mend: string): Finding {
 export function problem(what: string, found: string, mend: string): Finding {
   return { what, state: "problem", found, mend };
 }
+
+/** The advice for an input that is blocked because a worker has no seal key. */
+export const FIX_SEAL_KEY =
+  "set the same SAGASCOPE_SEAL_KEYS on all workers, and restart them; 'sagascope seal-keys new' generates a key";

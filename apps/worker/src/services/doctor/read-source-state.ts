@@ -1,4 +1,6 @@
+import type { Project } from "@sagascope/core";
 import {
+  findMissingFeedStarts,
   findShare,
   type InputStatus,
   listInputs,
@@ -10,32 +12,35 @@ import {
 import type { Share } from "@sagascope/core/internal/share";
 import { fromPg } from "@sagascope/core/postgres";
 
-/** The stored state of a project's dead-letter sources and intakes. */
+/** The stored state of a project's dead-letter sources, intakes and feeds. */
 export interface SourceState {
   readonly imports: readonly OpenImports[];
   readonly inputs: readonly InputStatus[];
+  /** The refusals of new feeds that need a start position. */
+  readonly feedRefusals: readonly Error[];
   readonly share?: Share | undefined;
   /** The number of partitions with which the share reads each Kafka topic. */
   readonly partitions?: ReadonlyMap<string, number>;
 }
 
 /**
- * Read the state of a project's sources and intakes. Returns undefined if the database cannot be read, which a separate
- * doctor check reports.
+ * Read the state of a project's sources, intakes and feeds. Returns undefined if the database cannot be read, which a
+ * separate doctor check reports.
  */
 export async function readSourceState(
   databaseUrl: string,
-  project: string,
+  project: Project,
 ): Promise<SourceState | undefined> {
   const pool = openCheckedPool(databaseUrl, { max: 1, name: "sagascope-cli" });
   try {
-    const imports = await listOpenImports(fromPg(pool), project);
+    const imports = await listOpenImports(fromPg(pool), project.name);
     const inputs = await listInputs(fromPg(pool));
     const share = await findShare(fromPg(pool));
-    const partitions = share && (await listTopicPartitions(fromPg(pool), project));
+    const partitions = share && (await listTopicPartitions(fromPg(pool), project.name));
     return {
       imports,
-      inputs: inputs.filter((input) => input.project === project),
+      inputs: inputs.filter((input) => input.project === project.name),
+      feedRefusals: await findMissingFeedStarts(fromPg(pool), project),
       share,
       partitions,
     };

@@ -2,13 +2,14 @@ import { isAddressMissing } from "../../brokers/errors.ts";
 import { missingSealKey } from "../../dead-letters/imported-letter.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import type { Logger } from "../../kernel/logger.ts";
-import { isError } from "../../kernel/realm.ts";
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
-import { type ConnectionCheck, connectionChecksOf } from "../../projects/connection-checks.ts";
+import {
+  type ConnectionCheck,
+  connectionChecksOf,
+  preventsStart,
+} from "../../projects/connection-checks.ts";
 import type { Project } from "../../projects/define-project.ts";
 import type { IntakeDefinition } from "../../projects/intake.ts";
-
-const FATAL: readonly unknown[] = ["BROKER_ADDRESS_MISSING", "INVALID_CONFIG", "MISSING_EXTRA"];
 
 /**
  * Projects that already passed the check and are not checked again. A worker starts a new engine after a database
@@ -76,9 +77,7 @@ export async function requireConnections(
 }
 
 function failuresOf(check: ConnectionCheck, error: unknown): readonly Failure[] {
-  return isError(error) && "code" in error && FATAL.includes(error.code)
-    ? [{ ...check, error }]
-    : [];
+  return preventsStart(error) ? [{ ...check, error }] : [];
 }
 
 type Failure = ConnectionCheck & { readonly error: Error };
