@@ -40,6 +40,10 @@ const mailing = sagaBuilder("mailing")
   .step("print", { invoke: bank.step("print").invoke, pivot: true })
   .forEach("mail", { items: () => ["ada"], invoke: bank.step("mail").invoke })
   .machine();
+const posting = sagaBuilder("posting")
+  .step("print", { invoke: bank.step("print").invoke, pivot: true })
+  .request("post", { service: "post", command: "post", success: "posted", timeoutMs: 1 })
+  .machine();
 const billing = (id: string, onError: "ended" | "broken") =>
   fromXState(
     setup({ actors: { renew: fromSaga(payment) } }).createMachine({
@@ -61,7 +65,14 @@ let client: ReturnType<typeof createPostgresClient>;
 beforeAll(async () => {
   database = await createTestDatabase();
   sql = fromPgPool(database.pool);
-  const machines = [order, payment, mailing, billing("trial", "ended"), billing("plan", "broken")];
+  const machines = [
+    order,
+    payment,
+    mailing,
+    posting,
+    billing("trial", "ended"),
+    billing("plan", "broken"),
+  ];
   engine = await startTestEngine(database, defineProject({ name: "shop", machines }), {
     leaseMs: 300_000,
     timings: { effectLeaseMs: 300_000 },
@@ -177,4 +188,15 @@ it("an item after the pivot is passed over as having had no effect", async () =>
     item: 0,
     answer: "no-effect",
   });
+});
+
+it("a paused request has the same answers once its dead letter is closed", async () => {
+  await client.start(posting, "l-1", {});
+  const before = await diagnosisIn("l-1", "steps.post.paused");
+  expect(actionOf(before, "pass-over").answers).toEqual(["no-effect"]);
+  const { letterId } = before.causes[0].problem;
+  const request = { kind: "resolve", target: { letterId } } as const;
+  expect((await run({ kind: "resolve", request }))?.refusals).toEqual([]);
+  const after = await diagnosisIn("l-1", "steps.post.paused");
+  expect(actionOf(after, "pass-over").answers).toEqual(["no-effect"]);
 });

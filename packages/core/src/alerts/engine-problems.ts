@@ -1,7 +1,7 @@
 // The one list of the engine's own problems, for the console, the alerts and `doctor`.
 import { LOSS_LISTED_MS } from "../dead-letters/input-status.ts";
 import { groupBy } from "../kernel/group-by.ts";
-import { PAUSED_REQUEST_STATE } from "../sagas/saga-state.ts";
+import { hasPausedRequest } from "../sagas/saga-state.ts";
 import { type DueWork, isLateWork, LATE_SECONDS } from "./due-work.ts";
 import {
   type EngineFacts,
@@ -283,7 +283,7 @@ function stuckInstances({ stuckGroups }: EngineFacts): EngineProblem[] {
 
 function whyStuck({ gaveUp, states }: StuckGroup): string {
   if (gaveUp) return "a call is no longer retried";
-  const isRequest = states.some((state) => new RegExp(PAUSED_REQUEST_STATE).test(state));
+  const isRequest = hasPausedRequest({ states });
   return isRequest ? "its request got no successful reply" : "no timer or event can advance it";
 }
 

@@ -65,6 +65,10 @@ export function activeStageOf(value: unknown): string | undefined {
 /** A regular expression, for SQL too, for the state of a paused request. */
 export const PAUSED_REQUEST_STATE = `^${SAGA_STATES.steps}[.][^.]+[.]paused$`;
 
+export function hasPausedRequest({ states }: Pick<InstanceState, "states">): boolean {
+  return states.some((state) => RegExp(PAUSED_REQUEST_STATE).test(state));
+}
+
 /**
  * The instances that decide a subject's status. Once a saga of the subject has been undone, other machines that merely
  * wait for events do not make the subject active. A saga that is still running does.

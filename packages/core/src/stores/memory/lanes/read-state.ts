@@ -18,7 +18,7 @@ import { leftEffectsOf } from "../../../ledger/left-effects.ts";
 import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
-import { hasRolledBack, isTerminated, PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
+import { hasPausedRequest, hasRolledBack, isTerminated } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow, InstanceRow, LetterRow, TimerRow } from "../rows.ts";
@@ -143,8 +143,8 @@ function hasNoPendingWork({ calls, timers }: Member): boolean {
   return timers.length === 0 && !calls.filter(isPending).some(canAdvance);
 }
 
-function hasStoppedStep({ states: [state = ""], calls }: Member): boolean {
-  return RegExp(PAUSED_REQUEST_STATE).test(state) || calls.some(({ status }) => status === "dead");
+function hasStoppedStep({ states, calls }: Member): boolean {
+  return hasPausedRequest({ states }) || calls.some(({ status }) => status === "dead");
 }
 
 function needsOperator(member: Member): boolean {

@@ -18,7 +18,7 @@ import type { PastCall } from "../../../ports/records.ts";
 import type { DisplayRedaction } from "../../../projects/redaction-rules.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { LOOKUP_PREFIX } from "../../../sagas/saga-names.ts";
-import { hasFailedToCompensate } from "../../../sagas/saga-state.ts";
+import { hasFailedToCompensate, hasPausedRequest } from "../../../sagas/saga-state.ts";
 import { readLedger, readLedgers } from "../instances/read-ledger.ts";
 import { findRevision } from "../operations/find-revision.ts";
 import type { Sql } from "../sql.ts";
@@ -68,6 +68,7 @@ export async function withSagaFacts(
     isFollowing ||
     instance.status === "cancelled" ||
     instance.calls.some(({ isDead }) => isDead) ||
+    hasPausedRequest(instance) ||
     letters.some((letter) => isOwn || letter.subject === instance.subject);
   const reading = saga && isTroubled ? await readLedger(sql, instance) : undefined;
   if (saga === undefined || reading === undefined) return instance;
