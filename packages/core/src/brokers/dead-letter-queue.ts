@@ -202,7 +202,7 @@ export interface Redelivery {
   readonly warnings: readonly string[];
   /** Why the consumer may discard the message. A replay then needs force. */
   readonly risk?: string | undefined;
-  /** The consumers that may have processed the original, and would get the message again. The replay then needs force. */
+  /** The other consumers that would get the message, named as in a failure's `properties.consumer`. Unless they have failed too, the replay needs force. */
   readonly alsoReaches?: readonly string[];
   /** Why a bulk job's canary can pass without being processed. Only a dry run shows it. */
   readonly canaryWarning?: string;

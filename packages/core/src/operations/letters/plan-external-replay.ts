@@ -1,4 +1,5 @@
 import type { Redelivery } from "../../brokers/dead-letter-queue.ts";
+import { textOf } from "../../brokers/raw-headers.ts";
 import { maskedMessageView, messageView, storable } from "../../dead-letters/message-view.ts";
 import { digest } from "../../dead-letters/replay-marker.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
@@ -60,6 +61,7 @@ export async function planExternalReplay(
     prepared.kind === "ready" ? laterChangeFindings(command, letter, prepared, sameMessage) : [];
   const findings = storable([
     ...findingsOf(command, letter, prepared),
+    ...(prepared.kind === "ready" ? repeatFindings(deps, prepared.redelivery, sameMessage) : []),
     ...secondVersionFindings(command, letter),
     ...later,
     ...earlier,
@@ -148,7 +150,6 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
     finding("Destination", "fine", `${destination} exists`),
     ...(risk === undefined ? [] : [finding("Message", "forcible", risk)]),
     ...(command.kind === "put-back" ? [] : consumerFindings(prepared.redelivery)),
-    ...repeatFindings(prepared.redelivery),
     ...(command.dryRun && canaryWarning && prepared.redelivery.consumers !== 0
       ? [finding("Consumers", "warning", canaryWarning)]
       : []),
@@ -160,9 +161,19 @@ function findingsOf(command: CommandRecord, letter: LetterRecord, prepared: Prep
   ];
 }
 
-function repeatFindings({ alsoReaches = [] }: Redelivery): readonly Finding[] {
+/** A consumer that has its own open dead letter of the message has not processed it. */
+function repeatFindings(
+  { keys }: Dependencies,
+  { alsoReaches = [] }: Redelivery,
+  sameMessage: readonly LetterRecord[],
+): readonly Finding[] {
   if (alsoReaches.length === 0) return [];
-  const names = alsoReaches.map((name) => `'${name}'`).join(", ");
+  const failed = sameMessage
+    .filter(({ resolvedAt }) => resolvedAt === undefined)
+    .map((other) => textOf(findStoredMessage(keys, other)?.message.properties.consumer));
+  const repeating = alsoReaches.filter((name) => !failed.includes(name));
+  if (repeating.length === 0) return [];
+  const names = repeating.map((name) => `'${name}'`).join(", ");
   const why = `it also reaches ${names}, which may have processed the original: force the replay only if a repeat does no harm there`;
   return [finding("Duplicate", "forcible", why)];
 }

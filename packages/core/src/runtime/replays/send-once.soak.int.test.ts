@@ -144,7 +144,10 @@ describe.skipIf(await isServerMissing(url))(
       expect(
         open.map((row) => `${row.envelope.properties.consumer}: ${row.errors[0].message}`).sort(),
       ).toEqual(["mail: terminated by consumer mail", "stock: terminated by consumer stock"]);
-      await replayAll(ops);
+      expect((await ops.act(sent)).refusals).toEqual([
+        expect.stringContaining("also reaches 'billing', which"),
+      ]);
+      await replayAll(ops, { force: true });
       expect(await service.published()).toBe(3);
       expect(resolutions(await ops.rows()).join()).toBe("covered,covered,covered,replayed");
     });
@@ -176,7 +179,7 @@ describe.skipIf(await isServerMissing(url))(
       await service.consume("fail", ["billing"]);
       await ops.start(service.source);
       const [sent] = await ops.letters(1);
-      await ops.act(sent.id);
+      await ops.act(sent.id, false, "replay", undefined, true);
       await service.consume("fail", ["mail"]);
       const [, late] = await ops.letters(2);
       expect(await ops.act(late.id)).toMatchObject({
@@ -194,7 +197,13 @@ describe.skipIf(await isServerMissing(url))(
       await service.consume("fail", ["billing"]);
       await ops.start(service.source);
       const [sent] = await ops.letters(1);
-      await ops.act(sent.id, false, "replay", [{ op: "add", path: "/body/cents", value: 42 }]);
+      await ops.act(
+        sent.id,
+        false,
+        "replay",
+        [{ op: "add", path: "/body/cents", value: 42 }],
+        true,
+      );
       await service.consume("fail", ["mail"]);
       const [, late] = await ops.letters(2);
       const request = { project: ops.project, kind: "replay", original: true } as const;
@@ -202,7 +211,7 @@ describe.skipIf(await isServerMissing(url))(
       const target = { letterId: late.id };
       const id = await requestCommand(ops.sql, { ...request, ...consent, target });
       expect((await awaitCommand(ops.sql, id, { timeoutMs: 20_000 }))?.result).toMatchObject({
-        refusals: [expect.stringContaining(`${sent.id} and already sent`)],
+        refusals: expect.arrayContaining([expect.stringContaining(`${sent.id} and already sent`)]),
       });
       expect(await service.published()).toBe(2);
     });
