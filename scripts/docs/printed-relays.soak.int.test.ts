@@ -144,7 +144,9 @@ describe("ten minutes of outage lose and reorder nothing", () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
     const fulfil = sagascope.sagaBuilder("fulfil").step("ship", { invoke: async () => ({}) });
-    const project = sagascope.defineProject({ name: "shop", machines: [fulfil.machine()] });
+    // Both messages of the outage have one key, and their bodies differ.
+    const machines = [{ ...fulfil.machine(), secondStart: "ignore" as const }];
+    const project = sagascope.defineProject({ name: "shop", machines });
     await (await startTestEngine(database, project)).stop(5_000);
     const url = new URL(database.url);
     const proxy = await startFaultProxy({ host: url.hostname, port: Number(url.port) });

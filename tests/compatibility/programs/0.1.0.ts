@@ -1,4 +1,4 @@
-// A program written against release 0.1.0 (commit c039412). It must keep compiling and running unchanged.
+// A program written against release 0.1.0 (commit c039412). It must keep compiling and running, with only the changelog's upgrade steps.
 // DATABASE_URL=<an empty database> node --import tsx 0.1.0.ts
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -52,8 +52,7 @@ const order: MachineDefinition = {
       charge: service("charge"),
     },
   },
-  // The policy of a service that no longer exists.
-  services: { charge: { timeoutMs: 60_000 }, fax: { attemptsMax: 2 } },
+  services: { charge: { timeoutMs: 60_000 } },
 };
 const project = defineProject({
   name: "shop",

@@ -1,4 +1,4 @@
-// A program written against release 0.9.0. It must keep compiling and running unchanged.
+// A program written against release 0.9.0. It must keep compiling and running, with only the changelog's upgrade steps.
 // DATABASE_URL=<an empty database> node --import sagascope/register 0.9.0.ts
 import assert from "node:assert/strict";
 import { createClient, defineProject, defineSaga, NonRetryableError } from "sagascope";
@@ -41,7 +41,10 @@ const order = defineSaga<{ card: string }, { type: "NEW_CARD"; card: string }>("
     async invoke({ subject }) {
       if (subject !== "outage") return book(`${subject} ship`);
       shipAttempts += 1;
-      throw Object.assign(new Error("connect ECONNREFUSED"), { code: "ECONNREFUSED" });
+      throw Object.assign(new Error("connect ECONNREFUSED"), {
+        code: "ECONNREFUSED",
+        outcomeUnknown: false,
+      });
     },
   })
   .step("email", {

@@ -95,7 +95,7 @@ const project = defineProject({
     { topic: "commands", type: "parcel.go", machine: "twin", event: "GO" },
   ],
   machines: [
-    machine(CHART),
+    { ...machine(CHART), compatibleWith: ["2.0"] },
     trip,
     booking,
     { chart: { id: "twin", initial: "a", states: { a: { on: { GO: "a" } } } }, logic: {} },

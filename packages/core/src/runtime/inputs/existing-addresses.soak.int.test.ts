@@ -68,7 +68,12 @@ async function forward(broker: Broker, from: BrokerAddress, to: BrokerAddress) {
       }),
     );
   const missing = (address: BrokerAddress) =>
-    Object.fromEntries(Object.entries(address).map(([key, name]) => [key, `none-${name}`]));
+    Object.fromEntries(
+      Object.entries(address).map(([key, name]) => [
+        key,
+        key === "startAt" ? name : `none-${name}`,
+      ]),
+    );
   // Try twice, to show that the first failed start did not create the missing address.
   for (let times = 0; times < 2; times += 1) {
     await expect(start(missing(from), to)).rejects.toThrow(/^intake from .* does not exist/);
@@ -190,7 +195,7 @@ it.skipIf(noNats)(
     for (const text of PLAIN) await client.publish(`${stream}.in`, text);
     await forward(
       broker,
-      { stream, subject: `${stream}.in` },
+      { stream, subject: `${stream}.in`, startAt: "earliest" },
       { subject: `${stream}.out.{type}.{subject}` },
     );
     await eventually(
@@ -261,7 +266,7 @@ it.skipIf(noRedis)(
     await client.xGroupDestroy(from, "real");
     for (const event of PLAIN) await client.xAdd(from, "*", { event });
     await client.xAdd(from, "*", { orderId: "42" });
-    await forward(broker, { stream: from }, { stream: to, field: "payload" });
+    await forward(broker, { stream: from, startAt: "earliest" }, { stream: to, field: "payload" });
     await eventually("three entries", async () => (await client.xLen(to)) === 3);
     expect((await entries(to))?.map(({ payload }) => payload)).toEqual([
       ...PLAIN,
@@ -315,7 +320,11 @@ it.skipIf(isKafkaMissing())("Kafka: forwards between topics, keyed by subject", 
   onTestFinished(close);
   for (const text of PLAIN)
     await produce(input, { key: "42", value: Buffer.from(text), headers: [] });
-  await forward(closedAfterTest(kafkaBroker(options)), { topic: input }, { topic });
+  await forward(
+    closedAfterTest(kafkaBroker(options)),
+    { topic: input, startAt: "earliest" },
+    { topic },
+  );
   for (const text of PLAIN) {
     const { key, value } = await next();
     expect([String(key), String(value)]).toEqual(["order-42", text]);
