@@ -194,7 +194,7 @@ it("a paused request has the same answers once its dead letter is closed", async
   await client.start(posting, "l-1", {});
   const before = await diagnosisIn("l-1", "steps.post.paused");
   expect(actionOf(before, "pass-over").answers).toEqual(["no-effect"]);
-  const { letterId } = before.causes[0].problem;
+  const letterId = String(before.causes[0]?.problem.letterId);
   const request = { kind: "resolve", target: { letterId } } as const;
   expect((await run({ kind: "resolve", request }))?.refusals).toEqual([]);
   const after = await diagnosisIn("l-1", "steps.post.paused");
