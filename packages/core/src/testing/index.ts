@@ -56,7 +56,6 @@ export {
 export { type FaultProxy, faultsOf, startFaultProxy } from "./fixtures/network/fault-proxy.ts";
 export { freePort } from "./fixtures/network/free-port.ts";
 export { makeTestCertificate } from "./fixtures/network/test-certificate.ts";
-export { keyedPayment } from "./fixtures/operations/keyed-payment.ts";
 export { storyOf } from "./fixtures/operations/story-of.ts";
 export { type SubjectStory, subjectStories } from "./fixtures/operations/subject-story.ts";
 export { makeMemoryOutbox } from "./fixtures/outbox/memory-outbox-contract.ts";

@@ -1,6 +1,7 @@
 import { createClient } from "@sagascope/core";
-import { eventually, keyedPayment, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
+import { keyedPayment } from "../../../../../packages/core/src/testing/fixtures/operations/keyed-payment.ts";
 import { openTestDatabase } from "../testing/open-test-database.ts";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 
