@@ -11,7 +11,7 @@ const IBAN = "DE89370400440532013000";
 const OTHER_IBAN = "GB82WEST12345698765432";
 
 /** A worker without seal keys, whose machine and relay fail on the values in `failing`. */
-async function openShop(backend: Backend, hasEvents = true) {
+async function openShop(backend: Backend, hasEvents = true, types = ["moved"]) {
   const failing = new Set<string>();
   const received: string[] = [];
   const take = (value: string): void => {
@@ -34,7 +34,7 @@ async function openShop(backend: Backend, hasEvents = true) {
       },
     ],
     routes: [{ topic: "bus", type: "pay", machine: "payout" }],
-    relays: [{ name: "crm", topic: "events", types: ["moved"], attemptsMax: 1, publish }],
+    relays: [{ name: "crm", topic: "events", types, attemptsMax: 1, publish }],
   });
   const charts = await backend.register(project);
   const own = backend.storesOf({
@@ -119,16 +119,19 @@ describe.each([
     expect(await shop.paidIban()).toBe(OTHER_IBAN);
   });
 
-  it("needs force once a later event of its subject has reached the relay", async () => {
-    const shop = await openShop(await openBackend());
-    shop.failing.add("old");
-    await shop.send("events", { id: "old", type: "moved" }, { id: "new", type: "moved" });
-    shop.failing.clear();
-    expect(await shop.replay("old")).toEqual([expect.stringContaining("later events")]);
-    expect(shop.received).toEqual(["new"]);
-    expect(await shop.replay("old", { force: true })).toEqual([]);
-    expect(shop.received).toEqual(["new", "old"]);
-  });
+  it.each(["moved", "*"])(
+    "needs force once a later event of its subject has reached a relay of '%s'",
+    async (type) => {
+      const shop = await openShop(await openBackend(), true, [type]);
+      shop.failing.add("old");
+      await shop.send("events", { id: "old", type: "moved" }, { id: "new", type: "moved" });
+      shop.failing.clear();
+      expect(await shop.replay("old")).toEqual([expect.stringContaining("later events")]);
+      expect(shop.received).toEqual(["new"]);
+      expect(await shop.replay("old", { force: true })).toEqual([]);
+      expect(shop.received).toEqual(["new", "old"]);
+    },
+  );
 
   it("is overtaken by no dead letter, other subject or type that the relay does not take", async () => {
     const shop = await openShop(await openBackend());

@@ -13,6 +13,7 @@ import type { LaneStore } from "../../ports/engine-store.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import type { ScheduleStore } from "../../ports/schedule-store.ts";
 import { feedSettingsOf } from "../../projects/feed-settings.ts";
+import { ANY_TYPE } from "../../projects/names.ts";
 import { findIntakeReplay, type IntakeReplayParts } from "./intake-replay.ts";
 import { findMissedRunsReplay } from "./missed-runs-replay.ts";
 import { findOwnerReplay } from "./owner-replay.ts";
@@ -114,10 +115,10 @@ async function findFeed(
 async function overtakingTypesOf(
   { lanes }: ReplayDestinationParts,
   letter: LetterRecord,
-  { types }: { readonly types?: readonly string[] },
+  { types = [ANY_TYPE] }: { readonly types?: readonly string[] },
 ): Promise<readonly string[]> {
   const later = (await lanes.findOvertakingTypes?.(letter)) ?? [];
-  return later.filter((type) => types?.includes(type) ?? true);
+  return later.filter((type) => types.includes(type) || types.includes(ANY_TYPE));
 }
 
 /**
