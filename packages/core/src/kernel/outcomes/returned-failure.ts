@@ -62,7 +62,8 @@ function findReturnedFailure(result: unknown): ReturnedFailure | undefined {
   if (error) return { error, promises };
   if (failedResponse)
     return unknown(`${failedResponse}; throw if it is not ok, and otherwise return its data`);
-  const failed = Array.isArray(result) && result.find((one) => errorIn(one) || isRejection(one));
+  const failed =
+    Array.isArray(result) && result.find((one) => errorIn(one) || isRejectedEntry(one));
   if (!failed) return undefined;
   const cause: unknown = errorIn(failed) ?? failed.reason;
   const { message } = describeThrown(cause);
@@ -88,7 +89,7 @@ function errorIn(value: unknown): unknown {
 }
 
 /** Whether a value is a rejected entry of `Promise.allSettled`. With any other field, or a text as its reason, it may be a table's row. */
-function isRejection(value: unknown): boolean {
+function isRejectedEntry(value: unknown): boolean {
   try {
     if (!isFresh(value) || value.status !== "rejected") return false;
     return "reason" in value && typeof value.reason !== "string" && Object.keys(value).length === 2;
