@@ -75,6 +75,7 @@ export function compile(dist, targets, programs = [], vendoredNames = VENDORED) 
       keepNames: true,
       format: "cjs",
       platform: "node", // makes esbuild list the exports, so that ESM can import them by name
+      mainFields: ["module", "main"], // it can list only those of an ES module
       outfile: vendored(name),
     });
   }

@@ -61,7 +61,7 @@ export function sagaEventData(chart: Chart): ReadonlyMap<string, JsonObject> {
 }
 
 /**
- * The input's fields and the results have no types, because masking replaces values of any type with text. Steps are
+ * The input's fields and the results have no types and are optional, because masking can leave out any part of them. Steps are
  * not enumerated, because adding one would then be a breaking change.
  */
 function contextSchema(chart: Chart, model: SagaModel): JsonObject {
@@ -74,6 +74,7 @@ function contextSchema(chart: Chart, model: SagaModel): JsonObject {
   const stepNames = (description: string) => ({ type: "array", description, items: TEXT });
   return {
     type: "object",
+    // Users' baselines contain this text, so rewording it would be reported as a change.
     description: `${publishResults ? "How the saga ended, with secrets masked." : "The saga's context, with secrets masked. Fields that are not listed here are internal."} If it is too large, the attribute 'omitted' names the fields that were left out.`,
     required: ["results", "compensated"],
     properties: {

@@ -3,6 +3,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { createRedactor } from "../kernel/redaction/redactor.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
+import { withExamples } from "./examples/index.ts";
 import { validateAsyncapi } from "./validate-asyncapi.ts";
 import { withTraffic } from "./with-traffic.ts";
 
@@ -68,15 +69,60 @@ describe("withTraffic", () => {
     );
   });
 
-  it("adds redacted example messages that match the schema, and the document remains valid", async () => {
-    const examples = at(described, "components/messages/consume.pay/examples") as JsonObject[];
-    expect(examples.map(({ payload }) => (payload as JsonObject).data)).toEqual([
-      { total: 5, password: 0, note: "hi" },
-      { total: 7, password: 0 },
+  it("gives the messages in use valid examples that are made from their schemas", async () => {
+    const inUse = [{ topic: "commands", type: "pay" }];
+    const whole = withExamples(described, { kind: "machine", name: "payment" }, inUse);
+
+    expect(at(whole, "components/messages/consume.pay/examples")).toMatchObject([
+      { payload: { subject: "example-1", data: { total: 0, password: 0, note: "string" } } },
     ]);
-    expect(JSON.stringify(described)).not.toMatch(/123456789012|567890123456/);
-    expect(at(described, "components/messages/publish.paid/examples")).toHaveLength(1);
-    expect(await validateAsyncapi(described)).toEqual([]);
+    expect(JSON.stringify(whole)).not.toMatch(/123456789012|567890123456|"hi"|o-1/);
+    expect(await validateAsyncapi(whole)).toEqual([]);
+  });
+
+  const customers = ["Zzwilma", "Zzomar", "Zzilse", "Zzann", "Zzberg"];
+  const shapes: Record<string, (who: string) => JsonObject> = {
+    values: (who) => ({ name: who, address: { street: `${who} Lane 1` }, tags: [who] }),
+    "a map by first name": (who) => ({ seats: { [who]: 2 } }),
+    "a map in a list": (who) => ({ rooms: [{ [who]: { nights: 2 } }, { [who]: { nights: 1 } }] }),
+    "a key beside fields": (who) => ({ split: { total: 3, [who]: 1 } }),
+    "full names at the top": (who) => ({ [`${who} Oakhurst`]: 1 }),
+    "ids at the top": (who) => ({ total: 1, [`${who}-7731`]: 1 }),
+    "a key that is also a value": (who) => ({ payer: who, [who]: 1 }),
+  };
+  const describeOrders = (orders: readonly (readonly [string, JsonObject])[]): JsonObject => {
+    const samples = orders.map(([subject, data]) => ({
+      topic: "commands",
+      type: "pay",
+      envelope: { ...envelope("pay", data), subject },
+    }));
+    const owner = { kind: "machine", name: "payment" };
+    return withExamples(withTraffic(document, samples, redact), owner, samples);
+  };
+
+  it.each(Object.entries(shapes))("has no recorded value if the data has %s", (_name, shape) => {
+    for (const count of [1, 2, 5]) {
+      // Each order has several events, and the first customer has a second order.
+      const orders = [...customers.slice(0, count), "Zzwilma"].flatMap((who, order) =>
+        Array.from({ length: 3 }, () => [`Zzorder${order}`, shape(who)] as const),
+      );
+      const whole = describeOrders(orders);
+      expect(JSON.stringify(whole)).not.toContain("Zz");
+      expect(at(whole, "components/messages/consume.pay/examples")).toHaveLength(1);
+    }
+  });
+
+  it("takes data whose names differ for each subject as a map", () => {
+    const whole = describeOrders(customers.map((who, order) => [`o-${order}`, { [who]: 1 }]));
+    expect(JSON.stringify(whole)).not.toContain("Zz");
+  });
+
+  it("lists the nested fields that three subjects have", () => {
+    const whole = describeOrders(
+      ["o-1", "o-2", "o-3"].map((subject) => [subject, { lines: [{ sku: "a", line2: 1 }] }]),
+    );
+    const data = "components/messages/consume.pay/payload/allOf/1/properties/data";
+    expect(at(whole, `${data}/properties/lines/items/required`)).toEqual(["line2", "sku"]);
   });
 
   it("leaves the document unchanged if there are no samples", () => {

@@ -105,6 +105,16 @@ export class ClientRequestError extends SagascopeError {
   }
 }
 
+/** A program read a field that the console left out of its answer. */
+export class MaskedFieldError extends SagascopeError {
+  readonly code = "MASKED_FIELD";
+  readonly fault = "caller";
+
+  constructor(pointer: string) {
+    super(`${pointer} is masked; to read it, use a token with the scope 'unmasked'`);
+  }
+}
+
 /**
  * The input of a start, or an event, is not JSON or does not fit the saga's schema. `setting` is the path of the field,
  * such as `input.cents`. Nothing was stored.

@@ -1,31 +1,44 @@
 import type { JsonObject } from "../kernel/json.ts";
-import { NotDurableError, type Revival, reviveValue, storeValue } from "../kernel/stored-value.ts";
+import { type Revival, reviveValue } from "../kernel/stored-value.ts";
+import { MaskedFieldError } from "./errors.ts";
 
 /**
- * The fields of an unmasked response as JSON. `revive` lists the parts that JSON cannot hold, such as dates and
- * bigints.
+ * Parse a response body, restoring the values that `answerJson` listed. Reading a field that it lists as `omitted`
+ * throws. Undefined if it is not JSON.
  */
-export function answerJson(fields: Readonly<Record<string, unknown>>): object {
-  const present = Object.fromEntries(
-    Object.entries(fields).filter(([, value]) => value !== undefined),
-  );
-  try {
-    const { json, revive } = storeValue(present, { owner: "the answer" });
-    return revive.length === 0 ? present : { ...(json as JsonObject), revive };
-  } catch (error) {
-    // A JSON chart's context may be nested more deeply than `storeValue` allows. It is JSON already, so return it
-    // unchanged.
-    if (error instanceof NotDurableError) return present;
-    throw error;
-  }
-}
-
-/** Parse a response body, restoring the values that {@link answerJson} listed. Undefined if it is not JSON. */
 export function parseAnswer(text: string): JsonObject | undefined {
   try {
-    const { revive, ...answer } = JSON.parse(text) as JsonObject;
+    const { revive, omitted = [], ...answer } = JSON.parse(text) as JsonObject;
+    for (const pointer of omitted as string[]) refuseReading(answer, pointer);
     return revive ? (reviveValue(answer, revive as unknown as Revival[]) as JsonObject) : answer;
   } catch {
     return undefined;
   }
+}
+
+/** The field is not enumerable, so the rest of its object can be copied, logged and serialized. */
+function refuseReading(answer: object, pointer: string): void {
+  // Not `pointerNames`, whose module would add 500 bytes to the client's bundle.
+  const names = pointer
+    .split("/")
+    .slice(1)
+    .map((name) => name.replaceAll("~1", "/").replaceAll("~0", "~"));
+  const key = String(names.pop());
+  const holder = names.reduce(
+    (part, name) => Object.getOwnPropertyDescriptor(part, name)?.value,
+    answer,
+  );
+  Object.defineProperty(holder, key, {
+    configurable: true,
+    get() {
+      throw new MaskedFieldError(pointer);
+    },
+    set(value) {
+      Object.defineProperty(this, key, {
+        value,
+        writable: true,
+        enumerable: true,
+      });
+    },
+  });
 }

@@ -62,8 +62,8 @@ interface Call {
 }
 
 /**
- * A client that calls the console's HTTP API, and needs only `fetch`. Returned data is masked, unless the token has the
- * scope `unmasked`.
+ * A client that calls the console's HTTP API, and needs only `fetch`. Reading a masked field of returned data throws,
+ * unless the token has the scope `unmasked`.
  *
  * @param listed - the share that the console's database must hold
  * @throws {InvalidConfigError} unless both `url` and `token` are set
@@ -193,14 +193,10 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
     },
 
     async get(machine, subject) {
-      const { code, status, shownStatus, step, value, context, output, ledger } = await request({
-        machine,
-        subject,
-        path: "",
-      });
-      if (code !== undefined) return undefined;
-      const given = Object.entries({ shownStatus, step, ledger }).filter(([, field]) => field);
-      return { status, value, context, output, ...Object.fromEntries(given) } as never;
+      // Not copied, because a copy would read an `output` that is masked as a whole.
+      const state = await request({ machine, subject, path: "" });
+      if (state.code !== undefined) return undefined;
+      return Object.assign(state, "output" in state ? {} : { output: undefined }) as never;
     },
 
     async result(machine, subject, waiting) {

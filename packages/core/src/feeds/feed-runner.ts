@@ -6,6 +6,7 @@ import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import type { Project } from "../projects/define-project.ts";
 import { feedSettingsOf } from "../projects/feed-settings.ts";
+import { withRedactedLog } from "../projects/redaction-rules.ts";
 import { createPartitions, type RunningPartition } from "./feed-partitions.ts";
 import type { FeedStores } from "./feed-stores.ts";
 import type { FeedCycleResult } from "./tally.ts";
@@ -55,7 +56,8 @@ export interface FeedRunnerOptions {
  * @throws {InvalidConfigError} if the store lacks what a feed needs
  * @throws {InvalidProjectError} if a feed's settings cannot be used
  */
-export function createFeedRunner(options: FeedRunnerOptions): FeedRunner {
+export function createFeedRunner(given: FeedRunnerOptions): FeedRunner {
+  const options = withRedactedLog(given);
   const { project, logger } = options;
   const feeds = project.feeds ?? [];
   const partitions = feeds.reduce(

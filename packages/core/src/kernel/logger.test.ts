@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../testing/kit/manual-clock.ts";
-import { jsonLogger, silentLogger } from "./logger.ts";
+import { jsonLogger, type LogFields, redactingLogger, silentLogger } from "./logger.ts";
 
 function recorded(level?: "debug" | "info" | "warn" | "error") {
   const lines: string[] = [];
@@ -92,5 +92,34 @@ describe("a connection error", () => {
     expect(lines).toHaveLength(1);
     expect(lines[0]).not.toContain("hunter2");
     expect(lines[0]).toContain("Error");
+  });
+});
+
+describe("redactingLogger", () => {
+  function received(fields: LogFields): unknown {
+    const own = {
+      ...silentLogger,
+      seen: undefined as unknown,
+      warn(_message: string, given?: LogFields) {
+        this.seen = given; // as pino and winston do, it needs its `this`
+      },
+    };
+    redactingLogger(own).warn("failed", fields);
+    return own.seen;
+  }
+
+  it("passes on an error as plain data, with its stack masked like its message", () => {
+    const error = new Error("token: hunter2 for ilse@example.test");
+    expect(received({ error, subject: "omar@example.test" })).toEqual({
+      error: { name: "Error", message: "token: *** for ***" },
+      errorStack: expect.stringMatching(/^Error: token: \*{3} for \*{3}\n +at /),
+      subject: "omar@example.test",
+    });
+  });
+
+  it("does not throw if the fields cannot be read", () => {
+    const { proxy, revoke } = Proxy.revocable({}, {});
+    revoke();
+    expect(received({ proxy })).toEqual({ fields: "unloggable" });
   });
 });

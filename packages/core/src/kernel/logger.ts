@@ -1,8 +1,10 @@
 import type { Clock } from "./clock.ts";
 import { systemClock } from "./clock.ts";
+import { isJsonObject } from "./json.ts";
 import { isError } from "./realm.ts";
+import { displayRedactorOf } from "./redaction/personal-data.ts";
+import type { RedactionSettings } from "./redaction/redaction-settings.ts";
 import type { Redactor } from "./redaction/redactor.ts";
-import { createRedactor } from "./redaction/redactor.ts";
 
 /** Structured data for a log line. Any value is allowed; logging never throws. */
 export type LogFields = Readonly<Record<string, unknown>>;
@@ -13,7 +15,7 @@ export type LogLine = (message: string, fields?: LogFields) => void;
 /** The severity of a log line, in ascending order. */
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
-/** The logger that the engine writes to. Implementations must not throw. */
+/** The logger that the engine writes to. It receives redacted JSON, also for errors, and must not throw. */
 export interface Logger {
   readonly debug: LogLine;
   readonly info: LogLine;
@@ -46,9 +48,8 @@ export interface JsonLoggerOptions {
  * @param write receives each line without a trailing newline
  */
 export function jsonLogger(write: (line: string) => void, options: JsonLoggerOptions = {}): Logger {
-  const { clock = systemClock, level: least = "debug", redactor = createRedactor() } = options;
-
-  const writerFor = (level: LogLevel): LogLine => {
+  const { clock = systemClock, level: least = "debug", redactor = BUILT_IN } = options;
+  return loggerOf((level) => {
     if (LEVELS.indexOf(level) < LEVELS.indexOf(least)) return noop;
     return (message, fields) => {
       const head = {
@@ -56,30 +57,71 @@ export function jsonLogger(write: (line: string) => void, options: JsonLoggerOpt
         level,
         message: redactor.redactText(message),
       };
-      write(JSON.stringify({ ...safeFields(redactor, fields), ...head }));
+      write(JSON.stringify({ ...(fields && safeFields(redactor, fields)), ...head }));
     };
-  };
+  });
+}
+
+/** A redactor for log lines, which leaves a line's `subject` and `actor` readable. */
+export function createLogRedactor(settings?: RedactionSettings): Redactor {
+  return displayRedactorOf(settings, undefined, ({ subject, actor }) => [subject, actor]);
+}
+
+const BUILT_IN = createLogRedactor();
+const REDACTOR = Symbol("redactor");
+
+/** The redactor of a logger that {@link redactingLogger} returned, or of a copy that spreads one. */
+export function findLogRedactor(logger: Logger): Redactor | undefined {
+  return (logger as { readonly [REDACTOR]?: Redactor })[REDACTOR];
+}
+
+/**
+ * Wrap an application's logger, so that it receives only redacted JSON. Every entry point that takes a logger calls
+ * this, and the outermost one decides the rules.
+ */
+export function redactingLogger(
+  logger: Logger = silentLogger,
+  redactor: Redactor = BUILT_IN,
+): Logger {
+  if (logger === silentLogger || findLogRedactor(logger) !== undefined) return logger;
+  const lines = loggerOf((level) => {
+    if (logger[level] === noop) return noop;
+    return (message, fields) => {
+      const text = redactor.redactText(message);
+      if (fields === undefined) logger[level](text);
+      else logger[level](text, safeFields(redactor, fields));
+    };
+  });
+  return Object.assign(lines, { [REDACTOR]: redactor });
+}
+
+function loggerOf(lineOf: (level: LogLevel) => LogLine): Logger {
   return {
-    debug: writerFor("debug"),
-    info: writerFor("info"),
-    warn: writerFor("warn"),
-    error: writerFor("error"),
+    debug: lineOf("debug"),
+    info: lineOf("info"),
+    warn: lineOf("warn"),
+    error: lineOf("error"),
   };
 }
 
-function safeFields(redactor: Redactor, fields: LogFields | undefined): object {
-  if (fields === undefined) return {};
+function safeFields(redactor: Redactor, fields: LogFields): LogFields {
   try {
-    const { value } = redactor.redact(withStacks(fields));
-    return typeof value === "object" && value !== null ? value : {};
+    const { value } = redactor.redact(withStacks(redactor, fields));
+    return isJsonObject(value) ? value : {};
   } catch {
     return { fields: "unloggable" };
   }
 }
 
-/** Add each error's stack as a separate field, because serialized errors omit the stack and logs need it. */
-function withStacks(fields: LogFields): LogFields {
-  const errors = Object.entries(fields).filter(([, value]) => isError(value));
-  const stacks = errors.map(([key, error]) => [`${key}Stack`, (error as Error).stack]);
+/**
+ * Add each error's stack as a separate field, because serialized errors omit the stack and logs need it. It repeats the
+ * message, so it is masked as a message.
+ */
+function withStacks(redactor: Redactor, fields: LogFields): LogFields {
+  const stacks = Object.entries(fields).flatMap(([key, value]) =>
+    isError(value) && typeof value.stack === "string"
+      ? [[`${key}Stack`, redactor.redactText(value.stack)]]
+      : [],
+  );
   return { ...fields, ...Object.fromEntries(stacks) };
 }

@@ -1,5 +1,5 @@
 import type { JsonValue } from "./json.ts";
-import { replaceNames } from "./scan-json.ts";
+import { scan } from "./scan-json.ts";
 
 /**
  * Whether this runtime confuses property names, as Node 24 and 26 do (nodejs/node#63785). Once it has seen a name with a
@@ -42,4 +42,19 @@ export function rereadNames(text: string, parsed: JsonValue): JsonValue {
     }
   }
   return root[0];
+}
+
+/** Replace each property name in a valid JSON text. `replace` receives its source text, with any space around it. */
+function replaceNames(text: string, replace: (name: string) => string): string {
+  let rewritten = "";
+  let from = 0;
+  let start = 0;
+  scan(text, /["{,:]/g, (mark, at) => {
+    if (mark === ":") {
+      rewritten += text.slice(from, start) + replace(text.slice(start, at));
+      from = at;
+    }
+    start = at + 1;
+  });
+  return rewritten + text.slice(from);
 }

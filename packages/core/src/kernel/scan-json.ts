@@ -21,21 +21,6 @@ export function rewrite(text: string, replace: (number: string) => string | unde
   return rewritten + text.slice(from);
 }
 
-/** Replace each property name in a valid JSON text. `replace` receives its source text, with any space around it. */
-export function replaceNames(text: string, replace: (name: string) => string): string {
-  let rewritten = "";
-  let from = 0;
-  let start = 0;
-  scan(text, /["{,:]/g, (mark, at) => {
-    if (mark === ":") {
-      rewritten += text.slice(from, start) + replace(text.slice(start, at));
-      from = at;
-    }
-    start = at + 1;
-  });
-  return rewritten + text.slice(from);
-}
-
 /**
  * Call `visit` for each match of `tokens` outside JSON strings. `tokens` must also match a double quote, so that
  * strings can be skipped.

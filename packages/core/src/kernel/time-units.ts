@@ -1,3 +1,7 @@
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+
 /** Units for wording a duration, with their length in milliseconds, longest first. */
 export const TIME_UNITS = [
   ["day", 86_400_000],

@@ -9,53 +9,77 @@ const ITEMS_MAX = 20;
 
 const DATE_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
-/**
- * Infer a JSON Schema that accepts all samples. It contains names and types but never values, so it is safe to build
- * from envelopes that hold secrets. A property is required if every sample has it.
- */
-export function inferSchema(samples: readonly JsonValue[]): JsonObject {
-  return infer(samples, DEPTH_MAX);
+/** A part of a sample, and that sample's index. */
+interface Part<Value = JsonValue> {
+  readonly value: Value;
+  readonly sample: number;
 }
 
-function infer(samples: readonly JsonValue[], depth: number): JsonObject {
-  const types = [...new Set(samples.map(typeOf))];
+/** Selects the names that a schema may list, from the objects that the samples have at one path. */
+export type FieldNames = (
+  holders: readonly Part<JsonObject>[],
+  isRoot: boolean,
+) => readonly string[];
+
+const ALL_NAMES: FieldNames = (holders) => holders.flatMap(({ value }) => Object.keys(value));
+
+/**
+ * Infer a JSON Schema that accepts all samples. It contains names and types but never values. A property is required
+ * if every sample has it.
+ */
+export function inferSchema(samples: readonly JsonValue[], fieldNames = ALL_NAMES): JsonObject {
+  const parts = samples.map((value, sample) => ({ value, sample }));
+  return infer(parts, DEPTH_MAX, fieldNames);
+}
+
+function infer(parts: readonly Part[], depth: number, fieldNames: FieldNames): JsonObject {
+  const types = [...new Set(parts.map(({ value }) => typeOf(value)))];
   const kinds = types.includes("number") ? types.filter((type) => type !== "integer") : types;
   const [only, ...others] = kinds.sort();
   if (only === undefined || depth === 0) return {};
   return {
     type: others.length === 0 ? only : [only, ...others],
-    ...stringFacts(samples),
-    ...arrayFacts(samples, depth),
-    ...objectFacts(samples, depth),
+    ...stringFacts(parts),
+    ...arrayFacts(parts, depth, fieldNames),
+    ...objectFacts(parts, depth, fieldNames),
   };
 }
 
-function stringFacts(samples: readonly JsonValue[]): JsonObject {
-  const texts = samples.filter((sample) => typeof sample === "string");
+function stringFacts(parts: readonly Part[]): JsonObject {
+  const texts = parts.flatMap(({ value }) => (typeof value === "string" ? value : []));
   const areTimes = texts.length > 0 && texts.every((text) => DATE_TIME.test(text));
   return areTimes ? { format: "date-time" } : {};
 }
 
-function arrayFacts(samples: readonly JsonValue[], depth: number): JsonObject {
-  const arrays = samples.filter((sample) => Array.isArray(sample));
-  const items = arrays.flatMap((array) => array.slice(0, ITEMS_MAX));
-  return items.length === 0 ? {} : { items: infer(items, depth - 1) };
+function arrayFacts(parts: readonly Part[], depth: number, fieldNames: FieldNames): JsonObject {
+  const items = parts.flatMap(({ value: list, sample }) =>
+    Array.isArray(list) ? list.slice(0, ITEMS_MAX).map((value) => ({ value, sample })) : [],
+  );
+  return items.length === 0 ? {} : { items: infer(items, depth - 1, fieldNames) };
 }
 
-function objectFacts(samples: readonly JsonValue[], depth: number): JsonObject {
-  const objects = samples.filter(isJsonObject);
-  const names = [...new Set(objects.flatMap((object) => Object.keys(object)))].sort();
-  if (names.length === 0) return {};
-  if (names.length > NAMES_MAX) {
-    const values = objects.flatMap((object) => Object.values(object));
-    return { additionalProperties: infer(values, depth - 1) };
+function objectFacts(parts: readonly Part[], depth: number, fieldNames: FieldNames): JsonObject {
+  const objects = parts.filter((part): part is Part<JsonObject> => isJsonObject(part.value));
+  const keyCount = new Set(ALL_NAMES(objects, false)).size;
+  if (keyCount === 0) return {};
+  const names =
+    keyCount > NAMES_MAX ? [] : [...new Set(fieldNames(objects, depth === DEPTH_MAX))].sort();
+  if (names.length === 0) {
+    const values = objects.flatMap(({ value: object, sample }) =>
+      Object.values(object).map((value) => ({ value, sample })),
+    );
+    return { additionalProperties: infer(values, depth - 1, fieldNames) };
   }
-  const valuesOf = (name: string) =>
-    objects.flatMap((object) => (Object.hasOwn(object, name) ? [object[name] as JsonValue] : []));
+  const valuesOf = (name: string): Part[] =>
+    objects.flatMap(({ value, sample }) =>
+      Object.hasOwn(value, name) ? [{ value: value[name] as JsonValue, sample }] : [],
+    );
   const required = names.filter((name) => valuesOf(name).length === objects.length);
   return {
     ...(required.length === 0 ? {} : { required }),
-    properties: Object.fromEntries(names.map((name) => [name, infer(valuesOf(name), depth - 1)])),
+    properties: Object.fromEntries(
+      names.map((name) => [name, infer(valuesOf(name), depth - 1, fieldNames)]),
+    ),
   };
 }
 

@@ -1,6 +1,11 @@
 import type { NameSource } from "./declared-names.ts";
 import { substringRedactor } from "./redact-compat.ts";
-import { createMachineRedactor, type RedactionRules, type Redactor } from "./redactor.ts";
+import {
+  createMachineRedactor,
+  type PropertyTest,
+  type RedactionRules,
+  type Redactor,
+} from "./redactor.ts";
 
 /** How a project's or a machine's data is redacted. */
 export interface RedactionSettings extends RedactionRules {
@@ -15,10 +20,11 @@ export interface RedactionSettings extends RedactionRules {
 export function redactorOf(
   { mode = "words", ...rules }: RedactionSettings = {},
   names: NameSource = () => [],
+  isAlsoQuoted?: PropertyTest,
 ): Redactor {
   return mode === "substrings"
     ? substringRedactor(rules.keys, rules.extraKeys)
-    : createMachineRedactor(rules, names);
+    : createMachineRedactor(rules, names, isAlsoQuoted);
 }
 
 const TEXT_LISTS = ["keys", "extraKeys", "allowedKeys"] as const;

@@ -2,6 +2,7 @@ import { isCardNumber } from "./card-numbers.ts";
 import { createNameTests, type Holder, type NameSource } from "./declared-names.ts";
 import { isFlagOrCount, isIdentifierName } from "./harmless-values.ts";
 import { collectSecrets, maskKnownSecrets } from "./known-secrets.ts";
+import { holdsQueryParameters } from "./query-parameters.ts";
 import type { Redacted } from "./redact-parts.ts";
 import { redactParts } from "./redact-parts.ts";
 import type { SecretKeyRules } from "./secret-keys.ts";
@@ -16,7 +17,10 @@ const CARD_NUMBER_MIN = 1e12;
 export interface RedactionRules extends SecretKeyRules {
   /** Also scan strings and numbers for secrets, regardless of their key. On by default. */
   readonly values?: boolean;
-  /** Mask e-mail addresses inside strings. Off by default, since they are often the business key. */
+  /**
+   * By default, e-mail addresses in any text are masked where people see them. `true` also masks them in stored dead
+   * letters, published data and the search index. `false` shows them, except in logs and alerts.
+   */
   readonly emails?: boolean;
 }
 
@@ -46,8 +50,19 @@ export function createRedactor(rules: RedactionRules = {}): Redactor {
   return createMachineRedactor(rules, () => []);
 }
 
-/** Like {@link createRedactor}, for the data of machines whose declared names are known. */
-export function createMachineRedactor(rules: RedactionRules, names: NameSource): Redactor {
+/** Decides whether a property is masked. */
+export type PropertyTest = (key: string, value?: unknown, holder?: Holder) => boolean;
+
+/**
+ * Like {@link createRedactor}, for the data of machines whose declared names are known.
+ *
+ * @param isAlsoQuoted - further properties whose values are masked only where an error message quotes them
+ */
+export function createMachineRedactor(
+  rules: RedactionRules,
+  names: NameSource,
+  isAlsoQuoted?: PropertyTest,
+): Redactor {
   const { values = true, emails = false } = rules;
   const { isLabel, isDeclared } = createNameTests(names);
   const isSecretName = createKeyTest(rules);
@@ -55,8 +70,12 @@ export function createMachineRedactor(rules: RedactionRules, names: NameSource):
   // sensitive.
   const isOwnName = createKeyTest({ ...rules, keys: rules.keys ?? [] });
   const isSecretKey = (key: string, value?: unknown, holder?: Holder) =>
-    isSecretName(key) &&
-    (isOwnName(key) || !(isFlagOrCount(key, value) || (holder && isLabel(key, value, holder))));
+    isSecretName(key)
+      ? isOwnName(key) || !(isFlagOrCount(key, value) || (holder && isLabel(key, value, holder)))
+      : values && holder !== undefined && holdsQueryParameters(key, value, holder);
+  const isQuoted: PropertyTest = isAlsoQuoted
+    ? (key, value, holder) => isSecretKey(key, value, holder) || isAlsoQuoted(key, value, holder)
+    : isSecretKey;
   const mask = (text: string, pairs: SecretTextRules["pairs"], field?: string) =>
     values ? maskSecretText(text, { emails, isSecretKey, isDeclared, pairs, field }) : text;
 
@@ -81,7 +100,7 @@ export function createMachineRedactor(rules: RedactionRules, names: NameSource):
     },
     redactText: (text) => mask(text, "message"),
     redactErrorText: (message, context) =>
-      mask(maskKnownSecrets(message, collectSecrets(context, isSecretKey)), "message"),
+      mask(maskKnownSecrets(message, collectSecrets(context, isQuoted)), "message"),
   };
 }
 

@@ -60,21 +60,27 @@ export function wordsOf(key: string): string[] {
  * `card_number` is and `discard` is not. A trailing plural or number is ignored.
  */
 export function createKeyTest(rules: SecretKeyRules = {}): (key: string) => boolean {
-  const { keys, extraKeys = [], allowedKeys = [] } = rules;
+  const { keys, extraKeys = [] } = rules;
   const names = new Set([...(keys ?? DEFAULT_SECRET_KEYS), ...extraKeys].map(joined));
   const wholeKeys = new Set(keys === undefined ? WHOLE_KEYS : []);
-  const allowed = new Set(allowedKeys.map(joined));
+  const isAllowed = createAllowedTest(rules);
   const glued = keys === undefined;
 
   return memoizeByName((key) => {
     const words = wordsOf(key);
     const whole = words.join("");
-    if (allowed.has(whole)) return false;
+    if (isAllowed(key)) return false;
     if (wholeKeys.has(whole) || (glued && SHORT_PASSWORD.test(words.join(" ")))) return true;
     return words.some(
       (_word, at) => startsName(words.slice(at), names) || (glued && isGlued(words[at] ?? "")),
     );
   });
+}
+
+/** Create the predicate for the keys that `allowedKeys` exempts. */
+export function createAllowedTest({ allowedKeys = [] }: SecretKeyRules): (key: string) => boolean {
+  const allowed = new Set(allowedKeys.map(joined));
+  return allowed.size === 0 ? () => false : memoizeByName((key) => allowed.has(joined(key)));
 }
 
 /** Whether a name is one of the default secret names, with no other word: `card` and `api_keys`, but not `chargeCard`. */

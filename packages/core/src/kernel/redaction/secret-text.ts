@@ -1,6 +1,8 @@
 import { maskCardNumbers } from "./card-numbers.ts";
+import { maskEmailAddresses } from "./email-addresses.ts";
 import { maskIbans } from "./ibans.ts";
 import { MASK } from "./mask.ts";
+import { maskQueryParameters } from "./query-parameters.ts";
 import { maskPairs, type SecretTextRules } from "./secret-pairs.ts";
 import { VENDOR_TOKEN } from "./vendor-tokens.ts";
 
@@ -30,8 +32,6 @@ const POSITIONAL = [
   /(\bredis-cli (?:[^\r\n]{0,256}? )?-a )\S+/g,
   /(\b(?:password|identified by) ')[^']{1,256}(?=')/gi,
 ];
-const EMAIL =
-  /(?<![A-Za-z0-9._%+-])[A-Za-z0-9._%+-]{1,64}@(?:[A-Za-z0-9-]{1,63}\.){1,8}[A-Za-z]{2,24}(?![A-Za-z0-9-])/g;
 
 /**
  * Distinguishes a credential from prose such as "bearer authentication": a credential contains a digit, a symbol or an
@@ -67,7 +67,7 @@ const NUMBER_LENGTH_MIN = 13;
 
 /**
  * Mask secrets that are recognizable by pattern: private keys, tokens, passwords in URLs, key-value pairs, IBANs, card
- * numbers and e-mail addresses.
+ * numbers, the parameters of failed queries and e-mail addresses.
  */
 export function maskSecretText(text: string, rules: SecretTextRules): string {
   return PLAIN.test(text) ? text : maskEveryPattern(text, rules);
@@ -75,14 +75,11 @@ export function maskSecretText(text: string, rules: SecretTextRules): string {
 
 /** {@link maskSecretText} without its fast path. */
 export function maskEveryPattern(text: string, rules: SecretTextRules): string {
-  const paired = maskPairs(ANY_SHAPE.test(text) ? maskShapes(text) : text, rules);
+  const unquoted = maskQueryParameters(text);
+  const paired = maskPairs(ANY_SHAPE.test(unquoted) ? maskShapes(unquoted) : unquoted, rules);
   const mayHaveNumber = paired.length >= NUMBER_LENGTH_MIN && /\d\d/.test(paired);
   const numbered = mayHaveNumber ? maskCardNumbers(maskIbans(paired), rules.field) : paired;
-  return rules.emails ? maskEmails(numbered) : numbered;
-}
-
-export function maskEmails(text: string): string {
-  return text.replace(EMAIL, MASK);
+  return rules.emails ? maskEmailAddresses(numbered) : numbered;
 }
 
 function maskShapes(text: string): string {

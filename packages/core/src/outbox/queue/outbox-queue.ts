@@ -1,6 +1,6 @@
 import { systemTimers, type Timers } from "../../kernel/clock.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import { type Logger, redactingLogger } from "../../kernel/logger.ts";
 import { requireStorage } from "../check-dependencies.ts";
 import { NotAQueueOperationError } from "../errors.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
@@ -93,7 +93,8 @@ interface Subscription {
  */
 export function createOutboxQueue(options: OutboxQueueOptions): OutboxQueue {
   const { storage, topicPrefix = "", defaults = {}, hooks = {}, wakeUps } = options;
-  const { logger = silentLogger, timers = systemTimers, owner = defaultOwner() } = options;
+  const { timers = systemTimers, owner = defaultOwner() } = options;
+  const logger = redactingLogger(options.logger);
   const { nowMs = () => performance.now() } = options;
   requireStorage(storage);
   const { leaseMs } = queueSettingsOf(defaults);

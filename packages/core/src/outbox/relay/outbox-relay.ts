@@ -1,5 +1,5 @@
 import { systemTimers, type Timers } from "../../kernel/clock.ts";
-import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import { type Logger, redactingLogger } from "../../kernel/logger.ts";
 import { outsideTrace } from "../../kernel/tracing.ts";
 import { requireFunction, requireStorage } from "../check-dependencies.ts";
 import { type DecodeBody, decodeBody } from "../message-body.ts";
@@ -83,7 +83,8 @@ export interface OutboxRelayOptions<Body> extends WithRetryPolicy<RelaySettings>
  * @throws {InvalidConfigError} naming the setting that cannot be used
  */
 export function createOutboxRelay<Body = unknown>(options: OutboxRelayOptions<Body>): OutboxRelay {
-  const { wakeUps, logger = silentLogger, timers = systemTimers } = options;
+  const { wakeUps, timers = systemTimers } = options;
+  const logger = redactingLogger(options.logger);
   requireStorage(options.storage);
   requireFunction("publish", options.publish);
   const settings = relaySettingsOf(options);
