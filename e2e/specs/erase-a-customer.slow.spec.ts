@@ -53,6 +53,11 @@ test("erasing a customer after a dry run removes the customer's name from every 
   const dryRun = page.getByRole("button", { name: "Dry run", exact: true });
   const erase = page.getByRole("button", { name: "Erase permanently" });
   await dryRun.click();
+  const listed = page.getByRole("group", { name: "Also erase these instances" });
+  await expect(listed).toContainText("open dead letter of a service call");
+  await expect(page.getByRole("main")).not.toContainText("--include");
+  for (const box of await listed.getByRole("checkbox").all()) await box.check();
+  await dryRun.click();
   await expect(page.getByText("This may be money that is still owed")).toBeVisible();
   await expect(page.getByText("The erasure will be refused")).toBeVisible();
   await page.getByLabel("Reason").fill("request 17");

@@ -8,15 +8,16 @@ export interface Customer {
   readonly password: string;
 }
 
+/** Their names differ only by the place of a space, or by an accent. */
 export const CUSTOMERS: readonly Customer[] = [
-  ["Ilse", "Varnow", "Quillon"],
-  ["Omar", "Teviot", "Birchen"],
-  ["Pia", "Lundqvist", "Yarrow"],
-].map(([first, last, street]) => ({
-  name: `${first} ${last}`,
-  street: `${street} Lane`,
-  email: `${first}.${street}mail@post.test`.toLowerCase(),
-  password: `open ${first} sesame`,
+  { name: "Ilse Varnow", word: "Quillon" },
+  { name: "Ils Evarnow", word: "Birchen" },
+  { name: "Ilse Várnow", word: "Yarrow" },
+].map(({ name, word }) => ({
+  name,
+  street: `${word} Lane`,
+  email: `${word}mail@post.test`.toLowerCase(),
+  password: `open ${word} sesame`,
 }));
 
 export const FIELD = "data.customer";

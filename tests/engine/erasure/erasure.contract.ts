@@ -34,6 +34,8 @@ const REACHED = [
   "scheduled_event",
 ];
 
+const OPERATOR_TABLES = ["audit_value", "letter_selection", "operator_command", "replay_job"];
+
 /** Erase one customer of each company by her name, and then another by his address. */
 export function erasureContract(trials: readonly (Variant & { readonly seed: number })[]): void {
   it.each(trials)(
@@ -47,12 +49,14 @@ export function erasureContract(trials: readonly (Variant & { readonly seed: num
 
       const reports: [Customer, Erasure][] = [];
 
+      const dryRun = (target: ErasureTarget) =>
+        planErasure(sql, { ...target, endRunning: true, actor: "dpo" }, TEST_SEAL_KEYS);
       const erase = async (customer: Customer, target: ErasureTarget): Promise<StoredRow[]> => {
-        const dryRun = (more: ErasureTarget) =>
-          planErasure(sql, { ...target, ...more, endRunning: true, actor: "dpo" }, TEST_SEAL_KEYS);
-        const leaveOut = strangersIn(await dryRun({}), customer, owners, rows);
-        const report = await dryRun({ leaveOut });
+        const report = await dryRun(target);
         reports.push([customer, report]);
+        expect(report.words.next?.join(), "what was searched for").not.toMatch(
+          new RegExp(CUSTOMERS.flatMap((one) => (one === customer ? [] : one.name)).join("|")),
+        );
         const own = reports.flatMap(([one, each]) => (one === customer ? [each] : []));
         const request = { ...report, actor: "dpo", reason: "request 17" };
         const done = await runErasure(sql, request, TEST_SEAL_KEYS);
@@ -77,12 +81,24 @@ export function erasureContract(trials: readonly (Variant & { readonly seed: num
       const reached = rows.filter(({ text }) => hasMarker(text, first)).map(({ table }) => table);
       expect([...new Set(reached)]).toEqual(expect.arrayContaining(REACHED));
       const byName = { field: FIELD, value: first.name };
+      const calls = openCallsIn(rows);
+      expect(calls.length).toBeGreaterThan(0);
       await erase(first, byName);
-      await erase(first, { ...byName, address: first.email, includeMentions: true }).then((left) =>
-        expect(left.filter((row) => isIdentified(row, first)).map(describeRow)).toEqual([]),
-      );
+      const everywhere = { ...byName, address: first.email, includeMentions: true };
+      await erase(first, everywhere);
+      expect(openCallsIn(rows), "open calls that nobody named").toEqual(calls);
+      const include = ownAmongListed(await dryRun(everywhere), first, owners, rows);
+      const kept = await erase(first, { ...everywhere, include });
+      expect(
+        kept
+          .filter((row) => isIdentified(row, first) && !isOthers(row, first, owners))
+          .map(describeRow),
+      ).toEqual([]);
 
-      const left = await erase(second, { address: second.email.toUpperCase() });
+      const byAddress = { address: second.email.toUpperCase() };
+      await erase(second, byAddress);
+      const listed = ownAmongListed(await dryRun(byAddress), second, owners, rows);
+      const left = await erase(second, { ...byAddress, include: listed });
       const hasAddress = left.filter(({ text }) => text.includes(second.email));
       const isPromised = ({ table, columns }: StoredRow) =>
         table === "instance_address" || columns.subject === "";
@@ -92,17 +108,34 @@ export function erasureContract(trials: readonly (Variant & { readonly seed: num
   );
 }
 
-/** What an operator leaves out: other customers' listed instances, unless their own field should have told the erasure. */
-function strangersIn(
+/** What an operator names after looking at each listed instance: those that are the customer's. */
+function ownAmongListed(
   { plan }: Erasure,
   customer: Customer,
   owners: Owners,
   rows: readonly StoredRow[],
 ): string[] {
-  const indexed = rows.filter(({ table }) => table === "instance_field").map(placeOf);
-  return (plan?.instances ?? [])
-    .map(nameOf)
-    .filter((name) => (owners.get(name) ?? customer) !== customer && !indexed.includes(name));
+  return (plan?.kept ?? []).map(nameOf).filter((name) => {
+    if (owners.has(name)) return owners.get(name) === customer;
+    const stored = rows.filter((row) => placeOf(row) === name);
+    return (
+      stored.some(({ text }) => hasMarker(text, customer)) &&
+      !stored.some((row) => isOthers(row, customer, owners))
+    );
+  });
+}
+
+/** The open dead letters of service calls and failed compensations, and the effects that remain, which may stand for money that is owed. */
+function openCallsIn(rows: readonly StoredRow[]): { id: unknown; place: string }[] {
+  return rows
+    .filter(({ table, columns }) =>
+      table === "dead_letter"
+        ? columns.resolved_at === null &&
+          (columns.source === "effect" || columns.reason === "dead_letter_state")
+        : table === "left_effect",
+    )
+    .map((row) => ({ id: row.columns.id ?? row.text, place: placeOf(row) }))
+    .sort((one, other) => String(one.id).localeCompare(String(other.id)));
 }
 
 function placeOf({ columns }: StoredRow): string {
@@ -110,11 +143,14 @@ function placeOf({ columns }: StoredRow): string {
 }
 
 function isOthers(row: StoredRow, customer: Customer, owners: Owners): boolean {
-  if (row.table === "erasure" || hasMarker(row.text, customer)) return false;
+  if (row.table === "erasure") return false;
   const owner = owners.get(
     row.table === "inbox" ? String(row.columns.scope).replace(/^[^/]*\//, "") : placeOf(row),
   );
-  return (owner ?? customer) !== customer || CUSTOMERS.some((other) => hasMarker(row.text, other));
+  if (owner !== undefined) return owner !== customer;
+  // A row with two names belongs to the customer whose street it has.
+  if (row.text.includes(customer.street)) return false;
+  return CUSTOMERS.some((other) => other !== customer && hasMarker(row.text, other));
 }
 
 function isIdentified({ text }: StoredRow, { name, email }: Customer): boolean {
@@ -129,12 +165,22 @@ function isReported(
   rows: readonly StoredRow[],
 ): boolean {
   const { letter_id: letterId } = row.columns;
-  const { subject } = (rows.find(({ columns }) => letterId && columns.id === letterId) ?? row)
-    .columns;
+  // An occurrence belongs to its dead letter, and each of the desk's selections to its one instance.
+  const isParent = ({ table, columns }: StoredRow): boolean =>
+    row.table === "letter_selection"
+      ? table === "letter_selection_item" && columns.selection_no === row.columns.no
+      : letterId !== undefined && columns.id === letterId;
+  const { subject } = (rows.find(isParent) ?? row).columns;
   const { remains, next = [] } = report.words;
+  // Nobody has said that the name is this customer's, so operators' texts with it are only counted.
+  if (OPERATOR_TABLES.includes(row.table) && report.plan?.target.value === undefined) {
+    const isSearched = report.plan?.searched?.includes(customer.name) === true;
+    if (isSearched && remains.some((line) => line.startsWith("Audit entries, notes"))) return true;
+  }
   // A partner's event may have its own subject, and is then found through the one that it is routed to.
   const names = [subject, /"reference":"([^"]*)"/.exec(row.text)?.[1]];
-  const named: unknown[] = remains.join(" ").split(/[\s,.:]+/);
+  const words = remains.join(" ").split(/[,.:]?(?:\s+|$)/);
+  const named: unknown[] = words.flatMap((word) => [word, word.replace(/^[^/]*\//, "")]);
   if (subject !== "") return names.some((name) => named.includes(name));
   if (remains.some((line) => line.startsWith("Messages without a subject that mention")))
     return true;

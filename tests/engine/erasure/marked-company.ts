@@ -59,6 +59,11 @@ const refund = sagaBuilder<Details>("refund")
   })
   .machine();
 
+/** It lacks the field by which customers are erased. */
+const payout = sagaBuilder<JsonObject>("payout")
+  .step("transfer", { invoke: async () => ({}) })
+  .machine();
+
 /** The customer of each instance that a company can have, by `machine/subject`. */
 export type Owners = ReadonlyMap<string, Customer>;
 
@@ -127,6 +132,13 @@ export async function runMarkedCompany(
       owners.set(`refund/${idOf("refund", 0)}`, customer);
       await serveAtDesk(database, customer, idOf);
       await storeMessages(database, customer, idOf);
+      // It has the number of one neighbour's refund, and mentions the other neighbour.
+      const subject = idOf("payout", 1);
+      const note = `a gift for ${getCustomer((index + 2) % CUSTOMERS.length).name}`;
+      owners.set(`payout/${subject}`, customer);
+      const data = { seller: customer.name, street: customer.street, note };
+      await publish(database.pool, "desk", "payout.due", subject, data);
+      await settle(database);
     }
     while (await indexFields(fromPgPool(database.pool), PROJECT));
   } finally {
@@ -139,15 +151,19 @@ function withDesk(project: Project): Project {
   const route = { topic: "desk", machine: "refund" };
   return defineProject({
     ...project,
-    machines: [...project.machines, refund].map((one) => ({
-      ...one,
-      searchable: [FIELD, "data.email"],
-    })),
+    machines: [
+      ...[...project.machines, refund].map((one) => ({
+        ...one,
+        searchable: [FIELD, "data.email"],
+      })),
+      { ...payout, searchable: ["seller"] },
+    ],
     topics: [...project.topics, "desk"],
     routes: [
       ...(project.routes ?? []),
       { ...route, type: "refund.asked", event: "sagascope.start", starts: true, validate: true },
       { ...route, type: "refund.card", event: "NEW_CARD", starts: false },
+      { ...route, machine: "payout", type: "payout.due", event: "sagascope.start", starts: true },
     ],
     schemas: { ...project.schemas, "refund.asked": { type: "object", required: ["cents"] } },
     observers: [
@@ -214,6 +230,7 @@ async function storeMessages(
   await changed(idOf("account", 1), { holder: name, street });
   await changed(idOf("refund", 0), { street });
   await changed("", { email });
+  await changed("newsletter", { email, data: { customer: name } });
   const subject = idOf("refund", 0);
   const envelope = createEnvelope({
     type: "refund.card",

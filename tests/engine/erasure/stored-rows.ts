@@ -31,6 +31,8 @@ export async function readAllRows(pool: pg.Pool): Promise<StoredRow[]> {
   for (const { name: table } of (await pool.query(TABLES)).rows) {
     for (const columns of (await pool.query(`SELECT * FROM sagascope."${table}"`)).rows) {
       const values = Object.entries(columns).map(([name, value]) => {
+        if (name === "key" && addresses.has(String(value).slice(1)))
+          return addresses.get(String(value).slice(1));
         if (!Buffer.isBuffer(value)) return value;
         if (name.endsWith("sealed"))
           return Buffer.from(unseal(TEST_SEAL_KEYS, value, columns.id)).toString();

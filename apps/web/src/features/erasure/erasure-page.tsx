@@ -6,7 +6,9 @@ import { ForAdmins } from "@/components/for-admins.tsx";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
+import { EmptyState } from "@/ui/empty-state.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ErasureReport } from "./erasure-report.tsx";
@@ -19,16 +21,27 @@ import { TargetForm } from "./target-form.tsx";
 export function ErasurePage() {
   const params = useUrlParams();
   const id = params.get("id");
+  const isLimited = useIsLimitedRole();
   const show = (next: string | undefined) => params.set({ id: next }, "push");
   return (
     <>
       <PageTitle
         title="Erase a customer"
         sub="a dry run comes first; the erasure cannot be undone"
-        actions={id !== undefined && <Button onClick={() => show(undefined)}>New dry run</Button>}
+        actions={
+          id !== undefined &&
+          !isLimited && <Button onClick={() => show(undefined)}>New dry run</Button>
+        }
       />
       <ForAdmins what="erasures" permission="erase">
-        {id === undefined ? (
+        {isLimited ? (
+          <EmptyState
+            title="Your role is limited to some machines, so it cannot erase."
+            because="filtered"
+          >
+            An erasure searches all machines. An admin can change your role under Settings, Users.
+          </EmptyState>
+        ) : id === undefined ? (
           <TargetForm onPlanned={show} />
         ) : (
           <Frozen key={id} id={id} onPlanned={show} />
@@ -57,7 +70,7 @@ function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) =
           <>
             {erasure.plan && (
               <TargetForm
-                plan={erasure.plan}
+                dryRun={erasure}
                 onChange={() => setIsEdited(true)}
                 onPlanned={props.onPlanned}
               />

@@ -6,6 +6,7 @@ import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
+import { CopyButton } from "@/ui/copy-button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ReasonField } from "@/ui/reason-field.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
@@ -58,8 +59,12 @@ export function ErasureReport(props: {
           <div className="flex min-w-0 flex-col gap-3">
             {plan && plan.subjects.length > 0 && <Subjects plan={plan} />}
             <Lines label="Remains" lines={words.remains} />
+            {plan && <Lines label="To erase more" lines={controlsFor(plan, words)} />}
             <Lines label="Further searches" lines={words.next ?? []} />
           </div>
+        </div>
+        <div>
+          <CopyButton label="Copy report" text={reportText(erasure, words)} />
         </div>
         {plan && isOutdated && (
           <Note kind="warn">The form has changed. Repeat the dry run before you erase.</Note>
@@ -70,6 +75,27 @@ export function ErasureReport(props: {
       </div>
     </Card>
   );
+}
+
+function reportText({ id, plan }: Erasure, words: Erasure["words"]): string {
+  return [
+    plan ? `Dry run ${id}; nothing has been deleted` : `Erasure ${id}`,
+    ...(plan ? [`Subjects: ${plan.subjects.join(", ")}`] : []),
+    ...words.counts.map(({ label, count }) => `${label}: ${count}`),
+    ...words.warnings.map((line) => `Warning: ${line}`),
+    ...words.remains.map((line) => `Remains: ${line}`),
+    ...(words.next ?? []),
+  ].join("\n");
+}
+
+function controlsFor({ target, remaining }: Plan, { kept = [] }: Erasure["words"]): string[] {
+  return [
+    kept.length > 0 &&
+      "Select instances under “Also erase these instances”, and repeat the dry run.",
+    Boolean(remaining.messages?.length) &&
+      !target.includeMentions &&
+      "Select “Also erase messages that mention the customer”, and repeat the dry run. It takes the messages that contain what you gave.",
+  ].filter((line) => line !== false);
 }
 
 function Lines({ label, lines }: { readonly label: string; readonly lines: readonly string[] }) {

@@ -6,17 +6,19 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Checkbox, Select, TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
+import { InstanceChoices } from "./instance-choices.tsx";
 
-type Plan = NonNullable<RouterOutputs["erasure"]["dryRun"]["plan"]>;
+type Erasure = RouterOutputs["erasure"]["dryRun"];
 
 /** Selects whose data to erase. Submitting it starts a dry run. */
 export function TargetForm(props: {
   /** The dry run to start from. */
-  readonly plan?: Plan;
+  readonly dryRun?: Erasure;
   readonly onChange?: () => void;
   readonly onPlanned: (id: string) => void;
 }) {
-  const initial = props.plan?.target ?? {};
+  const plan = props.dryRun?.plan;
+  const initial = plan?.target ?? {};
   const trpc = useTRPC();
   const searchable = useQuery(trpc.instances.fields.queryOptions());
   const fields = [...new Set(searchable.data?.map(({ field }) => field))];
@@ -24,6 +26,7 @@ export function TargetForm(props: {
   const [value, setValue] = useState(initial.value ?? "");
   const [address, setAddress] = useState(initial.address ?? "");
   const [leaveOut, setLeaveOut] = useState([...(initial.leaveOut ?? [])]);
+  const [include, setInclude] = useState([...(initial.include ?? [])]);
   const [lines, setLines] = useState(initial.subjects?.join("\n") ?? "");
   const [includeMentions, setIncludeMentions] = useState(initial.includeMentions ?? false);
   const [endRunning, setEndRunning] = useState(initial.endRunning ?? false);
@@ -38,11 +41,18 @@ export function TargetForm(props: {
     .filter((line) => line !== "");
   const byField = value.trim() === "" ? undefined : { field, value };
   const byAddress = address.trim() === "" ? undefined : { address };
-  const found = props.plan?.instances.map((one) => `${one.machineId}/${one.subject}`) ?? [];
-  const instances = [...(initial.leaveOut ?? []), ...found].sort();
+  const found = plan?.instances.map((one) => `${one.machineId}/${one.subject}`) ?? [];
+  const { leaveOut: leftOut = [], include: included = [] } = initial;
+  const erased = [...leftOut, ...found.filter((key) => !included.includes(key))].sort();
+  const listed = (props.dryRun?.words.kept ?? []).map(({ label, keys }) => ({
+    label,
+    keys: keys.filter((key) => !leftOut.includes(key)),
+  }));
+  const isEmpty = subjects.length + include.length === 0 && !byField && !byAddress;
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    dryRun.mutate({ subjects, ...byField, ...byAddress, leaveOut, includeMentions, endRunning });
+    const choices = { include, leaveOut, includeMentions, endRunning };
+    dryRun.mutate({ subjects, ...byField, ...byAddress, ...choices });
   };
 
   return (
@@ -82,7 +92,7 @@ export function TargetForm(props: {
             </Select>
             <TextField
               label="Value"
-              hint="the whole value, in any case"
+              hint="exact; names in any case"
               className="flex-1"
               autoComplete="off"
               value={value}
@@ -98,7 +108,7 @@ export function TargetForm(props: {
           onChange={(event) => setLines(event.target.value)}
         />
         <Checkbox
-          label="Also erase other subjects that mention the customer"
+          label="Also erase messages that mention the customer"
           checked={includeMentions}
           onChange={(event) => setIncludeMentions(event.target.checked)}
         />
@@ -107,32 +117,21 @@ export function TargetForm(props: {
           checked={endRunning}
           onChange={(event) => setEndRunning(event.target.checked)}
         />
-        {instances.length > 0 && (
-          <fieldset className="min-w-0">
-            <legend className="mb-1.5 text-12 font-medium">Leave out these instances</legend>
-            <div className="relative flex max-h-40 flex-wrap gap-x-5 gap-y-1.5 overflow-auto p-1 wrap-anywhere">
-              {instances.map((key) => (
-                <Checkbox
-                  key={key}
-                  label={<code className="mono">{key}</code>}
-                  checked={leaveOut.includes(key)}
-                  onChange={({ target }) =>
-                    setLeaveOut(
-                      target.checked ? [...leaveOut, key] : leaveOut.filter((one) => one !== key),
-                    )
-                  }
-                />
-              ))}
-            </div>
-          </fieldset>
-        )}
+        <InstanceChoices
+          legend="Also erase these instances"
+          groups={[{ label: "Instances that you selected", keys: included }, ...listed]}
+          chosen={include}
+          onChange={setInclude}
+        />
+        <InstanceChoices
+          legend="Leave out these instances"
+          groups={[{ keys: erased }]}
+          chosen={leaveOut}
+          onChange={setLeaveOut}
+        />
         {dryRun.error && <Note kind="bad">{messageOf(dryRun.error)}</Note>}
         <div>
-          <Button
-            type="submit"
-            glyph="flask"
-            disabled={dryRun.isPending || (subjects.length === 0 && !byField && !byAddress)}
-          >
+          <Button type="submit" glyph="flask" disabled={dryRun.isPending || isEmpty}>
             {dryRun.isPending ? "Searching…" : "Dry run"}
           </Button>
         </div>

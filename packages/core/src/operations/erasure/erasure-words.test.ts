@@ -16,23 +16,14 @@ function wordsFor(more: Partial<ErasurePlan>, mentions: readonly string[] = []) 
   return describeErasurePlan({ counts, plan });
 }
 
-it("warns that instances may be unrelated only if several have the same number", () => {
-  const sharedNumbers = [{ subject: "42", consumers: ["order", "payment"] }];
-  expect(wordsFor({ sharedNumbers }).warnings).toEqual([
-    expect.stringMatching(/may be unrelated.*: 42 \(order, payment\)\./),
+it("advises to give a field with an address, and names no flag, because the console shows the same words", () => {
+  const kept = [{ machineId: "payout", subject: "42", reason: "sameNumber" }] as const;
+  const words = wordsFor({ target: { address: "ada@example.org" }, kept, narrowed: ["42"] }, [
+    "51",
   ]);
-  expect(wordsFor({}).warnings).toEqual([]);
-});
-
-it("advises to include mentions before applying, and to give a field with an address", () => {
-  const address = "ada@example.org";
-  const advice = (target: ErasurePlan["target"], mentions: string[]) =>
-    wordsFor({ target }, mentions)
-      .next?.join(" ")
-      .match(/--[a-z-]+/g) ?? [];
-  expect(advice({ address }, ["51"])).toEqual(["--include-mentions", "--field", "--value"]);
-  expect(advice({ address, field: "customer", value: "Ada" }, [])).toEqual([]);
-  expect(advice({ subjects: ["42"], includeMentions: true }, ["51"])).toEqual([]);
+  expect(words.next?.[0]).toContain("Give a searchable field");
+  expect(words.kept).toEqual([{ label: expect.any(String), keys: ["payout/42"] }]);
+  expect(JSON.stringify(words)).not.toContain("--");
 });
 
 it("does not suggest that only backups remain once the dry run has been deleted", () => {

@@ -8,6 +8,8 @@ import { OperationRefusedError } from "../errors.ts";
  */
 export const ERASED_SUBJECTS_MAX = 1_000;
 export const ERASED_ROWS_MAX = 200_000;
+/** Only a value that is not a customer's, such as a common word, has more mentions than this. */
+export const LISTED_MAX = 10_000;
 /** How long after its dry run an erasure can be applied. */
 export const ERASURE_PLAN_TTL_MS = 24 * 60 * 60 * 1000;
 
@@ -20,7 +22,9 @@ export interface ErasureTarget {
   readonly address?: string;
   /** Instances to keep, as `machine/subject`. */
   readonly leaveOut?: readonly string[];
-  /** Also erase the other subjects whose data mentions the customer. */
+  /** Instances to erase although nothing proves that they are the customer's, as `machine/subject`. */
+  readonly include?: readonly string[];
+  /** Also erase the messages that mention the customer and belong to no instance. */
   readonly includeMentions?: boolean;
   /** Delete running instances too. They are not compensated. */
   readonly endRunning?: boolean;
@@ -54,24 +58,32 @@ export type ErasureCounts = Readonly<Record<ErasedKind, number>>;
 export interface UnfinishedWork {
   readonly runningInstances: number;
   readonly openDeadLetters: number;
+  /** Those of them that are about a saga's calls or compensations. Absent from the plans of earlier releases, like the next. */
+  readonly openCallLetters?: number;
+  /** Sagas with the status Effect remains. */
+  readonly leftEffects?: number;
   /** Service calls that are in flight, or waiting for their next attempt. */
   readonly pendingCalls: number;
   /** Deliveries, scheduled events and outbox messages. */
   readonly pendingMessages: number;
 }
 
-/** An instance that an erasure keeps, with its history, calls, events and dead letters. */
+/**
+ * An instance that an erasure lists and keeps, with its history, calls, events, dead letters and child sagas. It may
+ * have been deleted, or have failed to start.
+ */
 export interface KeptInstance {
   readonly machineId: string;
   readonly subject: string;
-  /** It was named in `leaveOut`, it has another customer's value, or only its number links it to the customer. */
-  readonly reason: "leftOut" | "otherValue" | "sameNumber";
-}
-
-/** A named number that is erased in several machines or consumers. */
-export interface SharedNumber {
-  readonly subject: string;
-  readonly consumers: readonly string[];
+  readonly reason:
+    | "openCall"
+    | "severalValues"
+    | "sameName"
+    | "similarValue"
+    | "mention"
+    | "sameNumber"
+    | "otherValue"
+    | "leftOut";
 }
 
 /** The result of a dry run. It contains data that identifies the customer. */
@@ -80,32 +92,37 @@ export interface ErasurePlan {
   readonly subjects: readonly string[];
   /** Those of `subjects` that are in use again, and their children. Their current instances remain. Absent if there are none. */
   readonly reused?: readonly string[];
-  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like the next five. */
+  /** Those of `subjects` that other customers may use too. Absent from the plans of earlier releases, like the next three. */
   readonly narrowed?: readonly string[];
   readonly kept?: readonly KeptInstance[];
-  /** Other dead letters that remain under those subjects, such as failed starts, as `consumer/subject`. */
+  /** The dead letters of other consumers that remain under those subjects, as `consumer/subject`. */
   readonly keptLetters?: readonly string[];
-  readonly sharedNumbers?: readonly SharedNumber[];
-  /** The subjects, and the instances (`machine/subject`), that are erased whole only because they mention the customer. */
-  readonly mentioning?: readonly string[];
   /** The texts whose mentions were searched for. */
   readonly searched?: readonly string[];
-  /** The first few instances to be erased, with running instances listed first. */
+  /** The number of further e-mail addresses that were searched for. They come from the customer's instances, where they are masked. */
+  readonly searchedAddresses?: number;
+  /** The instances to be erased, with running instances listed first. */
   readonly instances: readonly {
     readonly machineId: string;
     readonly subject: string;
     readonly isRunning: boolean;
-    /** Whether the instance is included only because another instance with the same subject has the field value. */
-    readonly isBySubjectOnly: boolean;
   }[];
   readonly unfinished: UnfinishedWork;
   readonly remaining: {
     /** Other subjects whose data mentions the customer. An empty string represents messages without a subject. */
     readonly mentions: readonly string[];
+    /** Those of `mentions` in which a message mentions the customer and belongs to no instance. */
+    readonly messages?: readonly string[];
+    /** The subjects in which such a message only has one of the customer's ids in another case. */
+    readonly similarMessages?: readonly string[];
+    /** Whether a list ends at {@link LISTED_MAX}. */
+    readonly isIncomplete?: boolean;
     /** Other subjects in the same conversations, such as child instances. */
     readonly related: readonly string[];
     /** The number of audit entries that mention the customer and were not written in erasable form. */
     readonly auditEntries: number;
+    /** The number of audit entries, notes and saved views that have a searched text which may be another's. */
+    readonly operatorTexts?: number;
     /** The number of sealed broker messages that could not be searched. Absent from the plans of earlier releases. */
     readonly unsearchedMessages?: number;
     /** The number of running instances that lose a child saga. Absent from the plans of earlier releases. */
@@ -119,6 +136,8 @@ export interface ErasureWords {
   readonly counts: readonly { readonly label: string; readonly count: number }[];
   readonly warnings: readonly string[];
   readonly remains: readonly string[];
+  /** The first lines of `remains` as data: what can be named, by reason. Absent from the answers of consoles before 0.11.0. */
+  readonly kept?: readonly { readonly label: string; readonly keys: readonly string[] }[];
   /** What was searched for, and what to do next. Absent from the answers of consoles before 0.10.0. */
   readonly next?: readonly string[];
 }
@@ -141,9 +160,14 @@ export interface Erasure {
   readonly finishedAt: Date | null;
 }
 
-/** Create the error for a refused erasure. `problem` must never quote the target, because the message may be logged. */
+/** Create the error for a refused erasure. `problem` may quote only a mistyped instance, because the message may be logged. */
 export function erasureRefused(problem: string): OperationRefusedError {
   return new OperationRefusedError(`erase: ${problem}`);
+}
+
+/** An instance's name as an error quotes it. */
+export function quoted(key: string): string {
+  return `'${key.length > 200 ? `${key.slice(0, 200)}…` : key}'`;
 }
 
 /** @throws {OperationRefusedError} if the target is empty, or could match every customer */
@@ -158,8 +182,13 @@ export function checkedTarget(target: ErasureTarget): ErasureTarget {
   if (target.address !== undefined && address === undefined) {
     throw erasureRefused("the address must be one e-mail address, such as ada@example.org");
   }
-  if (value === undefined && address === undefined && subjects.length === 0) {
-    throw erasureRefused("give a subject, an e-mail address, or a searchable field and its value");
+  const [leaveOut, include] = [target.leaveOut, target.include].map((keys) =>
+    keys?.length ? [...new Set(keys)].sort() : undefined,
+  );
+  if (value === undefined && address === undefined && subjects.length === 0 && !include) {
+    throw erasureRefused(
+      "give a subject, an instance, an e-mail address, or a searchable field and its value",
+    );
   }
   if (value !== undefined && fieldKeyOf(value) === "") {
     throw erasureRefused("the value must contain a letter or a digit");
@@ -167,11 +196,20 @@ export function checkedTarget(target: ErasureTarget): ErasureTarget {
   if (subjects.some((subject) => subject.trim() === "")) {
     throw erasureRefused("a subject must not be blank");
   }
-  if ([...subjects, value ?? ""].some((text) => /[\p{Cc}\p{Cs}]/u.test(text))) {
+  if (
+    [...subjects, ...(include ?? []), ...(leaveOut ?? []), value ?? ""].some((text) =>
+      /[\p{Cc}\p{Cs}]/u.test(text),
+    )
+  ) {
     throw erasureRefused("subjects and values must be printable text");
   }
-  const leaveOut = target.leaveOut?.length ? [...new Set(target.leaveOut)].sort() : undefined;
-  return { subjects, field, value, address, leaveOut, includeMentions, endRunning };
+  for (const key of include ?? []) {
+    if (!/^[^/]+\/./.test(key))
+      throw erasureRefused(`name an instance to include as MACHINE/SUBJECT, not ${quoted(key)}`);
+    if (leaveOut?.includes(key))
+      throw erasureRefused(`${quoted(key)} cannot be both included and left out`);
+  }
+  return { subjects, field, value, address, leaveOut, include, includeMentions, endRunning };
 }
 
 /** See {@link Erasure.hash}. */

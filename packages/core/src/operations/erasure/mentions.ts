@@ -1,3 +1,5 @@
+import { ignoresCase } from "../../projects/value-comparison.ts";
+
 /** The placeholder for erased text. */
 export const ERASED = "[erased]";
 
@@ -14,7 +16,7 @@ const JOINER = "_.@\\-";
 /** `jo+li@x.org` and `o'li@x.org` are other addresses than `li@x.org`. */
 const ADDRESS_JOINER = `${JOINER}+'`;
 const before = (joiner: string): string =>
-  `(^|[^${WORD}${joiner}]|(?:^|[^${WORD}])[${joiner}]|\\\\[nrt]|%[0-9A-F][0-9A-F])`;
+  `(^|[^${WORD}${joiner}]|(?:^|[^${WORD}])[${joiner}]|\\\\[nrt]|%[0-9A-Fa-f][0-9A-Fa-f])`;
 const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
 /**
  * The maximum number of regular expressions, and the usual number of terms in each. PostgreSQL caches only 32 compiled
@@ -22,6 +24,13 @@ const AFTER = `($|[^${WORD}${JOINER}]|[${JOINER}](?:$|[^${WORD}]))`;
  */
 const PATTERNS_MAX = 24;
 const TERMS_PER_PATTERN = 25;
+/** PostgreSQL's option that makes one pattern case-sensitive under `~*`. */
+const EXACT_CASE = "(?c)";
+/** The members of a JSON object before the one that is wanted, with one level of nested objects. */
+const SIBLINGS = "\\s*\\[?\\s*\\{(?:[^{}]|\\{[^{}]*\\})*";
+
+/** `exact` finds an id only in its own case, and decides what is erased. `loose` finds what is listed, and `sameCase` those of them that are not near matches. */
+export type Strictness = "exact" | "sameCase" | "loose";
 
 /** Whether a term is specific enough to search for in free text. Terms such as `42` and `DE` occur everywhere. */
 export function isDistinctive(term: string): boolean {
@@ -30,47 +39,73 @@ export function isDistinctive(term: string): boolean {
 }
 
 /**
- * Regular expressions that find any of the terms as a whole word, case-insensitively, also inside JSON or a URL. They
- * behave the same in PostgreSQL (with `~*`) and in JavaScript.
+ * Regular expressions that find any of the terms as a whole word, also inside JSON or a URL. They behave the same in
+ * PostgreSQL (with `~*`) and with {@link compilePattern}.
  */
-export function mentionPatterns(terms: readonly string[]): string[] {
+export function mentionPatterns(
+  terms: readonly string[],
+  strictness: Strictness = "exact",
+): string[] {
   const distinct = [...new Set(terms.filter(isDistinctive))];
   const size = Math.max(TERMS_PER_PATTERN, Math.ceil(distinct.length / PATTERNS_MAX));
-  const patternsOf = (group: readonly string[], joiner: string): string[] =>
+  const patternsOf = (group: readonly string[], joiner: string, isExact = false): string[] =>
     Array.from({ length: Math.ceil(group.length / size) }, (_, at) => {
-      const spellings = group.slice(at * size, (at + 1) * size).flatMap(spellingsOf);
-      return `${before(joiner)}(?:${spellings.join("|")})${AFTER}`;
+      const spellings = group
+        .slice(at * size, (at + 1) * size)
+        .map((term) => spellingsOf(term, isExact));
+      return `${isExact ? EXACT_CASE : ""}${before(joiner)}(?:${spellings.join("|")})${AFTER}`;
     });
-  const isAddress = (term: string): boolean => term.includes("@");
+  const words = distinct.filter((term) => !term.includes("@"));
+  const isId = (term: string): boolean => strictness !== "loose" && !ignoresCase(term);
   return [
+    ...patternsOf(words.filter(isId), JOINER, true),
     ...patternsOf(
-      distinct.filter((term) => !isAddress(term)),
+      words.filter((term) => !isId(term)),
       JOINER,
     ),
-    ...patternsOf(distinct.filter(isAddress), ADDRESS_JOINER),
+    ...patternsOf(
+      distinct.filter((term) => term.includes("@")),
+      ADDRESS_JOINER,
+    ),
   ];
 }
 
-/** A regular expression for JSON text in which a dotted path has exactly this value. */
-export function fieldPattern(field: string, value: string): string {
-  const path = field.split(".").map((name) => `"${literal(name)}"\\s*:`);
-  return `${path.join(".*")}\\s*"?(?:${spellingsOf(value).join("|")})"?\\s*[,}]`;
+/** A regular expression for JSON text in which a dotted path has this value. A start has a saga's `input` as its data. */
+export function fieldPattern(
+  field: string,
+  value: string,
+  strictness: Strictness = "exact",
+): string {
+  const path = field
+    .replace(/^input\./, "")
+    .split(".")
+    .map((name) => `"${literal(name, true)}"\\s*:`);
+  const isExact = strictness !== "loose" && !ignoresCase(value, field);
+  const between = strictness === "exact" ? SIBLINGS : ".*";
+  return `${isExact ? EXACT_CASE : ""}${path.join(between)}\\s*"? *(?:${spellingsOf(value, isExact)}) *"?\\s*[,}]`;
+}
+
+/** A pattern of this file for JavaScript. */
+export function compilePattern(pattern: string, flags = ""): RegExp {
+  return pattern.startsWith(EXACT_CASE)
+    ? new RegExp(pattern.slice(EXACT_CASE.length), flags)
+    : new RegExp(pattern, `${flags}i`);
 }
 
 /** A regular expression for JSON text that has the last name of any of these dotted paths as a key. */
 export function keyPattern(fields: readonly string[]): string {
-  return `"(?:${fields.map((field) => literal(field.replace(/^.*\./, ""))).join("|")})"\\s*:`;
+  return `"(?:${fields.map((field) => literal(field.replace(/^.*\./, ""), true)).join("|")})"\\s*:`;
 }
 
 /** Replace each mention with `ERASED`. */
 export function withoutMentions(text: string, patterns: readonly string[]): string {
   const replaceAll = (within: string) =>
-    patterns.reduce((rest, one) => rest.replace(new RegExp(one, "gi"), `$1${ERASED}$2`), within);
+    patterns.reduce((rest, one) => rest.replace(compilePattern(one, "g"), `$1${ERASED}$2`), within);
   // Replace twice, because a match consumes the separator after it, which the next mention may need in order to match.
   return replaceAll(replaceAll(text));
 }
 
-function spellingsOf(term: string): string[] {
+function spellingsOf(term: string, isExact: boolean): string {
   const json = JSON.stringify(term).slice(1, -1);
   const asciiJson = json.replace(
     /[\u0080-\uffff]/g,
@@ -79,14 +114,16 @@ function spellingsOf(term: string): string[] {
   const form = new URLSearchParams({ q: term }).toString().slice("q=".length);
   const all = [
     term,
+    term.normalize("NFC"),
     term.normalize("NFD"),
     json,
     asciiJson,
+    asciiJson.replace(/(?<=\\u)[0-9a-f]{4}/g, (hex) => hex.toUpperCase()),
     ...[term, json].map(asBytes),
     encodeURIComponent(term),
     form,
   ];
-  return [...new Set(all)].map(literal);
+  return [...new Set(all)].map((one) => literal(one, isExact)).join("|");
 }
 
 /** The text as PostgreSQL's `encode(…, 'escape')` prints it. */
@@ -101,14 +138,14 @@ function digits(value: number, radix: number, length: number): string {
 }
 
 /**
- * Escape text for a regular expression. Non-ASCII letters are listed in both cases, because a database with the C
+ * Escape text for a regular expression. Unless it is exact, non-ASCII letters are listed in both cases, because a database with the C
  * locale case-folds only ASCII.
  */
-function literal(text: string): string {
+function literal(text: string, isExact: boolean): string {
   return text.replace(/[\\^$.*+?()[\]{}|]|[\u0080-\uffff]/g, (character) => {
     if (character < "\u0080") return `\\${character}`;
     const cases = new Set([character, character.toLowerCase(), character.toUpperCase()]);
-    return cases.size === 1
+    return isExact || cases.size === 1
       ? character
       : `[${[...cases].filter((one) => one.length === 1).join("")}]`;
   });

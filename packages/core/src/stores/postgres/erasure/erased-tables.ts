@@ -51,7 +51,7 @@ export function instancesOf(event: string): string {
 const isOwnMessage = (subject: string, columns: string): string =>
   `(${subject} = ANY (:undisputed) OR (${subject} = ANY (:narrowed) AND ${mentions(columns, ":ownerPatterns")}))`;
 
-/** Whether event `x` stays with an instance that is left out. */
+/** Whether event `x` stays with an instance that is kept. */
 export const IS_KEPT_EVENT = `(${instancesOf("x")} && :kept AND concat(x.machine_id, '/', x.subject) <> ALL (:keys))`;
 /** Whether event `x`, which has a narrowed subject or is keyed by one, is the customer's. */
 export const IS_OWN_EVENT = `(NOT ${IS_KEPT_EVENT} AND (${instancesOf("x")} && :keys OR ${isOwnMessage("x.subject", "envelope")}))`;
@@ -238,6 +238,14 @@ export const WORK: readonly ErasedRows[] = [
   { table: "operator_command", kind: "commands", where: IS_OWN_COMMAND },
 ];
 
+/** For each observed order of which only some events are erased, the newest other one as a range of `seq`. */
+const REMAINING_EVENTS = `
+  SELECT max(seq) AS "from", max(seq) AS "to" FROM sagascope.event x
+  WHERE subject = ANY (ARRAY(
+      SELECT subject FROM sagascope.event e WHERE seq = ANY (:eventSeqs)
+        AND EXISTS (SELECT FROM sagascope.observed_order o WHERE o.id = hashtextextended(e.subject, 0))))
+    AND ${IS_EVENT} IS NOT TRUE GROUP BY subject`;
+
 /**
  * Records that work produces. Triggers keep the dead-letter tallies correct, and occurrences are deleted with their
  * dead letters.
@@ -250,6 +258,16 @@ export const RECORDS: readonly ErasedRows[] = [
   { table: "history", kind: "history", where: HISTORY_TO_ERASE_SQL },
   { table: "history_result", where: IS_RESULT },
   { table: "dead_letter", kind: "deadLetters", where: IS_LETTER },
+  // An order that loses only some of its events is indexed again from the rest.
+  {
+    table: "observed_index",
+    where: `EXISTS (${REMAINING_EVENTS})`,
+    set: `unread = ((SELECT jsonb_agg(r) FROM (${REMAINING_EVENTS}) r) || unread::jsonb)::json`,
+  },
+  {
+    table: "observed_order",
+    where: `x.id = ANY (ARRAY(SELECT hashtextextended(x.subject, 0) FROM sagascope.event x WHERE ${IS_EVENT}))`,
+  },
   { table: "event", kind: "events", where: IS_EVENT },
   { table: "inbox", kind: "receipts", where: IS_RECEIPT },
 ];
@@ -263,14 +281,18 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   audit: "the chain is permanent; customer data is in audit_value",
   audit_value: "cleared last, together with the erasure's own entry",
   dead_letter_occurrence: "deleted with its dead letter",
+  order_field: "deleted by a trigger with any event of its order",
   saga_failure: "deleted with its instance",
   left_effect: "deleted with its instance",
   left_effect_change: "deleted with its instance",
+  observed_visit: "deleted with its order",
+  observed_step: "event types and usual times; deleted once no order has passed it",
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
   deleted_instance: "salted digests that expire",
   alert_channel: "configuration",
   alert_rule: "configuration",
+  abandoned_call: "only the id of a call",
   alert_watch: "a lease",
   asyncapi_document:
     "declared or imported documents; examples from traffic are read from `event` when a page is shown",
@@ -289,6 +311,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   two_factor: STAFF,
   user: STAFF,
   verification: STAFF,
+  broker_survey: DECLARED,
   feed: DECLARED,
   feed_stream: DECLARED,
   letter_source: DECLARED,
@@ -303,6 +326,8 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   letter_tally: NUMBERS,
   letter_tally_change: NUMBERS,
   pipe_sample: NUMBERS,
+  receiver_reading: NUMBERS,
+  stall: NUMBERS,
   work_count: NUMBERS,
   work_entry: NUMBERS,
 };

@@ -208,7 +208,7 @@ describe("erasing a customer", () => {
     expect(before).not.toContain("audit");
 
     const stale = await dryRun({ subjects: ["zelda@example.org"] });
-    const plan = await dryRun({ field: "customer", value: "zelda quorn" });
+    const plan = await dryRun({ field: "customer", value: "zelda quorn", includeMentions: true });
     expect(plan.plan).toMatchObject({
       subjects: ["zelda@example.org"],
       unfinished: { runningInstances: 0, openDeadLetters: 1, pendingMessages: 2 },
@@ -256,7 +256,7 @@ describe("erasing a customer", () => {
     expect(await brokenRow()).toBeUndefined();
   });
 
-  it("lists other subjects that mention the customer, and erases them only on request", async () => {
+  it("lists other instances that mention the customer, and erases them only if they are named", async () => {
     await start("m-1", "Ilse Varga");
     await start("m-2", "Somebody Else");
     await client.send(ship, "m-2", { type: "NOTE", note: "a gift for\nIlse Varga" });
@@ -268,6 +268,9 @@ describe("erasing a customer", () => {
       remaining: { mentions: ["m-2"], related: ["m-3"] },
     });
     await erase({ ...target, includeMentions: true });
+    expect(await client.get(ship, "m-2")).toBeDefined();
+    await expect(dryRun({ include: ["ship/m-9"] })).rejects.toThrow("nothing is stored");
+    await erase({ ...target, include: ["ship/m-2"] });
     expect(await tablesWith("Varga")).toEqual([]);
     expect(await client.get(ship, "m-3")).toBeDefined();
   });
@@ -421,7 +424,7 @@ describe("an erasure", () => {
     await start("c-1", "Chen Ober");
     const plan = await dryRun({ field: "customer", value: "Chen Ober", endRunning: true });
     const release = await holding("SELECT pg_advisory_xact_lock(727081, hashtext('post'))");
-    await start("c-2", "CHEN  OBER");
+    await start("c-2", " CHEN OBER");
     await expect(apply(plan)).rejects.toThrow("the subjects have changed");
     await release();
   });
@@ -442,6 +445,8 @@ describe("an erasure", () => {
     [{}, "give a subject"],
     [{ subjects: [""] }, "must not be blank"],
     [{ value: "x" }, "together"],
+    [{ include: ["m-1"] }, "MACHINE/SUBJECT"],
+    [{ include: ["ship/a"], leaveOut: ["ship/a"] }, "both included and left out"],
     [{ field: "customer", value: "%" }, "a letter or a digit"],
     [{ field: "note", value: "x" }, "searchable"],
     [{ subjects: Array.from({ length: 1_001 }, (_, at) => `s-${at}`) }, "more than 1000 subjects"],

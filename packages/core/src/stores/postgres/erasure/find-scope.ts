@@ -1,50 +1,51 @@
 import { inboxScope } from "../../../inbox/scope.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import {
-  ERASED_SUBJECTS_MAX,
   type ErasureTarget,
   erasureHash,
   erasureRefused,
   type KeptInstance,
+  quoted,
 } from "../../../operations/erasure/erasure.ts";
 import {
   fieldPattern,
   isDistinctive,
+  keyPattern,
   mentionPatterns,
+  type Strictness,
 } from "../../../operations/erasure/mentions.ts";
+import { isSerial } from "../../../operations/story/namesakes.ts";
+import { addressOf } from "../../../projects/searchable-fields.ts";
+import { equalsValue } from "../../../projects/value-comparison.ts";
 import type { Sql } from "../sql.ts";
 import {
   HISTORY_TO_ERASE_SQL,
-  IS_EVENT,
   IS_KEPT_EVENT,
-  IS_LETTER,
   IS_NARROWED_EVENT,
-  IS_OUTBOX_MESSAGE,
   IS_OWN_EVENT,
   IS_OWN_LETTER,
-  IS_RESULT,
-  IS_SCHEDULED,
   isErasedInstance,
   isKeyedBySubject,
   isOwnItem,
-  OF_INSTANCE,
   ofEarlierLife,
   TEXT_OF,
 } from "./erased-tables.ts";
 import { findDescendants } from "./find-descendants.ts";
-import { bounded, findMatches, instanceOf, keyOf, LIMIT } from "./find-matches.ts";
+import { bounded, findMatches, instanceOf, keyOf, type Matches } from "./find-matches.ts";
+import { findOpenCalls } from "./find-open-calls.ts";
+import { listMentions } from "./list-mentions.ts";
+import { listOwnValues } from "./list-own-values.ts";
 import { type ErasureValues, mentions, namedList } from "./named-query.ts";
-import { type Customer, listNamesakes, type Narrowing, narrowSubjects } from "./narrow-subjects.ts";
+import {
+  type Customer,
+  findAmbiguousNumbers,
+  type Narrowing,
+  narrowSubjects,
+} from "./narrow-subjects.ts";
 import { type SealedSearch, searchSealed } from "./search-sealed.ts";
+import { listStoredDocuments } from "./stored-documents.ts";
 
 const LIST_MACHINES = "SELECT DISTINCT machine_id AS found FROM sagascope.machine_version";
-
-/** Values unique to this customer, such as a name but not a country. */
-const LIST_OWN_VALUES = `
-  SELECT DISTINCT value AS found FROM sagascope.instance_field x
-  WHERE ${OF_INSTANCE} AND whole AND NOT EXISTS (
-    SELECT FROM sagascope.instance_field o WHERE o.field_id = x.field_id AND o.key = x.key AND NOT ${isErasedInstance("o.machine_id", "o.subject")})
-  ORDER BY 1 LIMIT 200`;
 
 const LIST_EVENTS = `
   SELECT seq::text AS found FROM sagascope.event x
@@ -71,177 +72,196 @@ const LIST_SELECTIONS = `
   JOIN (SELECT selection_no, count(*) AS own FROM sagascope.letter_selection_item i WHERE ${IS_OWN_ITEM} GROUP BY 1) o
     ON o.selection_no = s.no AND o.own = s.letters`;
 
-const mentioning = (table: keyof typeof TEXT_OF, isErased: string) =>
-  `SELECT subject FROM sagascope.${table} x WHERE NOT (${isErased}) AND ${mentions(TEXT_OF[table])}`;
-const mentioningOutbox = (table: string) => `
-  SELECT coalesce(key, '') FROM sagascope.${table} x WHERE ${IS_OUTBOX_MESSAGE} IS NOT TRUE AND ${mentions(TEXT_OF.outbox_message)}`;
-const LIST_MENTIONS = `
-  SELECT DISTINCT subject AS found FROM (
-    ${mentioning("instance", OF_INSTANCE)}
-    UNION ALL ${mentioning("history", HISTORY_TO_ERASE_SQL)}
-    UNION ALL ${mentioning("history_result", IS_RESULT)}
-    UNION ALL ${mentioning("effect", OF_INSTANCE)}
-    UNION ALL ${mentioning("event", IS_EVENT)}
-    UNION ALL ${mentioning("scheduled_event", IS_SCHEDULED)}
-    UNION ALL ${mentioning("dead_letter", IS_LETTER)}
-    UNION ALL SELECT subject FROM sagascope.dead_letter x WHERE NOT ${IS_LETTER}
-      AND id IN (SELECT letter_id FROM sagascope.dead_letter_occurrence WHERE ${mentions("errors")})
-    UNION ALL ${mentioningOutbox("outbox_message")}
-    UNION ALL ${mentioningOutbox("outbox_dead_letter")}) m
-  ORDER BY 1 ${LIMIT}`;
-
 /** The data that an erasure target currently matches. */
 export interface ErasureScope extends Omit<ErasureValues, "id" | "afterSeq" | "until"> {
-  /** The instances that have the field's value or the address, as `machine/subject`. */
-  readonly matched: ReadonlySet<string>;
   readonly keptInstances: readonly KeptInstance[];
-  /** The texts that `patterns` find. */
+  /** The instances whose value is only similar to the customer's. */
+  readonly similar: readonly KeptInstance[];
+  /** The subjects that stay with an open dead letter of a service call. */
+  readonly held: readonly string[];
+  /** The texts that `listedPatterns` find, without the e-mail addresses that the operator did not give. */
   readonly terms: readonly string[];
+  /** The number of those addresses. */
+  readonly foundAddresses: number;
   readonly sealed: SealedSearch;
-  /** Those of `subjects` and `keys` that are included only because they mention the customer. */
-  readonly mentioning?: readonly string[];
 }
 
 /**
  * Resolve a target, in a transaction. This scans the large tables.
  *
  * @throws {OperationRefusedError} if the field is not searchable, there are too many subjects, or an instance to
- *   leave out is not found
+ *   include or leave out is not found
  */
 export async function findScope(
   sql: Sql,
-  target: ErasureTarget,
+  given: ErasureTarget,
   keys: SealKeyRing | undefined,
 ): Promise<ErasureScope> {
-  const { value, address } = target;
   // Compiling these statements takes longer than running them, and not every pool has turned that off.
   await sql.query("turn off compilation", "SET LOCAL jit = off");
-  const matches = await findMatches(sql, target);
-  const customer = { target, matches };
+  const matches = await findMatches(sql, given);
   const machines = await namedList(sql, "list machines", LIST_MACHINES, {});
-  const own = bounded([...(target.subjects ?? []), ...matches.subjects]);
-  const instances = await listNamesakes(sql, customer, own);
-  const values = await namedList(sql, "list own values", LIST_OWN_VALUES, {
-    machines,
-    subjects: [],
-    narrowed: own,
-    keys: instances.filter(({ reason }) => reason === undefined).map(keyOf),
-  });
-  const named = [value, address].filter((term) => term !== undefined);
-  const earlier = [...matches.reused, ...(await findDescendants(sql, matches.reused))].sort();
+  const { subjects: named = [], include = [] } = given;
+  const own = bounded([
+    ...named,
+    ...matches.subjects,
+    ...include.map((key) => instanceOf(key).subject),
+  ]);
+  const ambiguous = await findAmbiguousNumbers(sql, { target: given, matches }, machines);
+  const target = { ...given, subjects: named.filter((subject) => !ambiguous.includes(subject)) };
+  const customer = { target, matches, openCalls: await findOpenCalls(sql, target, own) };
+  const reused = await findReused(sql, matches, machines);
+  const known = { machines, reused, ownerPatterns: ownerPatternsOf(target, matches) };
 
-  const ownerPatterns = ownerPatternsOf(target);
-
-  const scopeOf = async (whose: Customer, parents: readonly string[]): Promise<ErasureScope> => {
-    const parts = await findFamilies(sql, whose, { subjects: parents, machines, ownerPatterns });
-    const { subjects, narrowed } = parts;
-    // A narrowed subject is also another instance's name. Children count towards no limit on subjects and need no
-    // pattern: a readable child subject contains its parent's.
-    const termsOf = (more: readonly string[]) => [
-      ...named,
-      ...more.filter((term) => !narrowed.includes(term)),
-    ];
-    const terms = termsOf([...values, ...parents]);
-    const patterns = mentionPatterns(terms);
-    const ownPatterns = target.includeMentions ? patterns : mentionPatterns(termsOf(parents));
-    const reused = earlier.filter(
-      (subject) => !subjects.includes(subject) && !narrowed.includes(subject),
+  let scope = await scopeOf(sql, customer, { ...known, subjects: own }, keys);
+  if (target.includeMentions) {
+    const seen = new Set(["", ...subjectsOf(scope)]);
+    const exact = await listMentions(sql, { ...scope, listedPatterns: scope.ownerPatterns });
+    const others = exact.flatMap(({ subject, key }) =>
+      key !== null || seen.has(subject) ? [] : subject,
     );
-    const kept = parts.keptInstances.map(keyOf);
-    const known = { ...parts, kept, reused, machines, patterns, ownPatterns, ownerPatterns };
-    const eventSeqs = await namedList(sql, "list events to erase", LIST_EVENTS, known);
-    const readableIds = await namedList(sql, "list dead letters to erase", LIST_LETTERS, {
-      ...known,
-      eventSeqs,
-    });
-    const sealed = await searchSealed(sql, keys, known);
-    const letterIds = [...new Set([...readableIds, ...sealed.ownIds])];
-    return {
-      ...known,
-      sealed,
-      eventSeqs,
-      letterIds,
-      selections: await namedList(sql, "list selections to erase", LIST_SELECTIONS, {
-        ...known,
-        letterIds,
-      }),
-      jsonSubjects: subjects.map((subject) => JSON.stringify(subject)),
-      scopeSubjects: subjects.map((subject) => inboxScope("", "", subject).slice("//".length)),
-      scopeKeys: parts.keys
-        .map(instanceOf)
-        .map(({ machineId, subject }) => inboxScope("", machineId, subject).slice("/".length)),
-      matched: matches.matched,
-      terms: [...new Set(terms.filter(isDistinctive))],
-    };
-  };
-
-  const first = await scopeOf(customer, own);
-  const others = target.includeMentions
-    ? (await listMentions(sql, first)).filter((subject) => subject !== "")
-    : [];
-  let scope = first;
-  if (others.length > 0) {
-    const { subjects, unshared } = await judgeMentions(sql, customer, first, bounded(others));
-    const wider = await scopeOf({ ...customer, unshared }, bounded([...own, ...subjects]));
-    const mentioning = subjects.flatMap((subject) =>
-      wider.subjects.includes(subject)
-        ? subject
-        : wider.keys.filter((key) => instanceOf(key).subject === subject),
-    );
-    scope = { ...wider, mentioning };
+    if (others.length > 0)
+      scope = await scopeOf(
+        sql,
+        customer,
+        { ...known, subjects: bounded([...own, ...others]) },
+        keys,
+      );
   }
-  await requireLeftOut(sql, target, scope);
+  await requireNamed(sql, target, scope);
   return scope;
 }
 
+async function scopeOf(
+  sql: Sql,
+  customer: Customer,
+  given: Pick<ErasureValues, "subjects" | "machines" | "ownerPatterns" | "reused">,
+  keys: SealKeyRing | undefined,
+): Promise<ErasureScope> {
+  const { target, matches } = customer;
+  const { field, value, address, subjects: named = [] } = target;
+  const parts = await findFamilies(sql, customer, given);
+  const { subjects, narrowed } = parts;
+  const isSearched = value !== undefined || address !== undefined;
+  const held = parts.keptInstances.filter(({ reason }) => reason === "openCall").map(keyOf);
+  const proven = [...parts.keys, ...held].filter(
+    (key) =>
+      matches.matched.has(key) ||
+      named.includes(instanceOf(key).subject) ||
+      (!isSearched && target.include?.includes(key)),
+  );
+  const { values, addresses } = await listOwnValues(sql, { ...given, ...parts, proven });
+  // A narrowed subject is also another instance's name. Children count towards no limit on subjects and need no
+  // pattern: a readable child subject contains its parent's.
+  const owned = new Set([
+    ...named,
+    ...matches.found,
+    ...parts.keys.map((key) => instanceOf(key).subject),
+  ]);
+  const parents = given.subjects.filter((one) => owned.has(one) && !narrowed.includes(one));
+  // A number that was only found can be anyone's in a text.
+  const ownNames = parents.filter((subject) => !isSerial(subject) || named.includes(subject));
+  const own = values.filter((one) => !narrowed.includes(one.value));
+  const givenWords = [value, address].filter((term) => term !== undefined);
+  // The seller on the customer's order may be the owner of a payout.
+  const unique = [...own, ...addresses].flatMap((one) => (one.isInOtherField ? [] : one.value));
+  const isName = equalsValue(value ?? "", field);
+  const words = [...givenWords, ...unique].filter((one) => !(matches.isNameShared && isName(one)));
+  const terms = [...givenWords, ...own.map((one) => one.value), ...parents];
+  const shown = new Set(terms.map(addressOf));
+  const hidden = addresses.map((one) => one.value).filter((one) => !shown.has(one));
+  const listed = (strictness: Strictness): string[] => [
+    ...mentionPatterns([...terms, ...hidden], strictness),
+    ...(field === undefined || value === undefined ? [] : [fieldPattern(field, value, strictness)]),
+  ];
+  const known = {
+    ...given,
+    ...parts,
+    proven,
+    kept: parts.keptInstances.map(keyOf),
+    reused: given.reused.filter((one) => !subjects.includes(one) && !narrowed.includes(one)),
+    patterns: mentionPatterns([...words, ...ownNames]),
+    listedPatterns: listed("loose"),
+    sameCasePatterns: listed("sameCase"),
+    ownPatterns: ownerPatternsOf({ ...target, subjects: ownNames }, matches),
+  };
+  const eventSeqs = await namedList(sql, "list events to erase", LIST_EVENTS, known);
+  const readableIds = await namedList(sql, "list dead letters to erase", LIST_LETTERS, {
+    ...known,
+    eventSeqs,
+  });
+  const sealed = await searchSealed(sql, keys, known);
+  const letterIds = [...new Set([...readableIds, ...sealed.ownIds])];
+  return {
+    ...known,
+    sealed,
+    eventSeqs,
+    letterIds,
+    selections: await namedList(sql, "list selections to erase", LIST_SELECTIONS, {
+      ...known,
+      letterIds,
+    }),
+    jsonSubjects: subjects.map((subject) => JSON.stringify(subject)),
+    scopeSubjects: subjects.map((subject) => inboxScope("", "", subject).slice("//".length)),
+    scopeKeys: parts.keys
+      .map(instanceOf)
+      .map(({ machineId, subject }) => inboxScope("", machineId, subject).slice("/".length)),
+    similar: matches.similar,
+    held: customer.openCalls.subjects,
+    terms: [...new Set(terms.filter(isDistinctive))],
+    foundAddresses: hidden.length,
+  };
+}
+
 /**
- * Only what the operator gave proves ownership under a shared subject. The customer's other searchable values do not,
- * because a product that only one order has can be on anyone's invoice.
+ * The patterns that make a message outside any instance the customer's. They find only what the operator gave: a
+ * product that only one order has can be on anyone's invoice. The value counts outside its field only on request,
+ * because a text with Anna Berg may be about Anna Berg Olsen. A name that a namesake has too never counts.
  */
-function ownerPatternsOf(target: ErasureTarget): string[] {
-  const { field, value, address, subjects = [], leaveOut = [] } = target;
+function ownerPatternsOf(target: ErasureTarget, { isNameShared }: Matches): string[] {
+  const { field, address, subjects = [], leaveOut = [] } = target;
+  const value = isNameShared ? undefined : target.value;
   // A subject with an instance to leave out is shared itself, and each of its rows would match it.
   const shared = leaveOut.map((key) => instanceOf(key).subject);
-  const terms = [value, address, ...subjects.filter((subject) => !shared.includes(subject))];
+  const terms = [
+    target.includeMentions ? value : addressOf(value ?? ""),
+    address,
+    ...subjects.filter((subject) => !shared.includes(subject)),
+  ];
   return [
     ...mentionPatterns(terms.filter((term) => term !== undefined)),
     ...(field === undefined || value === undefined ? [] : [fieldPattern(field, value)]),
   ];
 }
 
-/**
- * Choose which of the subjects that mention the customer to include. Any mention suffices for a subject that has
- * nothing of another customer (`unshared`). The others, and the child sagas of their kept instances, need proof.
- */
-async function judgeMentions(
+/** The reused subjects, with their child sagas, in which everything before the current instances is the customer's. */
+async function findReused(
   sql: Sql,
-  customer: Customer,
-  first: ErasureScope,
-  mentioning: readonly string[],
-): Promise<{ subjects: string[]; unshared: string[] }> {
-  const { machines, ownerPatterns } = first;
-  const others = mentioning.filter((subject) => !first.narrowed.includes(subject));
-  const terms = first.terms.filter((term) => !others.includes(term));
-  const { narrowed } = await narrowSubjects(sql, customer, {
-    subjects: others,
+  matches: Matches,
+  machines: readonly string[],
+): Promise<string[]> {
+  const { reused: subjects, fields, evidenceIn } = matches;
+  if (subjects.length === 0) return [];
+  const stored = await listStoredDocuments(sql, {
+    subjects,
     machines,
-    ownerPatterns: [...ownerPatterns, ...mentionPatterns(terms)],
+    patterns: [keyPattern(fields)],
   });
-  const shared = await narrowSubjects(sql, customer, {
-    subjects: [...first.narrowed, ...narrowed],
-    machines,
-    ownerPatterns,
-  });
-  const children = await findDescendants(
-    sql,
-    shared.narrowed,
-    async () => (machineId, subject) => !shared.keys.includes(keyOf({ machineId, subject })),
+  const earlier = stored
+    .filter(({ isEarlier }) => isEarlier)
+    .map((one) => ({ ...one, evidence: evidenceIn(one.contexts) }));
+  const proven = new Set(
+    earlier.filter(({ evidence }) => evidence === "own").map(({ trace }) => trace),
   );
-  const proven = others.some((subject) => children.includes(subject))
-    ? await namedList(sql, "list mentions", LIST_MENTIONS, { ...first, patterns: ownerPatterns })
-    : [];
-  const subjects = others.filter((one) => !children.includes(one) || proven.includes(one));
-  return { subjects, unshared: subjects.filter((subject) => !narrowed.includes(subject)) };
+  const shared = earlier
+    .filter(({ subject, trace, evidence }) =>
+      evidence === undefined
+        ? isSerial(subject) && trace !== null && !proven.has(trace)
+        : evidence !== "own",
+    )
+    .map(({ subject }) => subject);
+  const own = subjects.filter((subject) => !shared.includes(subject));
+  return [...own, ...(await findDescendants(sql, own))].sort();
 }
 
 /** Narrow some subjects, and those of the customer's child sagas. */
@@ -252,7 +272,8 @@ async function findFamilies(
 ): Promise<Narrowing & Pick<ErasureValues, "subjects">> {
   const parts: Narrowing[] = [];
   const descendants = await findDescendants(sql, values.subjects, async (subjects) => {
-    const part = await narrowSubjects(sql, customer, { ...values, subjects });
+    const found = parts.length === 0 ? customer.matches.found : subjects;
+    const part = await narrowSubjects(sql, customer, { ...values, subjects }, found);
     parts.push(part);
     return (machineId, subject) =>
       !part.narrowed.includes(subject) || part.keys.includes(keyOf({ machineId, subject }));
@@ -267,19 +288,32 @@ async function findFamilies(
   };
 }
 
-/** A mistyped name must not let the erasure take the instance that was meant. */
-async function requireLeftOut(
+/** A mistyped name must neither let the erasure take the instance that was meant to stay, nor keep the one meant to go. */
+async function requireNamed(
   sql: Sql,
-  { leaveOut = [] }: ErasureTarget,
+  { leaveOut = [], include = [] }: ErasureTarget,
   scope: ErasureScope,
 ): Promise<void> {
+  const unknown = include.find((key) => !scope.keys.includes(key));
+  if (unknown !== undefined)
+    throw erasureRefused(
+      `nothing is stored for ${quoted(unknown)}, an instance to include; name it as MACHINE/SUBJECT`,
+    );
   const missing = leaveOut.filter((key) => !scope.kept.includes(key));
-  const children = missing.length === 0 ? [] : await findDescendants(sql, scope.narrowed);
+  if (missing.length === 0) return;
   const erased = subjectsOf(scope);
+  const children = await findDescendants(sql, scope.narrowed);
   const keptChildren = children.filter((subject) => !erased.includes(subject));
-  if (missing.every((key) => keptChildren.includes(instanceOf(key).subject))) return;
+  const listed = [
+    ...scope.similar.map(keyOf),
+    ...(await listMentions(sql, scope)).map(({ key }) => key),
+  ];
+  const mistyped = missing.find(
+    (key) => !listed.includes(key) && !keptChildren.includes(instanceOf(key).subject),
+  );
+  if (mistyped === undefined) return;
   throw erasureRefused(
-    "an instance to leave out is not among those that the dry run finds; name it as MACHINE/SUBJECT",
+    `${quoted(mistyped)}, an instance to leave out, is not among those that the dry run finds; name it as MACHINE/SUBJECT`,
   );
 }
 
@@ -289,26 +323,30 @@ export function subjectsOf({ subjects, narrowed, reused }: ErasureScope): string
 }
 
 /**
- * See `Erasure.hash`. An empty subject separates those that are erased whole from the reused ones. Releases before
- * 0.10.0 never hash two empty subjects in a row, so they refuse what they would misread.
+ * See `Erasure.hash`. Releases before 0.11.0 erase more messages for a search or a narrowed subject, so they must not
+ * recognise its hash. Their own dry runs stay valid here if they found the same subjects and instances.
  */
-export function hashOf(salt: string, target: ErasureTarget, scope: ErasureScope): string {
+export function hashesOf(
+  salt: string,
+  target: ErasureTarget,
+  scope: ErasureScope,
+): Record<"current" | "earlier", string> {
   const { subjects, reused, narrowed, keys, kept } = scope;
+  // Empty subjects separate the lists. Releases before 0.10.0 never hash two in a row.
   const whole = reused.length === 0 ? subjects : [...subjects, "", ...reused];
-  if (narrowed.length === 0 && target.address === undefined)
-    return erasureHash(salt, target, whole);
-  return erasureHash(salt, target, [...whole, "", "", ...narrowed, "", ...keys, "", ...kept]);
-}
-
-/** The subjects outside a scope whose data mentions the customer. */
-export async function listMentions(sql: Sql, scope: ErasureScope): Promise<string[]> {
-  const readable = await namedList(sql, "list mentions", LIST_MENTIONS, scope);
-  const erased = new Set(scope.letterIds);
-  const sealed = scope.sealed.mentions.filter(({ id }) => !erased.has(id));
-  return [...new Set([...readable, ...sealed.map(({ subject }) => subject)])].slice(
-    0,
-    ERASED_SUBJECTS_MAX + 1,
+  const parts = [...whole, "", "", ...narrowed, "", ...keys, "", ...kept];
+  const { value, address, include, includeMentions } = target;
+  const earlier = erasureHash(
+    salt,
+    target,
+    narrowed.length === 0 && address === undefined ? whole : parts,
   );
+  const isSearch = value !== undefined || address !== undefined || include || includeMentions;
+  return {
+    current:
+      isSearch || narrowed.length > 0 ? erasureHash(salt, target, ["0.11", "", ...parts]) : earlier,
+    earlier,
+  };
 }
 
 /** The dead letters outside a scope whose sealed originals could not be searched. */

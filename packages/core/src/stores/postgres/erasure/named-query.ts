@@ -10,9 +10,11 @@ export interface ErasureValues {
   readonly undisputed: readonly string[];
   /** The customer's instances, as `machine/subject`. Some may be deleted, or have failed to start. */
   readonly keys: readonly string[];
-  /** The instances that are left out, as `machine/subject`. */
+  /** The instances whose searchable values count as the customer's. */
+  readonly proven: readonly string[];
+  /** The instances that stay under those subjects, as `machine/subject`. */
   readonly kept: readonly string[];
-  /** The patterns that select a narrowed subject's instances and messages. They find only what the operator gave. */
+  /** The patterns that select a narrowed subject's messages outside any instance. They find only what the operator gave. */
   readonly ownerPatterns: readonly string[];
   /** Subjects that are in use again. Only what their earlier lives have left is erased. */
   readonly reused: readonly string[];
@@ -20,6 +22,10 @@ export interface ErasureValues {
   readonly machines: readonly string[];
   /** Regular expressions that find a mention of the customer. */
   readonly patterns: readonly string[];
+  /** The same in any case, and with the customer's numbers. They find what is listed as remaining. */
+  readonly listedPatterns: readonly string[];
+  /** `listedPatterns` with ids in their own case. Whatever they miss is a near match. */
+  readonly sameCasePatterns: readonly string[];
   /** The patterns that select messages without a subject. */
   readonly ownPatterns: readonly string[];
   /** The subjects' events that are stored under another subject, or none. */
@@ -36,10 +42,13 @@ export interface ErasureValues {
   readonly id: string;
   readonly afterSeq: string;
   readonly until: string;
+  /** Pairs of a searchable field and an e-mail address. */
+  readonly fields?: readonly string[];
+  readonly addresses?: readonly string[];
 }
 
 const NAMED =
-  /(?<![:\w]):(subjects|narrowed|undisputed|keys|kept|ownerPatterns|scopeKeys|reused|machines|patterns|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
+  /(?<![:\w]):(subjects|narrowed|undisputed|keys|proven|kept|ownerPatterns|scopeKeys|reused|machines|patterns|listedPatterns|sameCasePatterns|fields|addresses|ownPatterns|eventSeqs|letterIds|selections|jsonSubjects|scopeSubjects|id|afterSeq|until)\b/g;
 const TYPES: Partial<Record<string, string>> = {
   eventSeqs: "bigint[]",
   selections: "int[]",

@@ -12,15 +12,14 @@ import {
   type ErasurePlan,
   type ErasureTarget,
   erasureRefused,
-  type SharedNumber,
+  type KeptInstance,
+  LISTED_MAX,
   type UnfinishedWork,
 } from "../../../operations/erasure/erasure.ts";
-import { isSerial } from "../../../operations/story/namesakes.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import {
   ANNOTATIONS,
-  HISTORY_TO_ERASE_SQL,
   IS_AUDIT_ENTRY,
   IS_DELIVERY,
   IS_EVENT,
@@ -33,19 +32,18 @@ import {
   WORK,
 } from "./erased-tables.ts";
 import { expireErasures, findErasure } from "./find-erasure.ts";
-import { instanceOf } from "./find-matches.ts";
+import { instanceOf, keyOf } from "./find-matches.ts";
+import { IS_OPEN_CALL, listWithLeftEffect } from "./find-open-calls.ts";
 import {
   type ErasureScope,
   findScope,
-  hashOf,
-  listMentions,
+  hashesOf,
   listUnsearched,
   subjectsOf,
 } from "./find-scope.ts";
+import { listMentions, type Mention } from "./list-mentions.ts";
 import { mentions, namedList, namedQuery } from "./named-query.ts";
 import { countRemainingParents } from "./remaining-parents.ts";
-
-const LISTED_MAX = 100;
 
 const count = (table: string, where: string) =>
   `(SELECT count(*)::int FROM sagascope.${table} x WHERE ${where})`;
@@ -55,18 +53,19 @@ const COUNT_UNFINISHED = `
          ${count("dead_letter", `${IS_LETTER} AND resolved_at IS NULL`)}
            + ${count("outbox_dead_letter", `resolved_at IS NULL AND ${IS_OUTBOX_MESSAGE}`)}
            + ${count("outbox_message", `status = 'dead' AND ${IS_OUTBOX_MESSAGE}`)} AS "openDeadLetters",
+         ${count("dead_letter", `${IS_LETTER} AND ${IS_OPEN_CALL}`)} AS "openCallLetters",
          ${count("effect", `${OF_INSTANCE} AND finished_at IS NULL`)} AS "pendingCalls",
          ${count("delivery", IS_DELIVERY)} + ${count("scheduled_event", IS_SCHEDULED)}
            + ${count("outbox_message", `status = 'pending' AND ${IS_OUTBOX_MESSAGE}`)} AS "pendingMessages"`;
 
 const LIST_INSTANCES = `
   SELECT machine_id AS "machineId", subject, status = 'active' AS "isRunning" FROM sagascope.instance x
-  WHERE ${IS_INSTANCE} ORDER BY 3 DESC, 2, 1 LIMIT ${LISTED_MAX}`;
+  WHERE ${IS_INSTANCE} ORDER BY 3 DESC, 2, 1`;
 
 const LIST_RELATED = `
   SELECT DISTINCT subject AS found FROM sagascope.instance
   WHERE subject <> ALL (:subjects || :narrowed) AND correlation_id IN (SELECT correlation_id FROM sagascope.instance x WHERE ${IS_INSTANCE})
-  ORDER BY 1 LIMIT ${LISTED_MAX}`;
+  ORDER BY 1 LIMIT ${LISTED_MAX + 1}`;
 
 /** The narrowed subjects that lose a message. */
 const LIST_LOSING = `
@@ -76,20 +75,11 @@ const LIST_LOSING = `
   UNION SELECT key FROM sagascope.outbox_message x WHERE key = ANY (:narrowed) AND ${IS_OUTBOX_MESSAGE}
   UNION SELECT key FROM sagascope.outbox_dead_letter x WHERE key = ANY (:narrowed) AND ${IS_OUTBOX_MESSAGE}`;
 
-/** The subjects that lose data in several machines or consumers. */
-const LIST_SHARED = `
-  SELECT subject, array_agg(consumer ORDER BY consumer) AS consumers FROM (
-    SELECT subject, machine_id AS consumer FROM sagascope.instance x WHERE ${IS_INSTANCE}
-    UNION SELECT subject, machine_id FROM sagascope.history x WHERE ${HISTORY_TO_ERASE_SQL}
-    UNION SELECT subject, consumer FROM sagascope.dead_letter x WHERE ${IS_LETTER}
-    UNION SELECT subject, substr(topic, 2) FROM sagascope.event x WHERE starts_with(topic, '@') AND ${IS_EVENT}) m
-  GROUP BY 1 HAVING count(*) > 1 ORDER BY 1`;
-
 /** The dead letters that remain under a narrowed subject, other than those of the kept instances. */
 const LIST_KEPT_LETTERS = `
   SELECT DISTINCT consumer || '/' || subject AS found FROM sagascope.dead_letter x
   WHERE subject = ANY (:narrowed) AND NOT ${IS_LETTER} AND consumer || '/' || subject <> ALL (:kept)
-  ORDER BY 1 LIMIT ${LISTED_MAX}`;
+  ORDER BY 1`;
 
 /**
  * Matches the customer's audit entries that cannot be erased. Such entries have no erasable part, because an earlier
@@ -98,6 +88,14 @@ const LIST_KEPT_LETTERS = `
 const PERMANENT_ENTRIES = `
   NOT EXISTS (SELECT FROM sagascope.audit_value v WHERE v.seq = x.seq)
   AND (substring(target FROM '^instance [^/]*/(.*)$') = ANY (:subjects) OR ${mentions("target, reason, detail")})`;
+
+const isListed = (columns: string): string => mentions(columns, ":listedPatterns");
+
+/** Operators' texts that may be about the customer, and stay. The reason of a job or a command is in its audit entry too. */
+const COUNT_KEPT_TEXTS = `
+  SELECT ${count("audit_value", `${isListed("target, reason, detail")} AND ${IS_AUDIT_ENTRY} IS NOT TRUE`)}
+    + ${count("letter_note", `${isListed("note")} AND NOT ${mentions("note")}`)}
+    + ${count("saved_view", `${isListed("name, query")} AND NOT ${mentions("name, query")}`)} AS n`;
 
 const INSERT = `
   INSERT INTO sagascope.erasure (id, hash, plan, counts, created_by, expires_at)
@@ -130,7 +128,7 @@ export async function planErasure(
     const salt = randomBytes(16).toString("hex");
     await sql.query("write erasure plan", INSERT, [
       id,
-      hashOf(salt, target, scope),
+      hashesOf(salt, target, scope).current,
       JSON.stringify({ salt, found, sealedIds: scope.sealed.ownIds }),
       JSON.stringify(counts),
       request.actor,
@@ -196,15 +194,24 @@ async function listErasedSubjects(sql: Sql, scope: ErasureScope): Promise<string
   return subjectsOf({ ...scope, narrowed: scope.narrowed.filter((one) => losing.has(one)) });
 }
 
-async function listSharedNumbers(
-  sql: Sql,
-  { subjects = [] }: ErasureTarget,
-  scope: ErasureScope,
-): Promise<SharedNumber[]> {
-  const numbers = subjects.filter(isSerial);
-  if (numbers.length === 0) return [];
-  const rows = await namedQuery<SharedNumber>(sql, "list shared numbers", LIST_SHARED, scope);
-  return rows.filter(({ subject }) => numbers.includes(subject));
+/** Each instance once, under the reason that best helps the operator to decide. */
+function listKept(scope: ErasureScope, mentioning: readonly Mention[]): KeptInstance[] {
+  const isWeak = ({ reason }: KeptInstance) => reason === "sameNumber" || reason === "otherValue";
+  const mentioned = (reason: "mention" | "similarValue") =>
+    mentioning.flatMap(({ key, isNear }): KeptInstance[] =>
+      key !== null && isNear === (reason === "similarValue")
+        ? [{ ...instanceOf(key), reason }]
+        : [],
+    );
+  const all = [
+    ...scope.keptInstances.filter((one) => !isWeak(one)),
+    ...scope.similar,
+    ...mentioned("mention"),
+    ...mentioned("similarValue"),
+    ...scope.keptInstances.filter(isWeak),
+  ];
+  const seen = new Set(scope.keys);
+  return all.filter((one) => !seen.has(keyOf(one)) && seen.add(keyOf(one)));
 }
 
 async function describe(
@@ -212,29 +219,37 @@ async function describe(
   target: ErasureTarget,
   scope: ErasureScope,
 ): Promise<ErasurePlan> {
-  type Row = Omit<ErasurePlan["instances"][number], "isBySubjectOnly">;
-  const instances = await namedQuery<Row>(sql, "list instances to erase", LIST_INSTANCES, scope);
-  const matchedSubjects = new Set([...scope.matched].map((key) => instanceOf(key).subject));
+  const mentioning = await listMentions(sql, scope);
+  const related = await namedList(sql, "list related subjects", LIST_RELATED, scope);
+  const held = scope.held.filter(
+    (subject) => !scope.narrowed.includes(subject) && !scope.subjects.includes(subject),
+  );
+  const [texts] = await namedQuery<{ n: number }>(sql, "count kept texts", COUNT_KEPT_TEXTS, scope);
+  const subjectsIn = (list: readonly Mention[]) => [...new Set(list.map(({ subject }) => subject))];
+  const exact = mentioning.filter(({ isNear }) => !isNear);
+  const leftEffects = await listWithLeftEffect(sql, [...scope.subjects, ...scope.narrowed]);
   return {
     target,
     subjects: await listErasedSubjects(sql, scope),
     ...(scope.reused.length > 0 && { reused: scope.reused }),
     narrowed: scope.narrowed.filter((subject) => !scope.undisputed.includes(subject)),
-    kept: scope.keptInstances,
+    kept: listKept(scope, mentioning),
     keptLetters: await namedList(sql, "list kept dead letters", LIST_KEPT_LETTERS, scope),
-    sharedNumbers: await listSharedNumbers(sql, target, scope),
-    mentioning: scope.mentioning,
     searched: scope.terms,
-    instances: instances.map((row) => ({
-      ...row,
-      isBySubjectOnly:
-        matchedSubjects.has(row.subject) && !scope.matched.has(`${row.machineId}/${row.subject}`),
-    })),
-    unfinished: await countUnfinished(sql, scope),
+    searchedAddresses: scope.foundAddresses,
+    instances: await namedQuery(sql, "list instances to erase", LIST_INSTANCES, scope),
+    unfinished: {
+      ...(await countUnfinished(sql, scope)),
+      leftEffects: leftEffects.filter((key) => scope.keys.includes(key)).length,
+    },
     remaining: {
-      mentions: await listMentions(sql, scope),
-      related: await namedList(sql, "list related subjects", LIST_RELATED, scope),
+      mentions: subjectsIn(exact),
+      messages: subjectsIn(exact.filter(({ key }) => key === null)),
+      similarMessages: subjectsIn(mentioning.filter(({ key, isNear }) => key === null && isNear)),
+      ...(Math.max(mentioning.length, related.length) > LISTED_MAX && { isIncomplete: true }),
+      related: [...new Set([...related, ...held])],
       auditEntries: await countRows(sql, scope, "audit", PERMANENT_ENTRIES),
+      operatorTexts: texts?.n,
       unsearchedMessages: listUnsearched(scope).length,
       runningParents: await countRemainingParents(sql, scope),
     },

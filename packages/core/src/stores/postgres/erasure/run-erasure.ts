@@ -9,7 +9,7 @@ import {
   erasureRefused,
 } from "../../../operations/erasure/erasure.ts";
 import { describeErasurePlan } from "../../../operations/erasure/erasure-words.ts";
-import { withoutMentions } from "../../../operations/erasure/mentions.ts";
+import { mentionPatterns, withoutMentions } from "../../../operations/erasure/mentions.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { claimApproval } from "../approvals/claim-approval.ts";
 import { appendAudit, lockAuditChain } from "../audit/append-audit.ts";
@@ -20,7 +20,13 @@ import { CHANGE_CHANNEL } from "../workers/channels.ts";
 import { eraseRows } from "./erase-rows.ts";
 import { IS_AUDIT_ENTRY, isOwnItem } from "./erased-tables.ts";
 import { findErasure } from "./find-erasure.ts";
-import { type ErasureScope, findScope, hashOf, listUnsearched, subjectsOf } from "./find-scope.ts";
+import {
+  type ErasureScope,
+  findScope,
+  hashesOf,
+  listUnsearched,
+  subjectsOf,
+} from "./find-scope.ts";
 import { mentions, namedList, namedQuery } from "./named-query.ts";
 import { countUnfinished } from "./plan-erasure.ts";
 
@@ -47,7 +53,7 @@ const CLEAR_PLANS = `
   UPDATE sagascope.erasure SET plan = NULL
   WHERE plan IS NOT NULL AND (id = :id OR (plan -> 'found' -> 'subjects')::jsonb ?| :subjects
     OR EXISTS (SELECT FROM json_array_elements(plan -> 'found' -> 'instances') i WHERE concat(i ->> 'machineId', '/', i ->> 'subject') = ANY (:keys))
-    OR ${mentions("plan -> 'found' -> 'target', plan -> 'found' -> 'remaining', plan -> 'found' -> 'searched'")})`;
+    OR ${mentions("plan -> 'found' -> 'target', plan -> 'found' -> 'remaining', plan -> 'found' -> 'searched'", ":listedPatterns")})`;
 
 const FINISH = `
   UPDATE sagascope.erasure SET counts = $2::json, erased_by = $3, finished_at = clock_timestamp() WHERE id = $1
@@ -107,7 +113,7 @@ async function erase(
       `bulk job ${jobId} mentions the customer and has not finished; wait for it or cancel it`,
     );
   }
-  const reason = withoutMentions(request.reason, scope.patterns);
+  const reason = withoutMentions(request.reason, mentionPatterns(scope.terms, "loose"));
   const approval = await claimApproval(sql, request, {
     permission: "erase",
     targetId: id,
@@ -134,6 +140,7 @@ async function erase(
   const detail = {
     field: plan.target.field ?? null,
     subjects: subjectsOf(scope).length,
+    included: plan.target.include?.length ?? 0,
     counts,
     abandoned: { ...unfinished, runningInstances: running },
     auditEntries: entries.map(Number),
@@ -144,8 +151,8 @@ async function erase(
   ]);
   const done = (await findErasure(sql, id)) as Erasure;
   // The plan has been deleted, so only this answer can still name what remains.
-  const { remains } = describeErasurePlan({ counts, plan });
-  return { ...done, words: { ...done.words, remains } };
+  const { remains, kept } = describeErasurePlan({ counts, plan });
+  return { ...done, words: { ...done.words, remains, kept } };
 }
 
 async function getPlan(sql: Sql, { id, hash }: ErasureRequest): Promise<ErasurePlan> {
@@ -172,7 +179,7 @@ async function findUnchangedScope(
   const unsearched = new Set(listUnsearched(scope));
   if (row?.sealed?.some((letterId) => unsearched.has(letterId)))
     throw erasureRefused("the dry run found sealed messages; set the same SAGASCOPE_SEAL_KEYS");
-  if (hashOf(row?.salt ?? "", target, scope) === hash) return scope;
+  if (Object.values(hashesOf(row?.salt ?? "", target, scope)).includes(hash)) return scope;
   throw erasureRefused("the subjects have changed since the dry run; run it again");
 }
 

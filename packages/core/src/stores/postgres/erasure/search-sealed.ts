@@ -5,6 +5,7 @@ import { unpackMessage } from "../../../dead-letters/stored-message.ts";
 import type { RawMessage } from "../../../envelope/messages/raw-message.ts";
 import { unseal } from "../../../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
+import { compilePattern } from "../../../operations/erasure/mentions.ts";
 import type { Sql } from "../sql.ts";
 import type { ErasureValues } from "./named-query.ts";
 
@@ -26,7 +27,11 @@ export interface SealedSearch {
   /** The dead letters without a subject, or with a narrowed one, that are the customer's. */
   readonly ownIds: readonly string[];
   /** Other dead letters that mention the customer. */
-  readonly mentions: readonly { readonly id: string; readonly subject: string }[];
+  readonly mentions: readonly {
+    readonly id: string;
+    readonly subject: string;
+    readonly isNear: boolean;
+  }[];
   /** Dead letters that cannot be unsealed, or whose binary body may hide a mention. */
   readonly unsearchedIds: readonly string[];
 }
@@ -37,17 +42,24 @@ export async function searchSealed(
   keys: SealKeyRing | undefined,
   values: Pick<
     ErasureValues,
-    "subjects" | "narrowed" | "kept" | "patterns" | "ownPatterns" | "ownerPatterns"
+    | "subjects"
+    | "narrowed"
+    | "kept"
+    | "listedPatterns"
+    | "sameCasePatterns"
+    | "ownPatterns"
+    | "ownerPatterns"
   >,
 ): Promise<SealedSearch> {
-  const { subjects, narrowed, kept, patterns, ownPatterns, ownerPatterns } = values;
+  const { subjects, narrowed, kept, listedPatterns, ownPatterns, ownerPatterns } = values;
   const batches = await sql.query<{ ids: string[] }>("list sealed messages", LIST_BATCHES, [
     subjects,
   ]);
   if (keys === undefined)
     return { ownIds: [], mentions: [], unsearchedIds: batches.flatMap(({ ids }) => ids) };
-  const [isMention, isOwn] = [matcherOf(patterns), matcherOf(ownPatterns)];
+  const [isMention, isOwn] = [matcherOf(listedPatterns), matcherOf(ownPatterns)];
   const isOwners = matcherOf(ownerPatterns);
+  const isSameCase = matcherOf(values.sameCasePatterns);
   const ownIds: string[] = [];
   const mentions: SealedSearch["mentions"][number][] = [];
   const unsearchedIds: string[] = [];
@@ -68,7 +80,7 @@ export async function searchSealed(
       const isComplete = versions.every((one) => one.isComplete);
       const isEligible = narrowed.includes(subject) && !kept.includes(`${row.consumer}/${subject}`);
       if (subject === "" ? isOwn(text) : isEligible && isOwners(text)) ownIds.push(id);
-      else if (isMention(text)) mentions.push({ id, subject });
+      else if (isMention(text)) mentions.push({ id, subject, isNear: !isSameCase(text) });
       else if (!isComplete) unsearchedIds.push(id);
     }
   }
@@ -84,7 +96,7 @@ function findMessage(keys: SealKeyRing, id: string, sealed: Uint8Array): RawMess
 }
 
 function matcherOf(patterns: readonly string[]): (text: string) => boolean {
-  const compiled = patterns.map((pattern) => new RegExp(pattern, "i"));
+  const compiled = patterns.map((pattern) => compilePattern(pattern));
   return (text) => compiled.some((pattern) => pattern.test(text));
 }
 
