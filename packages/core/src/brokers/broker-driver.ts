@@ -8,6 +8,7 @@ import type {
   PublishOptions,
 } from "./broker.ts";
 import type { BrokerAddress } from "./broker-address.ts";
+import type { OpenMonitor } from "./broker-monitor.ts";
 import type { InputUse } from "./input-use.ts";
 import type { ShareReading } from "./share-reading.ts";
 import type { TopicLayout } from "./topic-layout.ts";
@@ -40,6 +41,8 @@ export interface BrokerDriver {
   /** See `Broker.checkPermissions`. */
   readonly checkPermissions?: (topic: string) => Promise<readonly string[]>;
   readonly existing?: ExistingDriver;
+  /** Absent if the driver cannot read other services' backlogs. */
+  readonly openMonitor?: OpenMonitor;
   /** This driver on the same connections, reading only one share's part of each topic. Absent if it cannot divide a topic. */
   readonly forShare?: (reading: ShareReading) => BrokerDriver;
   close(): Promise<void>;

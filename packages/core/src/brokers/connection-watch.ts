@@ -1,4 +1,4 @@
-import { type Logger, silentLogger } from "../kernel/logger.ts";
+import { findLogRedactor, type Logger, redactingLogger, silentLogger } from "../kernel/logger.ts";
 import { isError } from "../kernel/realm.ts";
 import { redactErrorText } from "../kernel/redaction/redactor.ts";
 import type { BrokerHealth } from "./broker.ts";
@@ -61,7 +61,7 @@ export function createConnectionWatch(
   hooks: ConnectionHooks,
   given?: Logger,
 ): ConnectionWatch {
-  let logger = given;
+  let logger = given && redactingLogger(given);
   let outage: string | undefined;
   let outageError: unknown;
   const refusals = new Map<WatchedPart, Refusal>();
@@ -101,7 +101,9 @@ export function createConnectionWatch(
             ?.error
         : outageError,
     logTo(handed) {
-      logger ??= handed;
+      // The engine's logger brings the project's rules, which also apply to the broker's own logger.
+      if (given !== undefined) logger = redactingLogger(given, findLogRedactor(handed));
+      logger ??= redactingLogger(handed);
     },
     part(topic) {
       const isOfTopic = (refusal: Refusal) => refusal.topic === topic;

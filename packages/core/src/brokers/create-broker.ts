@@ -8,6 +8,7 @@ import { waitAtMost } from "../kernel/wait.ts";
 import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
 import type { BrokerDriver, ExistingDriver, OutgoingMessage } from "./broker-driver.ts";
+import { type MonitoredBroker, OPEN_MONITOR } from "./broker-monitor.ts";
 import { BROKER_CLOCK, type BrokerClock, type BrokerOptions } from "./broker-options.ts";
 import { serverOf } from "./broker-server.ts";
 import { createConnectionWatch } from "./connection-watch.ts";
@@ -182,7 +183,7 @@ export function createBroker(
   };
 
   const { existing } = driver;
-  const broker: DividingBroker = {
+  const broker: DividingBroker & MonitoredBroker = {
     name: driver.name,
     capabilities: driver.capabilities,
     server: serverOf(driver.name, options),
@@ -226,6 +227,7 @@ export function createBroker(
     },
     reopen,
     ...(driver.forShare && { [FOR_SHARE]: forShare }),
+    ...(driver.openMonitor && { [OPEN_MONITOR]: driver.openMonitor }),
   };
   return broker;
 }

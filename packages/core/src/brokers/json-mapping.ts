@@ -1,3 +1,4 @@
+import { replaceEnvelope } from "../envelope/create-envelope.ts";
 import { dataToBytes } from "../envelope/data-bytes.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
@@ -40,9 +41,25 @@ export interface JsonMapping {
   readonly correlationIdFrom?: MessageField;
   /** The event's `source`; default `/external`. */
   readonly source?: string;
+  /** The field that names the sender. It replaces `source` in the messages that have it. */
+  readonly sourceFrom?: MessageField;
+  /** The field that holds the id of the message that caused this one. */
+  readonly causationIdFrom?: MessageField;
+  /**
+   * A CloudEvent type that says nothing, such as Dapr's `com.dapr.event.sent`. Such an event gets the type that `typeFrom`
+   * finds in its data, or else `type`.
+   */
+  readonly genericType?: string;
 }
 
-const FIELDS = ["typeFrom", "subjectFrom", "idFrom", "correlationIdFrom"] as const;
+const FIELDS = [
+  "typeFrom",
+  "subjectFrom",
+  "idFrom",
+  "correlationIdFrom",
+  "sourceFrom",
+  "causationIdFrom",
+] as const;
 
 /** The message format of a {@link decodeJson} or {@link encodeJson} codec, as AsyncAPI documents describe it. */
 export interface JsonForm {
@@ -59,10 +76,12 @@ export interface JsonForm {
 
 const JSON_FORM = Symbol.for("sagascope.jsonForm");
 const FIND_SUBJECT = Symbol.for("sagascope.findSubject");
+const FIND_TYPE = Symbol.for("sagascope.findType");
 /** Set on a message for which `decodeJson` may return an event without a subject. */
 const NEEDS_NO_SUBJECT = Symbol.for("sagascope.needsNoSubject");
 
 type FindSubject = (message: RawMessage) => string | undefined;
+type FindType = (event: Envelope, message: () => RawMessage | undefined) => string | undefined;
 
 /** The message format of a codec; undefined for a function that the application wrote itself. */
 export function jsonFormOf(codec: DecodeMessage<"skip"> | EncodeMessage): JsonForm | undefined {
@@ -120,10 +139,11 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
       id:
         findEventId(message, content, mapping) ??
         (hasNoSubject ? brokerIdOf(message) : missing("idFrom", mapping.idFrom)),
-      source,
+      source: find("sourceFrom") ?? source,
       type: find("typeFrom") ?? mapping.type ?? get("typeFrom"),
       subject: hasNoSubject ? undefined : `${subjectPrefix}${get("subjectFrom")}`,
       correlationid: find("correlationIdFrom") ?? textOf(message.properties.correlationId),
+      causationid: find("causationIdFrom"),
       datacontenttype: "application/json",
     });
     return readEnvelope(`${attributes.slice(0, -1)},"data":${bodyText(body)}}`);
@@ -137,7 +157,14 @@ export function decodeJson(mapping: JsonMapping): DecodeMessage {
       throw error;
     }
   };
+  const findType: FindType = (event, raw) => {
+    const message = event.type === mapping.genericType ? raw() : undefined;
+    if (message === undefined) return undefined;
+    const content = contentOf({ ...message, body: dataToBytes(event) }, mapping);
+    return content.read(mapping.typeFrom) ?? mapping.type;
+  };
   Reflect.defineProperty(decode, FIND_SUBJECT, { value: findSubject });
+  Reflect.defineProperty(decode, FIND_TYPE, { value: findType });
   const { typeFrom: type, subjectFrom: subject, idFrom: id, correlationIdFrom } = mapping;
   const fields = { type, subject, id, correlationid: correlationIdFrom };
   return withForm(decode, fields, mapping);
@@ -219,6 +246,20 @@ export function findMappedSubject(
   decode: DecodeMessage<"skip">,
 ): string | undefined {
   return finderOf(decode) && findUndecodableSubject(message, decode);
+}
+
+/** A CloudEvent with the type that a {@link decodeJson} gives its `genericType`. Any other is returned as it is. Never throws. */
+export function withMappedType(
+  event: Envelope,
+  message: () => RawMessage | undefined,
+  decode: DecodeMessage<"skip">,
+): Envelope {
+  try {
+    const type = (decode as { readonly [FIND_TYPE]?: FindType })[FIND_TYPE]?.(event, message);
+    return type === undefined ? event : replaceEnvelope(event, { type });
+  } catch {
+    return event; // `typeFrom` threw, or found no valid type
+  }
 }
 
 function finderOf(holder: unknown): FindSubject | undefined {

@@ -6,6 +6,8 @@ export interface Sample {
   readonly address: string;
   readonly message: RawMessage;
   readonly timeMs: number;
+  /** Set if the broker or a framework has recorded that a consumer failed on it, with the topic in which it did. */
+  readonly failure?: { readonly topic?: string | undefined } | undefined;
 }
 
 /** Controls a running sampler. */

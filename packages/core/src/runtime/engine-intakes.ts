@@ -187,7 +187,7 @@ function watchSource({ source, queue }: OpenSource, capture: LetterCapture): Inp
     },
     isPaused: source.paused,
     inspect: () => queue.inspect(),
-    scrub: (text) => capture.scrub(text, undefined, known),
+    scrub: (text) => capture.shown.scrub(text, undefined, known),
   });
 }
 

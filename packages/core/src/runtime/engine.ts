@@ -14,12 +14,14 @@ import { groupCommits } from "../operations/commands/group-commits.ts";
 import { groupLoads } from "../operations/commands/group-loads.ts";
 import { runCommand } from "../operations/commands/run-command.ts";
 import { advanceJobs, hasMoved } from "../operations/jobs/advance-jobs.ts";
+import { ABANDONED_RECHECK_MS } from "../ports/abandoned-call.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import { HINT_GAP_MS } from "../ports/pending-calls.ts";
 import type { ChartRecord, CommandRecord } from "../ports/records.ts";
 import type { Project } from "../projects/define-project.ts";
 import { intakesOfShare, undividedIntakesOf } from "../projects/project-of-share.ts";
+import { withRedactedLog } from "../projects/redaction-rules.ts";
 import { abortEnded } from "./calls/abort-ended.ts";
 import { changesLimited, makesCallsDue } from "./calls/limited-calls.ts";
 import { assembleEngine } from "./engine-assembly.ts";
@@ -125,8 +127,9 @@ export function createEngine(options: EngineOptions): MonitoredEngine {
 /** {@link createEngine} for a worker whose process may also have clients. */
 export function createEngineWith(
   handOver: HandOver | undefined,
-  options: EngineOptions,
+  given: EngineOptions,
 ): MonitoredEngine {
+  const options = withRedactedLog(given);
   const { logger, stallMs = DEFAULT_STALL_MS } = options;
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
   const dispatcherLimits = withDefaultLimits(options.limits);
@@ -297,6 +300,12 @@ export function createEngineWith(
   const repeated: readonly PeriodicTask[] = [
     ...upkeepTasks({ ...options, env, upkeepMs: timings.upkeepMs }, stopped.signal),
     versions,
+    every(
+      ABANDONED_RECHECK_MS,
+      effects.decideAbandoned,
+      logger,
+      "abandoned calls could not be checked",
+    ),
     balances,
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),

@@ -21,6 +21,8 @@ const FIRST_ATTEMPT_MS = 1_000;
 export interface GroupOffsets {
   /** The committed offset of each of these partitions that has one. */
   read(partitions: readonly KafkaPartition[]): Promise<ReadonlyMap<number, number>>;
+  /** The same for the partitions of several topics, in one request. */
+  readAll(partitions: readonly KafkaPartition[]): Promise<readonly KafkaOffset[]>;
   /** Commit offsets. The server refuses this while the group has members. */
   write(offsets: readonly KafkaOffset[]): Promise<void>;
   close(): Promise<void>;
@@ -75,27 +77,31 @@ export function openGroupOffsets(
       return act();
     });
 
+  const readAll: GroupOffsets["readAll"] = (partitions) =>
+    request(async () => {
+      const explain = async (error: unknown) => {
+        await poll();
+        throw denial ?? error;
+      };
+      const found = await query(partitions, Math.min(FIRST_ATTEMPT_MS, timeoutMs))
+        .catch(explain)
+        .catch((error: unknown) =>
+          error === denial ? Promise.reject(error) : query(partitions, timeoutMs).catch(explain),
+        );
+      denial = undefined;
+      const offsets: KafkaOffset[] = [];
+      for (const one of found) {
+        if ("message" in one) throw one;
+        const { topic = "", partition = 0, offset = -1 } = one;
+        if (offset >= 0) offsets.push({ topic, partition, offset });
+      }
+      return offsets;
+    });
+
   return {
-    read: (partitions) =>
-      request(async () => {
-        const explain = async (error: unknown) => {
-          await poll();
-          throw denial ?? error;
-        };
-        const found = await query(partitions, Math.min(FIRST_ATTEMPT_MS, timeoutMs))
-          .catch(explain)
-          .catch((error: unknown) =>
-            error === denial ? Promise.reject(error) : query(partitions, timeoutMs).catch(explain),
-          );
-        denial = undefined;
-        const offsets = new Map<number, number>();
-        for (const one of found) {
-          if ("message" in one) throw one;
-          const { partition = 0, offset = -1 } = one;
-          if (offset >= 0) offsets.set(partition, offset);
-        }
-        return offsets;
-      }),
+    readAll,
+    read: async (partitions) =>
+      new Map((await readAll(partitions)).map(({ partition, offset }) => [partition, offset])),
     write: (offsets) =>
       request(async () => {
         const resultOf = () => commitResult;

@@ -1,6 +1,7 @@
 import { DEFAULT_MAX_BYTES } from "../../envelope/envelope.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
+import { checkScope } from "../broker-monitor.ts";
 import { checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
 import { BrokerNotReadyError, isAddressMissing } from "../errors.ts";
@@ -8,6 +9,7 @@ import { createTopicCache } from "../topic-cache.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import { NAME } from "./kafka-errors.ts";
 import { kafkaExisting } from "./kafka-existing.ts";
+import { kafkaMonitor } from "./kafka-monitor.ts";
 import type { KafkaOptions, KafkaSettingsInUse } from "./kafka-options.ts";
 import { checkKafkaReading } from "./kafka-permissions.ts";
 import { findReplicaWarnings } from "./kafka-replicas.ts";
@@ -54,6 +56,7 @@ export function kafkaSettingsOf(options: KafkaOptions): KafkaSettingsInUse {
   checkWhole("handoverMs", settings.handoverMs, 0, 240_000);
   checkWhole("aheadMax", settings.aheadMax, 1, 1_000_000);
   checkWhole("timeoutMs", settings.timeoutMs, 100, 600_000);
+  checkScope(options.scope);
   for (const warning of ignoredProperties(options.connection)) process.emitWarning(warning);
   return settings;
 }
@@ -149,6 +152,7 @@ function kafkaDriver(
     },
     findWarnings: async (topic) => (topic === undefined ? [] : warningsOf(topic)),
     ping: () => use((producer) => producer.ping()),
+    openMonitor: (allowed) => kafkaMonitor(options, allowed),
     close: kafka.close,
   };
   return driver;

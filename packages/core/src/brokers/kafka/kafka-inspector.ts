@@ -12,9 +12,9 @@ import type {
 import { CODES, hasCode } from "./kafka-errors.ts";
 
 /** Kafka's codes for the start and the end of a partition, and for the isolation level that consumers use. */
-const EARLIEST = -2;
-const LATEST = -1;
-const READ_COMMITTED = 1;
+export const EARLIEST = -2;
+export const LATEST = -1;
+export const READ_COMMITTED = 1;
 
 /** A consumer group on a topic. */
 export interface GroupOnTopic {
@@ -156,7 +156,7 @@ function byPartition(offsets: KafkaOffsets): ReadonlyMap<number, number> {
  * Throw the error of one part of a response. Even a successful response can hold an error for each topic, group or
  * partition.
  */
-function checked<Part extends KafkaResult>(part: Part): Part {
+export function checked<Part extends KafkaResult>(part: Part): Part {
   if (!part.error?.code) return part;
   throw Object.assign(new Error(part.error.message), { code: part.error.code });
 }

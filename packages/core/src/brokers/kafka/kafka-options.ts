@@ -39,6 +39,8 @@ export interface KafkaOptions extends BrokerOptions {
   readonly timeoutMs?: number;
   /** Whether missing topics are created; default true. */
   readonly createsTopics?: boolean;
+  /** The new topics that `doctor` reports, such as `["shop.*", "!shop.audit"]`; default all. */
+  readonly scope?: readonly string[];
   /** The client package to use; by default it is loaded automatically. */
   readonly client?: KafkaPackage;
 }

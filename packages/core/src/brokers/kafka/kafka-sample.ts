@@ -1,3 +1,4 @@
+import { textOf } from "../raw-headers.ts";
 import { SAMPLE_BYTES_MAX, SAMPLE_TIMEOUT_MS, type Sample, type Sampling } from "../sample.ts";
 import { openGroupOffsets } from "./group-offsets.ts";
 import { openAdmin } from "./kafka-admin.ts";
@@ -8,13 +9,16 @@ import {
   type KafkaMessage,
   type KafkaMetadata,
   type KafkaPartition,
+  type KafkaSettings,
   loadKafka,
 } from "./kafka-client.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import { classifyKafkaError } from "./kafka-errors.ts";
+import { findRecordedFailure } from "./kafka-failure-headers.ts";
 import { headerEntries } from "./kafka-header-entries.ts";
 import { ask, connect } from "./kafka-producer.ts";
 import { clientSettings } from "./kafka-settings.ts";
+import { withSafeTokenRefresh } from "./token-refresh.ts";
 
 const RECORDS_PER_TOPIC = 500;
 const RECORDS_MAX = 20_000;
@@ -47,16 +51,19 @@ interface GroupListing {
 type Groups = { readonly groups: readonly { readonly groupId: string }[] };
 
 /** Connect, and list the topics. Throws the common broker errors. */
-export async function openKafkaSampler(url: string): Promise<KafkaSampler> {
+export async function openKafkaSampler(
+  url: string,
+  connection: KafkaSettings = {},
+): Promise<KafkaSampler> {
   const timeoutMs = SAMPLE_TIMEOUT_MS;
   const client = await loadKafka();
   // Only the producer explains why a login has failed.
-  const probe = kafkaConnection(kafkaSettingsOf({ url, timeoutMs }));
+  const probe = kafkaConnection(kafkaSettingsOf({ url, timeoutMs, connection }));
   await probe.use((producer) => producer.ping()).finally(probe.close);
 
-  const settings = clientSettings({ url, timeoutMs, connection: {} });
+  const settings = clientSettings({ url, timeoutMs, connection });
   const consumer = new client.KafkaConsumer({
-    ...settings,
+    ...withSafeTokenRefresh(settings, timeoutMs, { onResult() {} }),
     "group.id": "sagascope.init", // required, but never joined
     "enable.auto.commit": false,
     "enable.auto.offset.store": false,
@@ -95,14 +102,8 @@ export async function openKafkaSampler(url: string): Promise<KafkaSampler> {
     },
     async topicsOf(group, topics) {
       const offsets = openGroupOffsets(client, settings, { group, timeoutMs });
-      const found: string[] = [];
-      try {
-        for (const topic of topics)
-          if ((await offsets.read(partitionsOf(topic))).size > 0) found.push(topic);
-        return found;
-      } finally {
-        await offsets.close();
-      }
+      const found = await offsets.readAll(topics.flatMap(partitionsOf)).finally(offsets.close);
+      return [...new Set(found.map(({ topic }) => topic))];
     },
     close,
   };
@@ -155,8 +156,10 @@ async function readNewest(
 function sampleOf(record: KafkaMessage): Sample {
   const { topic, partition, offset, timestamp, key, value } = record;
   const rawHeaders = headerEntries(record);
+  const failure = findRecordedFailure(rawHeaders);
   return {
     address: topic,
+    failure: failure && { topic: textOf(failure.position("topic")) },
     timeMs: timestamp ?? 0,
     message: {
       body: value ?? Buffer.alloc(0),

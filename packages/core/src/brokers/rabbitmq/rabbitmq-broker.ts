@@ -2,6 +2,7 @@ import { newId } from "../../kernel/ids.ts";
 import { withinTime } from "../../kernel/within-time.ts";
 import type { Broker } from "../broker.ts";
 import type { BrokerDriver } from "../broker-driver.ts";
+import { checkScope } from "../broker-monitor.ts";
 import type { BrokerOptions } from "../broker-options.ts";
 import { checkUrl, checkWhole } from "../check-broker-options.ts";
 import { createBroker } from "../create-broker.ts";
@@ -12,6 +13,8 @@ import { perShard } from "../topic-layout.ts";
 import { publishedVhostOf, rabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { rabbitExisting } from "./rabbitmq-existing.ts";
+import { checkManagement } from "./rabbitmq-management.ts";
+import { rabbitMonitor } from "./rabbitmq-monitor.ts";
 import { silenceMaxMsOf } from "./rabbitmq-session.ts";
 import { createRabbitSource } from "./rabbitmq-source.ts";
 import { makeRabbitTopic } from "./rabbitmq-topic.ts";
@@ -35,6 +38,13 @@ export interface RabbitMqOptions extends BrokerOptions {
   readonly timeoutMs?: number;
   /** Whether missing queues are created; default true. */
   readonly createsTopics?: boolean;
+  /**
+   * The management API's URL, from which a project with receivers learns of unacknowledged messages and new bindings.
+   * Default: the host and account of `url`, with 10,000 added to its port. With `false`, it is never asked.
+   */
+  readonly management?: string | false;
+  /** The new exchanges and queues that `doctor` reports, such as `["shop.*", "!shop.audit"]`; default all. */
+  readonly scope?: readonly string[];
 }
 
 const SHARDS = 16;
@@ -52,6 +62,8 @@ export function rabbitMqBroker(options: RabbitMqOptions): Broker {
   checkWhole("shards", shards, 1, 1_024);
   checkWhole("prefetch", prefetch, 1, 1_000);
   checkWhole("timeoutMs", timeoutMs, 100, 600_000);
+  checkScope(options.scope);
+  checkManagement(options.management);
   return createBroker(() => rabbitMqDriver({ ...options, shards, prefetch, timeoutMs }), options);
 }
 
@@ -118,6 +130,7 @@ function rabbitMqDriver(options: Settings): BrokerDriver {
       vhost,
     }),
     existing: rabbitExisting(publishing, consuming, vhost, prefix, reading),
+    openMonitor: () => rabbitMonitor(options),
     createTopics: async (names) => {
       for (const name of names) await topics.ensure(name);
     },

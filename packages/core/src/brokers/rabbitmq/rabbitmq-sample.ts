@@ -1,10 +1,14 @@
 import type { ConsumeMessage } from "amqplib";
 import { newId } from "../../kernel/ids.ts";
 import { BrokerDeniedError, BrokerUnavailableError, isAddressMissing } from "../errors.ts";
+import { frameworkFailure } from "../framework-failure.ts";
 import { SAMPLE_BYTES_MAX, SAMPLE_TIMEOUT_MS, type Sample, type Sampling } from "../sample.ts";
+import { springFailure } from "./frameworks/spring.ts";
 import { rabbitConnection } from "./rabbitmq-connection.ts";
+import { deathsOf, wasDelivered } from "./rabbitmq-deaths.ts";
 import { NAME } from "./rabbitmq-errors.ts";
 import { headersOf } from "./rabbitmq-headers.ts";
+import { lookUpQueue } from "./rabbitmq-look-up.ts";
 
 const MESSAGES_MAX = 5_000;
 
@@ -12,6 +16,8 @@ const MESSAGES_MAX = 5_000;
 export interface RabbitSampler {
   /** @returns false if the account may not read the exchange, or it no longer exists */
   bind(exchange: string, routingKeys: readonly string[]): Promise<boolean>;
+  /** Undefined if the account may not look the queue up, or it no longer exists. */
+  countConsumers(queue: string): Promise<number | undefined>;
   listen(sampling: Sampling): Promise<readonly Sample[]>;
   close(): Promise<void>;
 }
@@ -27,15 +33,25 @@ export async function openRabbitSampler(url: string): Promise<RabbitSampler> {
     "x-max-length-bytes": SAMPLE_BYTES_MAX,
     "x-overflow": "drop-head",
   };
+  let isConnected = false;
   try {
-    await connection.ask(`queue '${queue}'`, (channel) =>
-      channel.assertQueue(queue, { exclusive: true, durable: false, arguments: bounds }),
-    );
+    await connection.ask(`queue '${queue}'`, async (channel) => {
+      isConnected = true;
+      await channel.assertQueue(queue, { exclusive: true, durable: false, arguments: bounds });
+      await channel.purgeQueue(queue); // checks the permission to read it
+    });
   } catch (error) {
     await connection.close();
-    throw error;
+    if (!isConnected || !(error instanceof BrokerDeniedError)) throw error;
+    const needed = "sampling needs configure, write and read on queues named sagascope.init.*";
+    throw new BrokerDeniedError(NAME, needed, { cause: error });
   }
   return {
+    countConsumers: (name) =>
+      lookUpQueue(connection, name).then(
+        ({ consumerCount }) => consumerCount,
+        (error: unknown) => (isUnreadable(error) ? undefined : Promise.reject(error)),
+      ),
     async bind(exchange, routingKeys) {
       try {
         for (const key of routingKeys)
@@ -44,7 +60,7 @@ export async function openRabbitSampler(url: string): Promise<RabbitSampler> {
           );
         return true;
       } catch (error) {
-        if (error instanceof BrokerDeniedError || isAddressMissing(error)) return false;
+        if (isUnreadable(error)) return false;
         throw error;
       }
     },
@@ -72,17 +88,25 @@ export async function openRabbitSampler(url: string): Promise<RabbitSampler> {
   };
 }
 
+function isUnreadable(error: unknown): boolean {
+  return error instanceof BrokerDeniedError || isAddressMissing(error);
+}
+
 function sampleOf({ content, fields, properties }: ConsumeMessage): Sample {
   const { headers = {}, ...others } = properties;
   const { exchange, routingKey } = fields;
-  return {
-    address: exchange,
-    timeMs: Date.now(),
-    message: {
-      body: content,
-      headers: headersOf(headers, properties.contentType),
-      rawHeaders: Object.entries(headers),
-      properties: { ...others, exchange, routingKey },
-    },
+  const message = {
+    body: content,
+    headers: headersOf(headers, properties.contentType),
+    rawHeaders: Object.entries(headers),
+    properties: { ...others, exchange, routingKey },
   };
+  // The newest death comes first. A message that has expired in a delay queue since is on its way again.
+  const [death] = deathsOf(message);
+  const hasFailed =
+    (death !== undefined && wasDelivered(death)) ||
+    (frameworkFailure(message, "") ?? springFailure(message)) !== undefined;
+  // Fractions keep the order of messages that arrive together.
+  const timeMs = performance.timeOrigin + performance.now();
+  return { address: exchange, timeMs, message, ...(hasFailed && { failure: {} }) };
 }

@@ -11,9 +11,8 @@ export function abortEnded(
 ): CommandOutcome {
   const { commit } = outcome;
   if (commit === undefined) return outcome;
-  const { machineId, subject, cancelledEffects, settlements, instance } = commit;
-  if (cancelledEffects.length > 0)
-    effects.cancel(machineId, subject, cancelledEffects, instance?.revision);
+  const { machineId, subject, cancelledEffects, settlements } = commit;
+  if (cancelledEffects.length > 0) effects.cancel(machineId, subject, cancelledEffects);
   effects.abort(
     settlements.flatMap((settlement) =>
       settlement.kind === "effect-cut" ? [settlement.effectId] : [],

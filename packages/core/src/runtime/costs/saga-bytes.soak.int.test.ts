@@ -166,10 +166,11 @@ it("gives each of many large sagas its own calls and last event, although their 
      FROM sagascope.event v WHERE v.machine_id = 'echo' AND v.envelope -> 'data' -> 'results' IS NOT NULL
      ORDER BY substr(v.subject, 3)::int`,
   );
+  for (const { context } of rows) expect(context.results.second).not.toHaveProperty("pin");
   expect(rows).toMatchObject(
     texts.map((whole) => {
       const text = whole.slice(0, 400);
-      const results = { first: { text }, second: { text, pin: "***" } };
+      const results = { first: { text }, second: { text } };
       return { context: { input: { text: whole }, results }, outputs: [text, text] };
     }),
   );

@@ -185,7 +185,7 @@ const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS", "find what holds 
 const POLLS = [
   ...["BEGIN", "record heartbeat", "renew shards", "find dead workers", "count workers", "COMMIT"],
   ...["find next scheduled event", "read deliveries", "read due timers", "find due replay jobs"],
-  ...["claim commands", "list due service calls", "claim service calls"],
+  ...["claim commands", "list due service calls", "claim service calls", "claim abandoned calls"],
 ];
 
 /** Count the round trips of each kind. */

@@ -1,5 +1,5 @@
 import type { BatchResult } from "../../dispatcher/batches/batch-result.ts";
-import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import { type Logger, redactingLogger } from "../../kernel/logger.ts";
 import { redactErrorText } from "../../kernel/redaction/redactor.ts";
 import { describeThrown } from "../../kernel/thrown.ts";
 import type { DirectEvent, DirectSinkDefinition } from "../../projects/direct-sink.ts";
@@ -29,7 +29,8 @@ const DEFAULT_WAITING_MAX = 1_000;
  * It receives only the events of its own worker's machines, not external events or those published by operator actions.
  */
 export function createDirectSink(options: DirectSinkOptions): DirectSink {
-  const { name, publish, waitingMax = DEFAULT_WAITING_MAX, logger = silentLogger } = options;
+  const { name, publish, waitingMax = DEFAULT_WAITING_MAX } = options;
+  const logger = redactingLogger(options.logger);
   const sink = name === undefined ? {} : { sink: name };
   const topics = options.topics === undefined ? undefined : new Set(options.topics);
   const lastBySubject = new Map<string, Promise<void>>();

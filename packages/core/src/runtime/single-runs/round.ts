@@ -104,6 +104,7 @@ async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonl
   const shards = keeper.held();
   await effects.renew(lanes.heldEffectIds());
   await effects.releaseCallbacksOutside(shards);
+  await effects.decideAbandoned();
   await context.startLostCalls();
   await stock.take();
   await timers.read(shards);

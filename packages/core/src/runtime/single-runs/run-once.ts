@@ -9,6 +9,7 @@ import { createChangeSignal } from "../../kernel/change-signal.ts";
 import { systemClock } from "../../kernel/clock.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { defaultInFlightBytes, readBytesOf } from "../../kernel/in-flight-bytes.ts";
+import { withRedactedLog } from "../../projects/redaction-rules.ts";
 import { assembleEngine } from "../engine-assembly.ts";
 import type { EnginePartsOptions } from "../engine-parts.ts";
 import { NotQuietError } from "../errors.ts";
@@ -105,7 +106,7 @@ export interface OnceRunner {
  * @throws {InvalidConfigError} if `concurrency` or `deliveriesMax` is not an integer of at least 1
  */
 export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
-  return assembleOnceRunner(options).runner;
+  return assembleOnceRunner(withRedactedLog(options)).runner;
 }
 
 /**

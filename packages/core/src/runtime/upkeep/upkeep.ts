@@ -24,6 +24,10 @@ const TALLY_MS = 15_000;
 const FIELDS_MS = 1_000;
 /** How soon a failed saga is assigned to its group, and its remaining effects are indexed. */
 const FAILURES_MS = 2_000;
+/** How soon an observed event is indexed. */
+const ORDERS_MS = 2_000;
+/** How soon stalled orders become an incident. */
+const STALLS_MS = 5_000;
 /** How soon a repair ends if its child saga stops again. */
 const BLOCKED_MS = 5_000;
 
@@ -48,7 +52,9 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
   const { project, env, retention, upkeepMs, logger } = options;
   const store = options.stores.upkeep;
   const bytesMax = readBytesOf(options.limits?.inFlightBytesMax);
-  const hasFields = project.machines.some(({ searchable }) => searchable?.length);
+  const hasFields = [...project.machines, ...project.observers].some(
+    ({ searchable }) => searchable?.length,
+  );
   const hasSagas = project.machines.some((machine) => {
     const lookup = env.machines.current(machineIdOf(machine));
     return lookup.kind === "found" && lookup.runtime.saga !== undefined;
@@ -72,6 +78,16 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
       hasSagas ? FAILURES_MS : TALLY_MS,
       () => store.indexLeftEffects?.(bytesMax),
       "remaining effects could not be indexed",
+    ],
+    [
+      project.observers.length > 0 ? ORDERS_MS : TALLY_MS,
+      () => store.indexOrders?.(),
+      "observed orders could not be indexed",
+    ],
+    [
+      project.observers.length > 0 ? STALLS_MS : TALLY_MS,
+      () => store.judgeStalls?.(),
+      "stalled orders could not be judged",
     ],
     [BLOCKED_MS, () => store.endBlockedCommands?.(), "blocked commands could not be ended"],
     [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],
