@@ -135,6 +135,20 @@ const FAULTS = [
     "0x5 1x5 0x80",
     "No worker has the code for some instances of pay.",
   ],
+  [
+    "OrdersStalled",
+    "stalled_orders",
+    { ...SHOP, receiver: "stock", level: "page" },
+    "_x6 12x5 stale",
+    "Orders that wait for stock: 12.",
+  ],
+  [
+    "OrdersQuiet",
+    "stalled_orders",
+    { ...SHOP, after: "paid", level: "warning" },
+    "_x6 7x5 stale",
+    "Orders that have stalled at paid: 7.",
+  ],
 ];
 
 describe.skipIf(!process.env.CI && spawnSync(PROMTOOL, ["--version"]).error)(

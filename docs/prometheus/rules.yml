@@ -81,3 +81,13 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "No worker has the code for some instances of {{ $labels.machine }}."
+      - alert: SagascopeOrdersStalled
+        expr: max by (project, receiver, level) (sagascope_stalled_orders{level="page"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Orders that wait for {{ $labels.receiver }}: {{ $value }}."
+      - alert: SagascopeOrdersQuiet
+        expr: max by (project, receiver, after, level) (sagascope_stalled_orders{level="warning"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Orders that have stalled at {{ $labels.receiver }}{{ $labels.after }}: {{ $value }}."

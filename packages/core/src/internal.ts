@@ -9,7 +9,8 @@ export type {
   StalledWork,
   StuckGroup,
 } from "./alerts/engine-facts.ts";
-export { type EngineProblem, listEngineProblems } from "./alerts/engine-problems.ts";
+export type { EngineProblem } from "./alerts/engine-problem.ts";
+export { listEngineProblems } from "./alerts/engine-problems.ts";
 export { type IncidentFacts, SEVERITIES } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
@@ -55,13 +56,24 @@ export {
   withOtherProjects,
 } from "./asyncapi/with-other-projects.ts";
 export { withTraffic } from "./asyncapi/with-traffic.ts";
+export { matchesAddress } from "./brokers/address-pattern.ts";
 export { isMisread } from "./brokers/broker-server.ts";
-export { findMappedSubject } from "./brokers/json-mapping.ts";
-export { openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
+export {
+  isDeadLetterName,
+  isGeneratedName,
+  isIgnoredGroup,
+  isIgnoredOnRabbit,
+  isInternalTopic,
+  isRetryTopic,
+  isSelectedName,
+} from "./brokers/infrastructure-names.ts";
+export { findMappedSubject, withMappedType } from "./brokers/json-mapping.ts";
+export { type KafkaSampler, openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
 export { isKafkaUrl, parseKafkaUrl } from "./brokers/kafka/kafka-url.ts";
 export { bodyJson, propertyText } from "./brokers/message-field.ts";
 export { isCatchAllKey } from "./brokers/rabbitmq/rabbitmq-catch-all.ts";
 export { vhostOf } from "./brokers/rabbitmq/rabbitmq-connection.ts";
+export { asksForRabbitLogin, managementOf } from "./brokers/rabbitmq/rabbitmq-management.ts";
 export { openRabbitSampler } from "./brokers/rabbitmq/rabbitmq-sample.ts";
 export { readArrival } from "./brokers/read-arrival.ts";
 export type { Sample, Sampling } from "./brokers/sample.ts";
@@ -73,7 +85,8 @@ export {
   type SharedTopicFinding,
   sharedTopicWarningsOf,
 } from "./choreography/shared-topics.ts";
-export { answerJson } from "./client/http-answer.ts";
+export { unnamedObservers } from "./choreography/unnamed-observers.ts";
+export { answerJson } from "./client/answer-json.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
 export { REQUEST_TRACE } from "./client/store-client.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
@@ -94,8 +107,10 @@ export { validTraceparent } from "./kernel/caller-trace.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
-export { escapePointerName, pointerNames } from "./kernel/json-pointer.ts";
+export { escapePointerName, pointerNames, valueAt } from "./kernel/json-pointer.ts";
+export { findMaskedParts, withoutParts } from "./kernel/omit-masked.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
+export { redactorOf } from "./kernel/redaction/redaction-settings.ts";
 export { isReleaseBefore, KEY_TAG_RELEASE, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";
 export { findRequestTraceparent } from "./kernel/request-trace.ts";
@@ -123,6 +138,7 @@ export {
 } from "./ledger/ledger-standing.ts";
 export { findBrokenRow } from "./operations/audit/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts";
+export { maskAuditEntry } from "./operations/audit/mask-audit.ts";
 export type { ApprovalPermission, ApprovalRequester } from "./operations/commands/approval.ts";
 export { instanceTarget } from "./operations/commands/command-request.ts";
 export { checkDeploy, type VersionVerdict } from "./operations/deploy/check-deploy.ts";
@@ -213,14 +229,35 @@ export { directTopicOf, machineOfTopic } from "./projects/names.ts";
 export { machineDocumentOf, systemDocumentOf } from "./projects/project-documents.ts";
 export { intakesOfShare, projectOfShare } from "./projects/project-of-share.ts";
 export { projectWarningsOf } from "./projects/project-warnings.ts";
-export { createDisplayRedaction, type DisplayRedaction } from "./projects/redaction-rules.ts";
-export { addressOf, fieldKeyOf, withoutAddress } from "./projects/searchable-fields.ts";
-export { findSender, type ObservedEnvelope } from "./projects/senders.ts";
+export {
+  createDisplayRedaction,
+  type DisplayRedaction,
+  type ShownAndStored,
+  withRedactedLog,
+} from "./projects/redaction-rules.ts";
+export {
+  addressOf,
+  fieldKeyOf,
+  isUnsearchable,
+  withoutAddress,
+} from "./projects/searchable-fields.ts";
+export { findSender, type KnownServices, type ObservedEnvelope } from "./projects/senders.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
+export { equalValuePattern } from "./projects/value-comparison.ts";
+export type { NewAddress } from "./receivers/new-addresses.ts";
+export { addListing } from "./receivers/new-addresses.ts";
+export {
+  openReceiverReader,
+  type ReceiverReader,
+  type WatchedBroker,
+} from "./receivers/receiver-reader.ts";
+export { isStuck, type ReceiverState, whereIsMessage } from "./receivers/receiver-state.ts";
+export { newAddressText, receiverClause, receiverText } from "./receivers/receiver-text.ts";
 export { createEngineWith } from "./runtime/engine.ts";
 export { wrongSealKey } from "./runtime/inputs/seal-guard.ts";
 export { type DueWorkResult, runDueWork } from "./runtime/single-runs/run-due-work.ts";
 export { startAlertWatch } from "./runtime/upkeep/alert-watch.ts";
+export { startReceiverWatch } from "./runtime/upkeep/receiver-watch.ts";
 export { childSagasOf } from "./sagas/chart-children.ts";
 export { requestsOf } from "./sagas/chart-requests.ts";
 export { parseRequestId } from "./sagas/request-id.ts";
@@ -264,6 +301,7 @@ export {
   type UndeliveredNotices,
 } from "./stores/postgres/alerts/list-undelivered.ts";
 export { postgresAlertStore } from "./stores/postgres/alerts/postgres-alert-store.ts";
+export { listRuleLimits, requireWorkingRule } from "./stores/postgres/alerts/rule-limits.ts";
 export {
   isApprovalRequired,
   setApprovalRequired,
@@ -389,6 +427,8 @@ export {
 } from "./stores/postgres/growth/find-vacuum-holder.ts";
 export { restoreSnapshots } from "./stores/postgres/history/restore-snapshots.ts";
 export { FAILING_LOOKUPS } from "./stores/postgres/incidents/find-lookup-groups.ts";
+export { judgeStalls } from "./stores/postgres/incidents/judge-stalls.ts";
+export { listStalls } from "./stores/postgres/incidents/list-stalls.ts";
 export {
   countOverdue,
   countStuck,
@@ -478,6 +518,7 @@ export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";
 export { type PipeKind, type PipeSample, samplesOf } from "./stores/postgres/pipes/samples-of.ts";
 export { postgresPreviewSource } from "./stores/postgres/preview/postgres-preview-source.ts";
 export { findSavedPreview, savePreview } from "./stores/postgres/preview/saved-previews.ts";
+export { findSurvey, listNewAddresses } from "./stores/postgres/projects/broker-surveys.ts";
 export { requireVersion } from "./stores/postgres/projects/find-chart.ts";
 export { findTopicRouting } from "./stores/postgres/projects/find-topic-routing.ts";
 export { listLetterSources } from "./stores/postgres/projects/letter-sources.ts";
@@ -489,7 +530,13 @@ export {
 } from "./stores/postgres/projects/list-versions-in-use.ts";
 export { readDeclaredNames } from "./stores/postgres/projects/read-declared-names.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
-export { listReceivers } from "./stores/postgres/projects/receivers.ts";
+export {
+  claimReceiver,
+  readReceiverStates,
+  recordReceiverSample,
+} from "./stores/postgres/projects/receiver-readings.ts";
+export { postgresReceiverStore } from "./stores/postgres/projects/receiver-store.ts";
+export { listReceivers, listUnnamedSenders } from "./stores/postgres/projects/receivers.ts";
 export { withSampledInstances } from "./stores/postgres/projects/sample-instances.ts";
 export { changeReplayJob } from "./stores/postgres/replay-jobs/change-job.ts";
 export { countArrivedSince } from "./stores/postgres/replay-jobs/count-arrived.ts";
@@ -547,6 +594,7 @@ export { RECENT_RUNS } from "./stores/postgres/schedules/list-failing-schedules.
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { findInstancesByAddress } from "./stores/postgres/search/find-by-address.ts";
+export { fieldLookupsOf, findOrdersByField } from "./stores/postgres/search/find-orders.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { claimShare, releaseShare } from "./stores/postgres/shares/claim-share.ts";
 export {
@@ -566,7 +614,10 @@ export { listSubjectsOfId } from "./stores/postgres/subjects/list-subjects-of-id
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";
+export { indexOrders } from "./stores/postgres/traffic/index-orders.ts";
 export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";
+export { readKnownServices } from "./stores/postgres/traffic/read-orders.ts";
+export { readProcess, type SampledProcess } from "./stores/postgres/traffic/read-process.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";
 export { endAbandonedSessions } from "./stores/postgres/workers/end-abandoned-sessions.ts";
 export { listHeldInstances } from "./stores/postgres/workers/list-held-instances.ts";

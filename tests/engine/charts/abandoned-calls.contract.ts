@@ -132,6 +132,57 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
     expect(await declined.letters()).toEqual([]);
   });
 
+  it.each([
+    ["is still running", undefined, REPORTED],
+    ["was refused", new NonRetryableError("declined"), []],
+  ])("its worker crashes when an abandoned call %s", async (_, error, letters) => {
+    const booking = await openBooking(await open());
+    await booking.send("END");
+    if (error) await booking.end(0, error);
+    await booking.crash();
+    await booking.pass(1_000);
+    expect(await booking.letters()).toEqual([]);
+    await booking.outlastLeases();
+    expect(await booking.letters()).toEqual(letters);
+  });
+
+  it.each([
+    ["ends without a retry", true, REPORTED],
+    ["retries", false, []],
+  ])("a late success outlives its worker, and the machine then %s", async (_, ends, letters) => {
+    const booking = await openBooking(await open());
+    await booking.send("RETRY");
+    await booking.end(0);
+    await booking.crash();
+    if (ends) await booking.send("END");
+    await booking.pass(5_000);
+    await booking.end(1);
+    await booking.pass(MINUTE_MS);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", letters]);
+  });
+
+  it("a dead letter that the store refuses is written later, once", async () => {
+    const backend = await open();
+    let isBroken = false;
+    const storesOf: Backend["storesOf"] = (worker) => {
+      const stores = backend.storesOf(worker);
+      const commit: typeof stores.lanes.commit = (...args) =>
+        isBroken ? Promise.reject(new Error("disk full")) : stores.lanes.commit(...args);
+      return { ...stores, lanes: { ...stores.lanes, commit } };
+    };
+    const booking = await openBooking({ ...backend, storesOf });
+    await booking.send("END");
+    isBroken = true;
+    await booking.end(0);
+    expect(await booking.letters()).toEqual([]);
+    isBroken = false;
+    await booking.pass(MINUTE_MS);
+    expect(await booking.letters()).toEqual(REPORTED);
+    await booking.onLetter("resolve", "kept");
+    await booking.outlastLeases();
+    expect(await booking.letters()).toEqual([]);
+  });
+
   it("a readOnly service and a terminated instance stay quiet", async () => {
     const read = await openBooking(await open(), { services: { charge: { readOnly: true } } });
     await read.send("END");

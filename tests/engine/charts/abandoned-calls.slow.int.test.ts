@@ -16,18 +16,19 @@ describe("a machine's abandoned call, on PostgreSQL", () =>
     return backend;
   }));
 
-it("a worker that stops reports the late success that it has not decided yet", async () => {
+it("the next worker reports a late success that a stopped one could not decide yet", async () => {
   const database = await createTestDatabase();
   const charge = ({ signal }: { readonly signal: AbortSignal }) =>
     new Promise<string>((resolve) => signal.addEventListener("abort", () => resolve("ch_1")));
   const states = {
     charging: { invoke: { src: "charge", onDone: "ended" }, after: { 100: "backoff" } },
-    backoff: { after: { 240000: "charging" } },
+    backoff: { after: { 240000: "charging" }, on: { END: "ended" } },
     ended: { type: "final" },
   };
   const chart = { id: "order", initial: "charging", states };
   const machines = [{ chart, logic: { services: { charge } } }];
-  const engine = await startTestEngine(database, defineProject({ name: "shop", machines }));
+  const project = defineProject({ name: "shop", machines });
+  const engine = await startTestEngine(database, project);
   const client = createPostgresClient({ databaseUrl: database.url });
   onTestFinished(() => client.close().then(database.drop));
   const select = async (from: string) => (await database.pool.query(`SELECT ${from}`)).rows;
@@ -36,8 +37,15 @@ it("a worker that stops reports the late success that it has not decided yet", a
     "the late success",
     async () => (await select("FROM sagascope.effect WHERE late IS NOT NULL")).length > 0,
   );
-  expect(await select("reason FROM sagascope.dead_letter")).toEqual([]);
   await engine.stop(5_000);
+  expect(await select("reason FROM sagascope.dead_letter")).toEqual([]);
+  await client.send("order", "o-1", { type: "END" });
+  const next = await startTestEngine(database, project);
+  await eventually(
+    "its decision",
+    async () => (await select("FROM sagascope.abandoned_call")).length === 0,
+  );
+  await next.stop(5_000);
   expect(await select("reason FROM sagascope.dead_letter")).toEqual([
     { reason: "unknown_outcome" },
   ]);

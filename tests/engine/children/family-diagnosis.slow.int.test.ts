@@ -238,7 +238,7 @@ describe("a grandchild's failed refund", () => {
     const skip = actionOf(await failRefund(answer), "skip");
     expect(await perform(withAnswer(skip, answer))).toEqual({ status: "succeeded" });
     expect((await diagnosisAt(answer, status)).inEffect.map(({ step }) => step)).toEqual(steps);
-    const listed = await listInstances(sql, { machineId: "order", is: "compensated", limit: 1 });
+    const listed = await listInstances(sql, { machineId: "order", is: status, limit: 1 });
     expect(listed.map((one) => [one.subject, shownStatusOf(one)])).toEqual([[answer, status]]);
     const remaining = await listInstances(sql, {
       machineId: "order",

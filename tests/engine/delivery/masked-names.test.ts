@@ -41,34 +41,33 @@ const capture = createLetterCapture(project, undefined);
 async function finalEventOf(
   machine: typeof sale | typeof declined,
   type: string,
-): Promise<unknown> {
+): Promise<{ data: { results: unknown }; omitted?: string }> {
   const engine = createMemoryEngine(project);
   await engine.client.start(machine as typeof sale, "s-1");
   await engine.advance(1_000);
   const events = await engine.inspect.events();
-  return JSON.parse(events.find((one) => one.type === type)?.envelope ?? "{}").data;
+  return JSON.parse(events.find((one) => one.type === type)?.envelope ?? "{}");
 }
 
 describe("a step named like a secret", () => {
   it("keeps its ordinary results in the saga's final event, but no secret", async () => {
-    expect(await finalEventOf(sale, "xsm.sale.transition.completed")).toMatchObject({
-      attempt_chargeCard: 0,
-      results: {
-        chargeCard: { ...CHARGE, note: "paid with ***", cvv: "***" },
-        apiToken: "***",
-        issueToken: "***",
-        mintTokens: "***",
-        sendEmail: null,
-        card: { brand: "visa" },
-        billCard: { captureCard: CHARGE },
-        billCards: [{ captureCard: CHARGE }],
-      },
+    const { data, omitted } = await finalEventOf(sale, "xsm.sale.transition.completed");
+    expect(data).toMatchObject({ attempt_chargeCard: 0 });
+    expect(data.results).toEqual({
+      chargeCard: CHARGE,
+      sendEmail: null,
+      card: { brand: "visa" },
+      billCard: { captureCard: CHARGE },
+      billCards: [{ captureCard: CHARGE }],
     });
+    expect(omitted).toBe(
+      "results.chargeCard.note,results.chargeCard.cvv,results.apiToken,results.issueToken,results.mintTokens",
+    );
   });
 
   it("keeps its error in the saga's final event", async () => {
     const failure = { step: "captureCardPayment", message: "the issuer is unavailable" };
-    expect(await finalEventOf(declined, "xsm.declined.transition.failed")).toMatchObject({
+    expect((await finalEventOf(declined, "xsm.declined.transition.failed")).data).toMatchObject({
       error: failure,
       failures: { captureCardPayment: failure },
     });

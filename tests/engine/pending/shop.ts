@@ -51,7 +51,8 @@ export async function openShop(
     const options = { project, charts, stores, clock, timers: clock, logger: silentLogger };
     const context = createRoundContext({ ...options, sleepers, keys: KEYS }, () => undefined);
     return {
-      leave: () => stores.workers.leave(),
+      leave: () => own.workers.leave(),
+      die: mortality.die,
       async run(): Promise<void> {
         for (let quiet = 0; quiet < 2; ) {
           const [tally, before] = [createTally(), claims];
@@ -86,6 +87,14 @@ export async function openShop(
       command({ kind: "instance", target: { machineId: "order", subject: "o-1" }, action }),
     onLetter: async (kind: "replay" | "resolve" | "lookup", answer?: string) =>
       command({ kind, target: { letterId: (await backend.openLetters())[0]?.id }, answer }),
+    /** Let the worker vanish with all that it holds in memory, and start another. */
+    async crash(): Promise<void> {
+      worker.die();
+      await worker.leave();
+      worker = await startWorker(first);
+    },
+    /** Let every lease expire. */
+    outlastLeases: () => pass(LEASES.effectLeaseMs + 1),
     async deploy(...machines: readonly MachineDefinition[]): Promise<void> {
       await worker.leave();
       worker = await startWorker(machines);

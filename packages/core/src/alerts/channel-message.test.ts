@@ -20,17 +20,19 @@ const message = (incident: object = {}) =>
     },
   }) as AlertMessage;
 
-it.each(["slack", "email", "pagerduty"] as const)("masks e-mail addresses for %s", (kind) => {
-  const masked = withoutPersonalData(message(), { kind });
-  expect(JSON.stringify(masked)).not.toContain("zelda");
-  expect(masked.summary).toBe(
-    `order › charge: 1 paused: ${masked.incident?.cause} (and 1 more place)`,
-  );
-  expect(withoutPersonalData(masked, { kind })).toEqual(masked);
-});
+it.each(["slack", "email", "pagerduty", "webhook"] as const)(
+  "masks e-mail addresses for %s",
+  (kind) => {
+    const masked = withoutPersonalData(message(), { kind });
+    expect(JSON.stringify(masked)).not.toContain("zelda");
+    expect(masked.summary).toBe(
+      `order › charge: 1 paused: ${masked.incident?.cause} (and 1 more place)`,
+    );
+    expect(withoutPersonalData(masked, { kind })).toEqual(masked);
+  },
+);
 
-it("sends a webhook the whole error, unless it omits errors", () => {
-  expect(withoutPersonalData(message(), { kind: "webhook" })).toEqual(message());
+it("sends no error to a channel that omits errors", () => {
   expect(withoutPersonalData(message(), { kind: "webhook", omitsErrors: true })).toMatchObject({
     summary: "order › charge: 1 paused (and 1 more place)",
     incident: { cause: "" },

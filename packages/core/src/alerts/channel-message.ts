@@ -1,7 +1,9 @@
 // What one channel receives of a notification. It is applied before a notification is stored, so that it holds for senders of every release.
-import { maskEmails } from "../kernel/redaction/secret-text.ts";
+import { displayRedactorOf } from "../kernel/redaction/personal-data.ts";
 import type { AlertChannel, AlertMessage, ChannelFilter } from "./alert-channel.ts";
 import { isAbove } from "./incident-facts.ts";
+
+const builtIn = displayRedactorOf();
 
 export type ChannelSettings = ChannelFilter & Pick<AlertChannel, "kind">;
 
@@ -12,15 +14,14 @@ export function isSevereEnough(
   return !isAbove(minSeverity, incident?.severity ?? "error");
 }
 
-/** Omit the errors, or mask their e-mail addresses unless a program receives them. */
+/** Omit the errors, or mask their personal data. */
 export function withoutPersonalData(
   message: AlertMessage,
-  { kind, omitsErrors }: ChannelSettings,
+  { omitsErrors }: ChannelSettings,
 ): AlertMessage {
   const { incident, summary } = message;
   if (!incident?.cause) return message;
-  const shown = kind === "webhook" ? incident.cause : maskEmails(incident.cause);
-  const cause = omitsErrors ? "" : shown;
+  const cause = omitsErrors ? "" : builtIn.redactText(incident.cause);
   return {
     ...message,
     summary: summary.replaceAll(`: ${incident.cause}`, () => cause && `: ${cause}`),

@@ -1,4 +1,5 @@
 import type { InputStatus } from "../dead-letters/input-status.ts";
+import type { Stall } from "../operations/incidents/find-stalls.ts";
 import type { DueWork } from "./due-work.ts";
 
 /** What the engine's problems are derived from. */
@@ -18,6 +19,8 @@ export interface EngineFacts {
   readonly overdueByMachine: readonly OverdueCount[];
   readonly refusedSteps: readonly RefusedStep[];
   readonly uncompensatedSteps: readonly UncompensatedStep[];
+  /** Unset for a limited role, which sees no observed orders. */
+  readonly stalls?: readonly ListedStall[];
   /** For how long alerts have been evaluated without a gap. After an outage of the database, heartbeats are old through no fault of the workers. */
   readonly watchedSeconds?: number;
 }
@@ -31,6 +34,15 @@ export interface ProjectWorkers {
   readonly servedSeconds: number;
   /** Set if it runs from a cron job: the pauses between its latest runs. */
   readonly runPausesSeconds?: readonly number[] | null;
+}
+
+/** A stall of observed orders, as the incident list shows it. */
+export interface ListedStall extends Omit<Stall, "steps"> {
+  readonly ageMs: number;
+  /** The projects that observe its topic. */
+  readonly projects: readonly string[];
+  /** The orders that have waited longest. */
+  readonly subjects: readonly string[];
 }
 
 /** A step that has neither `compensate` nor `readOnly`, and took effect in sagas that then failed or were cancelled. */

@@ -5,13 +5,14 @@ import { hasPausedRequest } from "../sagas/saga-state.ts";
 import { type DueWork, isLateWork, LATE_SECONDS } from "./due-work.ts";
 import {
   type EngineFacts,
-  type HeldInstances,
   NO_WORKER_SECONDS,
   type StalledWork,
   type StuckGroup,
 } from "./engine-facts.ts";
+import type { EngineProblem } from "./engine-problem.ts";
 import { HARM_WORDS } from "./harm-words.ts";
 import type { Harm } from "./incident-facts.ts";
+import { stalledOrders } from "./stall-problems.ts";
 
 /** A deploy, or the restart of a broker, is over by then. */
 const LASTING_SECONDS = 5 * 60;
@@ -19,47 +20,6 @@ const LASTING_SECONDS = 5 * 60;
 const BACKLOG_SECONDS = 15 * 60;
 /** Timers that fired ahead of an intake's backlog stay listed for this long, so that its recovery does not hide them. */
 const FIRED_LISTED_MS = 3_600_000;
-
-interface Described {
-  readonly key: string;
-  /** Problems with the same place share an alert. */
-  readonly place: string;
-  /** `label`, `name` and `detail` make a sentence: "Source" "billing" "cannot be read". */
-  readonly label: string;
-  readonly name: string;
-  readonly detail: string;
-  /** A masked error. */
-  readonly error?: string | undefined;
-  readonly count: number;
-  readonly ageMs?: number | undefined;
-  readonly link: { readonly label: string; readonly path: string };
-  /** The names to which a rule can be limited. */
-  readonly owners: readonly string[];
-  /** What an alert reports. Unset while the problem is too recent or too slight for one. */
-  readonly harm?: Harm | undefined;
-  /** Replaces the advice of its harm. */
-  readonly action?: string | undefined;
-  /** The kind of the problem that causes this one, which alone is listed and sent. `next-run`: it only waits for a cron job. */
-  readonly explainedBy?: EngineProblem["kind"] | "next-run" | undefined;
-}
-
-export type EngineProblem = Described &
-  (
-    | { readonly kind: "overdue" | "loss" }
-    | { readonly kind: "no-worker"; readonly hasMissedRun?: boolean }
-    | { readonly kind: "input"; readonly isUnread: boolean }
-    | { readonly kind: "stuck"; readonly state: string }
-    | { readonly kind: "refused-step" | "uncompensated-step"; readonly step: string }
-    | {
-        readonly kind: "overdue-state";
-        readonly state: string;
-        /** A few of them. Alerts leave them out, because erasure cannot reach a sent notification. */
-        readonly subjects: readonly string[];
-      }
-    | { readonly kind: "stalled"; readonly stalled: StalledWork }
-    | { readonly kind: "held"; readonly held: HeldInstances }
-    | { readonly kind: "late"; readonly work: DueWork }
-  );
 
 const LATE_WORK: Readonly<Record<DueWork["kind"], readonly [label: string, path: string]>> = {
   delivery: ["Envelopes for", "/pipes#outbox"],
@@ -92,6 +52,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...lostMessages(facts),
     ...timersOfIntakes(facts),
     ...heldInstances(facts),
+    ...stalledOrders(facts),
     ...stuckInstances(facts),
     ...refusedSteps(facts),
     ...lateWork(facts),
@@ -188,7 +149,8 @@ function unreadInputs(facts: EngineFacts): EngineProblem[] {
       const isSettled = (findWorkers(facts, project)?.servedSeconds ?? 0) >= LATE_SECONDS;
       return problem("has no live worker", true, isSettled ? "delayed" : undefined);
     }
-    if (state === "missing") return problem("is waiting for an optional queue", false);
+    // The queue is optional and has never existed, as with each healthy MassTransit service.
+    if (state === "missing") return [];
     if (state === "reading" && workers.failing > 0) return problem("fails on some workers", false);
     if (input.withoutSubject === undefined) return [];
     const messages = counted(input.withoutSubject, "message");
@@ -393,7 +355,7 @@ function overdueInstances(facts: EngineFacts): EngineProblem[] {
   });
 }
 
-function findCause(facts: EngineFacts, work: DueWork): Described["explainedBy"] {
+function findCause(facts: EngineFacts, work: DueWork): EngineProblem["explainedBy"] {
   const { project, kind, name } = work;
   const absence = findAbsence(facts, project);
   // What the last run has left behind is a backlog, like that of a worker.
@@ -452,7 +414,7 @@ function machineWaitOf(facts: EngineFacts, machineId: string): number {
   return Math.max(0, ...workOf(facts, machineId).map((work) => servedFor(facts, work)));
 }
 
-function listOf(filter: Readonly<Record<string, string>>): Described["link"] {
+function listOf(filter: Readonly<Record<string, string>>): EngineProblem["link"] {
   return { label: "List", path: `/instances?${new URLSearchParams(filter)}` };
 }
 

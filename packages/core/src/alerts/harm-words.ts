@@ -68,7 +68,7 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
   "failing-step": {
     severity: "error",
     counted: (count, schedule) =>
-      `${schedule ? `schedule ${schedule} is failing` : "nearly every saga fails"}, ${count} compensated`,
+      `${schedule ? `schedule ${schedule} is failing` : "nearly every saga fails"}, ${count} unsuccessful`,
     action: "Check the provider and the last deploy, then restart the sagas that are still wanted.",
     mayFlap: true,
   },
@@ -95,7 +95,8 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
   },
   compensated: {
     severity: "warning",
-    counted: (count) => `${plural(count, "saga")} compensated`,
+    // Some of them may have left an effect.
+    counted: (count) => plural(count, "unsuccessful saga"),
     action: "Fix the cause, then restart the sagas that are still wanted.",
   },
   retrying: {

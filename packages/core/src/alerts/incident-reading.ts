@@ -1,7 +1,8 @@
 import { UNUSED_REASONS } from "../dead-letters/reasons.ts";
 import type { Incident, Part } from "../operations/incidents/incident.ts";
 import type { AlertSignal } from "./alert-rule.ts";
-import type { EngineProblem } from "./engine-problems.ts";
+import type { ListedStall } from "./engine-facts.ts";
+import type { EngineProblem } from "./engine-problem.ts";
 import { HARM_WORDS, type HarmCounts, harmsOf, impactOf } from "./harm-words.ts";
 import { HARMS, type Harm, type IncidentFacts } from "./incident-facts.ts";
 
@@ -34,6 +35,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   input: ["source-failing"],
   held: ["oldest-waiting", "overdue"],
   loss: [],
+  "stalled-orders": [],
   stuck: [],
   "refused-step": [],
   "uncompensated-step": [],
@@ -85,11 +87,16 @@ export function problemReadings(problem: EngineProblem): IncidentReading[] {
     cause: causeOf(problem.error ?? ""),
     impact: `${[label, name].filter(Boolean).join(" ")} ${detail}`,
     action: problem.action ?? action,
+    ...(problem.kind === "stalled-orders" && namesOfStall(problem.stall)),
     path: link.path,
     otherCount: 0,
   };
   const signals = SIGNALS[problem.kind];
   return [{ place, counts: { [harm]: count }, facts, isOfEngine: true, owners, signals }];
+}
+
+function namesOfStall({ receiver, after }: ListedStall): Pick<IncidentFacts, "saga" | "step"> {
+  return { saga: receiver?.name ?? after.service ?? after.topic, step: after.event };
 }
 
 /** One short line, without the characters that PostgreSQL refuses in a text. */

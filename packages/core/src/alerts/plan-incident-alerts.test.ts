@@ -259,12 +259,12 @@ it.each([1, 60])(
     expect([0, 1, 2, 3, 30].map((later) => at(minute + later, left))).toEqual([
       [],
       ["ended order/charge 503"],
-      ["order › charge: 40 sagas compensated: 503"],
+      ["order › charge: 40 unsuccessful sagas: 503"],
       [],
       [],
     ]);
     expect(at(minute + 31, row("503", { unknown_outcome: 1, compensated: 40 }))).toEqual([
-      "page order › charge: 1 unknown outcome, 40 sagas compensated: 503",
+      "page order › charge: 1 unknown outcome, 40 unsuccessful sagas: 503",
     ]);
   },
 );

@@ -12,10 +12,10 @@ export interface Redacted {
   readonly paths: readonly string[];
 }
 
-/** Redacts dead letters for display, and seals their originals for replay. */
-export interface LetterCapture {
+/** Masks values and error texts by their machine's rules. */
+export interface Masking {
   /**
-   * Mask secrets and personal data using a machine's rules. Never throws: a value that cannot be traversed is replaced
+   * Mask secrets using a machine's rules. Never throws: a value that cannot be traversed is replaced
    * by a marker.
    */
   redact(value: JsonValue, machineId: string | undefined): Redacted;
@@ -24,6 +24,14 @@ export interface LetterCapture {
    * `known`.
    */
   scrub(text: string, machineId?: string, known?: unknown): string;
+}
+
+/** Redacts dead letters for storage, and seals their originals for replay. */
+export interface LetterCapture extends Masking {
+  /** Like `scrub`, but it keeps quoted street lines, for text that may be data and not an error. */
+  readonly scrubSecrets: Masking["scrub"];
+  /** Masks as the console does, for operators' reports: also e-mail addresses and street lines. */
+  readonly shown: Masking;
   /** Whether a machine leaves its snapshot out of dead letters. */
   omitsSnapshot?(machineId: string | undefined): boolean;
   /** The group that a dead letter belongs to. */

@@ -21,6 +21,7 @@ export function maskLetter<Contents extends LetterContents>(
   letter: Contents,
   redactor: Redactor,
 ): Contents {
+  const known = [letter.envelope, letter.snapshot];
   const envelope = maskWhole(letter.envelope, redactor);
   return {
     ...letter,
@@ -29,24 +30,26 @@ export function maskLetter<Contents extends LetterContents>(
     snapshot: maskWhole(letter.snapshot, redactor).value,
     ...(letter.causeTitle === undefined
       ? {}
-      : { causeTitle: redactor.redactText(letter.causeTitle) }),
-    errors: letter.errors.map((error) => maskError(error, redactor)),
+      : { causeTitle: redactor.redactErrorText(letter.causeTitle, known) }),
+    errors: letter.errors.map((error) => maskError(error, redactor, known)),
   };
 }
 
-/** Mask one of a dead letter's errors again for display. */
+/** Mask one of a dead letter's errors again for display, also what it quotes from `known`. */
 export function maskError<
   One extends Pick<ErrorRecord, "name" | "message" | "code" | "stack" | "causes" | "fields">,
->(error: One, redactor: Redactor): One {
+>(error: One, redactor: Redactor, known?: unknown): One {
   const { name, message, code, stack, causes, fields } = error;
   return {
     ...error,
     name: redactor.redactText(name),
-    message: redactor.redactText(message),
+    message: redactor.redactErrorText(message, known),
     ...(code === undefined ? {} : { code: redactor.redactText(code) }),
-    ...(stack === undefined ? {} : { stack: redactor.redactText(stack) }),
+    ...(stack === undefined ? {} : { stack: redactor.redactErrorText(stack, known) }),
     ...(fields === undefined ? {} : { fields: maskWhole(fields, redactor).value }),
-    ...(causes === undefined ? {} : { causes: causes.map((cause) => maskError(cause, redactor)) }),
+    ...(causes === undefined
+      ? {}
+      : { causes: causes.map((cause) => maskError(cause, redactor, known)) }),
   };
 }
 

@@ -7,7 +7,7 @@ import { escapePointerName } from "../kernel/json-pointer.ts";
 import { parseTagged, textDepth } from "../kernel/json-text.ts";
 import { isBytes } from "../kernel/realm.ts";
 import { unwrapBody } from "./body-encoding.ts";
-import type { LetterCapture, Redacted } from "./capture.ts";
+import type { Masking, Redacted } from "./capture.ts";
 
 /** Size and depth limits for displaying a JSON body. A larger or deeper body is shown only after unsealing. */
 const SHOWN_BYTES_MAX = 256 * 1_024;
@@ -48,7 +48,7 @@ export function messageView(message: RawMessage): MessageView {
  */
 export function maskedMessageView(
   message: RawMessage,
-  capture: LetterCapture,
+  capture: Masking,
   original?: RawMessage,
 ): Redacted {
   const headers = tableView(message.rawHeaders);
@@ -74,7 +74,7 @@ export function maskedMessageView(
 }
 
 /** A message's properties with their secrets masked, safe to store. */
-export function maskedProperties(message: RawMessage, capture: LetterCapture): Redacted {
+export function maskedProperties(message: RawMessage, capture: Masking): Redacted {
   const { properties } = messageView({ ...message, body: new Uint8Array(), rawHeaders: [] });
   return storable(capture.redact(properties, undefined));
 }
@@ -86,7 +86,7 @@ export function maskedProperties(message: RawMessage, capture: LetterCapture): R
 function maskedHeaders(
   headers: JsonObject,
   quotable: readonly JsonValue[],
-  capture: LetterCapture,
+  capture: Masking,
 ): Redacted {
   const masked = capture.redact(headers, undefined);
   if ((quotable.length === 0 && masked.paths.length === 0) || !isJsonObject(masked.value))

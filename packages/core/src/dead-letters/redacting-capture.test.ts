@@ -22,7 +22,7 @@ describe("createLetterCapture", () => {
     expect(scrub("rejected hunter22", undefined, known)).toBe("rejected ***");
   });
 
-  it("uses the machine's redaction settings, then the project's, then the defaults [RED-05]", () => {
+  it("adds the machine's redaction settings to the project's, and falls back to the defaults [RED-05]", () => {
     const capture = captureOf(
       { redaction: { emails: true } },
       machine("own", { redaction: { keys: ["lot"] } }),
@@ -30,7 +30,7 @@ describe("createLetterCapture", () => {
       machine("more", { redactKeys: ["lot"] }),
     );
     const shown = (machineId?: string) => capture.redact(DATA, machineId).value;
-    expect(shown("own")).toEqual({ ...DATA, lot: "***" });
+    expect(shown("own")).toEqual({ ...DATA, lot: "***", buyer: "***" });
     expect(shown("plain")).toEqual({ ...DATA, pin: "***", buyer: "***" });
     expect(shown("more")).toEqual({ ...DATA, pin: "***", buyer: "***", lot: "***" });
     expect(shown()).toEqual(shown("plain"));

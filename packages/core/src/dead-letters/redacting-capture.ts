@@ -1,13 +1,15 @@
 import type { JsonValue } from "../kernel/json.ts";
 import { unrecordedMarker } from "../kernel/redaction/errors.ts";
+import { displayRedactorOf, failureRedactorOf } from "../kernel/redaction/personal-data.ts";
 import { redactWhatFits } from "../kernel/redaction/redact-what-fits.ts";
-import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
+import { type RedactionSettings, redactorOf } from "../kernel/redaction/redaction-settings.ts";
+import type { Redactor } from "../kernel/redaction/redactor.ts";
 import { seal, sealedKeyId } from "../kernel/seal/seal.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
 import { machineIdOf } from "../projects/define-project.ts";
 import type { ProjectDefinition } from "../projects/project.ts";
 import { namesOfMachines, redactionRulesOf } from "../projects/redaction-rules.ts";
-import type { LetterCapture } from "./capture.ts";
+import type { LetterCapture, Masking } from "./capture.ts";
 import { causeOf } from "./cause.ts";
 
 /**
@@ -21,24 +23,10 @@ export function createLetterCapture(
   keys: SealKeyRing | undefined,
 ): LetterCapture {
   const names = namesOfMachines(project.machines);
-  const common = redactorOf(project.redaction, names);
-  const own = new Map(
-    redactionRulesOf(project).map(({ machineId, settings }) => [
-      machineId,
-      redactorOf(settings, names),
-    ]),
-  );
-  const redactorFor = (machineId: string | undefined) => own.get(machineId) ?? common;
   return {
-    redact(value: JsonValue, machineId) {
-      const redactor = redactorFor(machineId);
-      try {
-        return redactWhatFits(redactor, value);
-      } catch (error) {
-        return { value: unrecordedMarker(error), paths: [""] };
-      }
-    },
-    scrub: (text, machineId, known) => redactorFor(machineId).redactErrorText(text, known),
+    ...maskingOf(project, (settings) => failureRedactorOf(settings, names)),
+    scrubSecrets: maskingOf(project, (settings) => redactorOf(settings, names)).scrub,
+    shown: maskingOf(project, (settings) => displayRedactorOf(settings, names)),
     omitsSnapshot: (machineId) =>
       project.machines.some(
         (machine) => machine.includeSnapshot === false && machineIdOf(machine) === machineId,
@@ -49,5 +37,26 @@ export function createLetterCapture(
       const sealed = seal(keys, original, letterId);
       return { sealed, keyId: sealedKeyId(sealed) };
     },
+  };
+}
+
+function maskingOf(
+  project: Pick<ProjectDefinition, "machines" | "redaction">,
+  create: (settings?: RedactionSettings) => Redactor,
+): Masking {
+  const common = create(project.redaction);
+  const own = new Map(
+    redactionRulesOf(project).map(({ machineId, settings }) => [machineId, create(settings)]),
+  );
+  const redactorFor = (machineId: string | undefined) => own.get(machineId) ?? common;
+  return {
+    redact(value: JsonValue, machineId) {
+      try {
+        return redactWhatFits(redactorFor(machineId), value);
+      } catch (error) {
+        return { value: unrecordedMarker(error), paths: [""] };
+      }
+    },
+    scrub: (text, machineId, known) => redactorFor(machineId).redactErrorText(text, known),
   };
 }

@@ -12,8 +12,8 @@ export interface EffectCalls {
   holdings(): CallHoldings;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;
-  /** Abort these calls if they are still running, because the step with this revision exited the states that invoked them. */
-  cancel(machineId: string, subject: string, refs: readonly string[], revision?: number): void;
+  /** Abort these calls if they are still running, because a step exited the states that invoked them. */
+  cancel(machineId: string, subject: string, refs: readonly string[]): void;
   /** Abort these calls if they are still running, because an operator ended them. */
   abort(effectIds: readonly string[]): void;
   /**

@@ -1,12 +1,11 @@
 // Reports the calls of charts and XState machines that end after the machine has stopped waiting. For sagas, see
-// `reportLateSuccess`.
+// `reportLateSuccess`. The commit that leaves a call's state stores the call as abandoned, so any worker can decide it.
 
 import { isCallback } from "../instances/actors/actor-call.ts";
-import { type CancelTimer, systemTimers, type Timers } from "../kernel/clock.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { isRejection } from "../kernel/unknown-outcome.ts";
 import type { Evidence } from "../ledger/outcome-reports.ts";
-import { effectError } from "../planner/effect-error.ts";
 import { hasReturned } from "../planner/errors.ts";
 import { positionOf } from "../planner/instance-letter.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
@@ -14,158 +13,137 @@ import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
 import { unconfirmedBecause } from "../planner/saga/unknown-outcome-letter.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import type { EffectStore, InstanceKey, LaneStore } from "../ports/engine-store.ts";
+import {
+  ABANDONED_CLAIMED_MAX,
+  type AbandonedCall,
+  type AbandonedEnding,
+} from "../ports/abandoned-call.ts";
+import type { EffectStore, LaneStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
 import { decideAbandonedCall } from "./abandoned-call-decision.ts";
-import { whenAvailable } from "./when-available.ts";
+import { NEVER_ABORTED, whenAvailable } from "./when-available.ts";
 
 /** How long a machine that has other work may take to begin its retry or undo. */
 const GRACE_MS = 300_000;
-/** The bounds of the interval at which an undecided call is checked again. */
-const RECHECK_MS = { min: 1_000, max: 30_000 } as const;
 
 export interface AbandonedCalls {
-  /** Open a dead letter for a late outcome, now or once it is clear that the machine neither retries nor undoes the call. */
+  /** Store a late outcome. It gets a dead letter once it is clear that the machine neither retries nor undoes the call. */
   report(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
   /** The same for an attempt that throws after its timeout, which its machine may have taken for a failure. */
   reportTimedOut(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
-  /** The same for the errors of a call whose retry is scheduled, because the store drops the last one if its state was just left. */
-  reportRescheduled(effect: EffectRecord): Promise<void>;
-  /** The same for the failed attempts of the calls that the step with this revision has cancelled. */
-  reportCancelled(instance: InstanceKey, refs: readonly string[], revision: number): void;
-  /** Decide the remaining calls now, because no other worker knows of them. */
-  flush(): Promise<void>;
+  /** Whether a call that may have taken effect was cancelled before its retry and its last error could be stored. */
+  wasCancelledInDoubt(effect: EffectRecord): Promise<boolean>;
+  /** Decide the abandoned calls that are due, including those of workers that have gone. It never rejects. */
+  decideDue(): Promise<void>;
 }
 
 interface AbandonedCallDependencies {
   readonly env: PlanEnvironment;
-  readonly store: Pick<EffectStore, "findLaterWork" | "findCancelledCalls">;
-  readonly lanes: Pick<LaneStore, "load" | "commit" | "findLetter">;
+  readonly store: Pick<
+    EffectStore,
+    "findLaterWork" | "noteAbandoned" | "claimAbandoned" | "endAbandoned"
+  >;
+  readonly lanes: Pick<LaneStore, "load" | "commit" | "findPastLetters">;
   readonly logger: Logger;
-  readonly timers?: Timers;
 }
 
-interface LateCall {
-  readonly effect: EffectRecord;
-  readonly runtime: MachineRuntime;
-  readonly evidence: Evidence;
-  /** Set if the evidence counts only once the call has this status. */
-  readonly onlyIf: "cancelled" | "failed" | undefined;
-  readonly sinceMs: number;
-  /** The dead letter of the latest commit, which may have succeeded although its response was lost. */
-  letterId?: string | undefined;
-  cancelRecheck?: CancelTimer;
-}
-
-/** @param stopped - aborted when the worker stops */
+/** @param heldIds - the calls whose outcome this worker has yet to record */
 export function createAbandonedCalls(
   deps: AbandonedCallDependencies,
-  stopped: AbortSignal,
+  heldIds: () => readonly string[],
 ): AbandonedCalls {
-  const { env, store, lanes, logger, timers = systemTimers } = deps;
-  const undecided = new Map<string, LateCall>();
-  const reading = new Set<Promise<void>>();
-  const nowMs = (): number => env.clock.now().getTime();
+  const { env, store, logger } = deps;
+  const warn = (error: unknown, effectId?: string): void =>
+    logger.warn("abandoned calls could not be checked; retrying later", { effectId, error });
 
-  /** @returns whether the call is decided */
-  const decide = async (late: LateCall): Promise<boolean> => {
-    const { effect, runtime, evidence, onlyIf, sinceMs, letterId } = late;
-    if (letterId !== undefined && (await lanes.findLetter?.(letterId))) return true;
-    const { machineId, subject } = effect;
-    const instance = (await lanes.load([effect], [])).instance(effect);
-    const graceMs = sinceMs + GRACE_MS - nowMs();
-    const work = await store.findLaterWork?.(effect.id, graceMs);
-    if (instance === undefined || work === undefined || isTerminated(instance, false)) return true;
-    const mayYetFail = onlyIf === "failed" && work.status === "pending";
-    if (onlyIf !== undefined && work.status !== onlyIf && !mayYetFail) return true;
-    const decision = decideAbandonedCall(effect, work, runtime.definition.verify);
-    if (decision === "covered") return true;
-    if (decision === "attempting") return stopped.aborted;
-    const mayBeCovered =
-      decision === "covering" ||
-      (decision === "busy" && instance.status === "active" && graceMs > 0);
-    if (mayBeCovered && !stopped.aborted) return false;
-    const outcome = { call: effect, evidence };
-    const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
-    late.letterId = deadLetters[0]?.id;
-    const read = [{ machineId, subject, instance, version: undefined }];
-    try {
-      await lanes.commit([ifUnchanged(settleOnly(instance, [], { deadLetters }), read)]);
-      return true;
-    } catch (error) {
-      if (!(error instanceof CommitConflictError)) throw error;
-      return decide(late);
+  /** @throws {StoreUnavailableError} but logs other failures, after which the call is due again */
+  const decideAll = async (): Promise<void> => {
+    const due = (await store.claimAbandoned?.(heldIds())) ?? [];
+    for (const call of due) {
+      try {
+        if (await decide(deps, call)) await store.endAbandoned?.(call.effect.id, call.ending);
+      } catch (error) {
+        if (error instanceof StoreUnavailableError) throw error;
+        if (!(error instanceof CommitConflictError)) warn(error, call.effect.id);
+      }
     }
+    if (due.length === ABANDONED_CLAIMED_MAX) await decideAll();
   };
 
-  const check = async (late: LateCall): Promise<void> => {
-    const { id: effectId } = late.effect;
-    late.cancelRecheck?.();
-    const isDecided = await whenAvailable(stopped, () => decide(late)).catch((error: unknown) => {
-      logger.warn("late result not reported", { effectId, error });
-      return true;
+  const isReported = (effect: EffectRecord): boolean => {
+    const runtime = findRuntime(env, effect);
+    return runtime !== undefined && mayLeaveEffect(runtime, effect);
+  };
+
+  const note = async (effect: EffectRecord, ending: AbandonedEnding): Promise<void> => {
+    if (!isReported(effect)) return;
+    await whenAvailable(NEVER_ABORTED, async () => {
+      await store.noteAbandoned?.(effect.id, ending);
+      await decideAll();
     });
-    if (undecided.get(effectId) !== late) return;
-    if (isDecided) return void undecided.delete(effectId);
-    const delayMs = Math.min(Math.max(nowMs() - late.sinceMs, RECHECK_MS.min), RECHECK_MS.max);
-    late.cancelRecheck = timers.after(delayMs, () => void check(late));
-  };
-
-  const runtimeOf = (effect: EffectRecord): MachineRuntime | undefined => {
-    const lookup = versionOf(env.machines, effect);
-    return lookup.kind === "found" && mayLeaveEffect(lookup.runtime, effect)
-      ? lookup.runtime
-      : undefined;
-  };
-
-  /**
-   * @param outcome - undefined if only the call's stored errors are known
-   * @param ending - by default, a doubt is not reported if the machine has received the call's error
-   */
-  const report = async (
-    effect: EffectRecord,
-    outcome: EffectOutcome | undefined,
-    ending: LateCall["onlyIf"] = "cancelled",
-  ): Promise<void> => {
-    const runtime = runtimeOf(effect);
-    const evidence = runtime && evidenceOf(env, effect, outcome);
-    if (runtime === undefined || evidence === undefined) return;
-    const earlier = undecided.get(effect.id);
-    if (earlier !== undefined && (earlier.evidence.kind === "late" || ending === "failed")) return;
-    earlier?.cancelRecheck?.();
-    const onlyIf = evidence.kind === "late" ? undefined : ending;
-    const late = { effect, runtime, evidence, onlyIf, sinceMs: nowMs() };
-    undecided.set(effect.id, late);
-    await check(late);
   };
 
   return {
-    report,
-    reportTimedOut: (effect, outcome) => report(effect, outcome, "failed"),
-    async reportRescheduled(effect) {
-      if (runtimeOf(effect) === undefined || unconfirmedBecause(effect) === undefined) return;
-      const work = await whenAvailable(stopped, async () => store.findLaterWork?.(effect.id, 0));
-      if (work?.status === "cancelled") await report(effect, undefined);
+    report: (effect, outcome) =>
+      note(
+        effect,
+        hasReturned(outcome) ? "succeeded" : isInDoubt(effect, outcome) ? "threw" : "stopped",
+      ),
+    async reportTimedOut(effect, outcome) {
+      if (isInDoubt(effect, outcome)) await note(effect, "timed-out");
     },
-    reportCancelled(instance, refs, revision) {
-      const lookup = env.machines.current(instance.machineId);
-      if (lookup.kind === "found" && lookup.runtime.saga !== undefined) return;
-      const read = async () => store.findCancelledCalls?.(instance, refs, revision);
-      const task: Promise<void> = whenAvailable(stopped, read)
-        .then((calls = []) => Promise.all(calls.map((call) => report(call, undefined))))
-        .catch((error: unknown) => logger.warn("late result not reported", { ...instance, error }))
-        .then(() => void reading.delete(task));
-      reading.add(task);
+    async wasCancelledInDoubt(effect) {
+      if (!isReported(effect) || unconfirmedBecause(effect) === undefined) return false;
+      return (await store.findLaterWork?.(effect.id, 0))?.status === "cancelled";
     },
-    async flush() {
-      await Promise.all(reading);
-      await Promise.all([...undecided.values()].map(check));
-    },
+    decideDue: () => decideAll().catch(warn),
   };
+}
+
+/** @returns whether the call is decided */
+async function decide(
+  { env, store, lanes }: AbandonedCallDependencies,
+  call: AbandonedCall,
+): Promise<boolean> {
+  const { effect, ending, ageMs } = call;
+  const runtime = findRuntime(env, effect);
+  if (runtime === undefined) return false;
+  const evidence = evidenceOf(call);
+  if (!mayLeaveEffect(runtime, effect) || evidence === undefined) return true;
+  const instance = (await lanes.load([effect], [])).instance(effect);
+  const graceMs = GRACE_MS - ageMs;
+  const work = await store.findLaterWork?.(effect.id, graceMs);
+  if (instance === undefined || work === undefined || isTerminated(instance, false)) return true;
+  // The machine has received this call's error, and must handle it.
+  if (work.status !== "cancelled" && ending !== "succeeded" && ending !== "timed-out") return true;
+  const decision = decideAbandonedCall(effect, work, runtime.definition.verify);
+  if (decision === "covered") return true;
+  if (decision === "attempting" || decision === "covering") return false;
+  if (decision === "busy" && instance.status === "active" && graceMs > 0) return false;
+  const outcome = { call: effect, evidence };
+  const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
+  // A call is decided again if the response to one of its writes was lost.
+  const past = (await lanes.findPastLetters?.(effect)) ?? [];
+  const earlier = past.find(({ workKey }) => workKey === deadLetters[0]?.workKey);
+  if (earlier?.report === evidence.kind || earlier?.report === "late") return true;
+  const { machineId, subject } = effect;
+  const read = [{ machineId, subject, instance, version: undefined }];
+  await lanes.commit([ifUnchanged(settleOnly(instance, [], { deadLetters }), read)]);
+  return true;
+}
+
+/** A worker does not load the versions that only finished instances have. */
+function findRuntime(
+  { machines }: PlanEnvironment,
+  effect: EffectRecord,
+): MachineRuntime | undefined {
+  const own = versionOf(machines, effect);
+  const lookup = own.kind === "found" ? own : machines.current(effect.machineId);
+  return lookup.kind === "found" ? lookup.runtime : undefined;
 }
 
 /** A callback is meant to end with its state, and the engine undoes a child saga whose state is left. */
@@ -178,15 +156,17 @@ function mayLeaveEffect(
 }
 
 /** A call that honours its signal throws whatever its client makes of the abort, so only a rejection shows that it had no effect. */
-function evidenceOf(
-  env: PlanEnvironment,
-  effect: EffectRecord,
-  outcome: EffectOutcome | undefined,
-): Evidence | undefined {
-  if (outcome && (outcome.kind === "answered" || hasReturned(outcome))) return { kind: "late" };
+function isInDoubt(effect: EffectRecord, outcome: EffectOutcome): boolean {
+  const isRejected = outcome.kind === "failed" && isRejection(outcome.error);
+  return !isRejected || unconfirmedBecause(effect) !== undefined;
+}
+
+function evidenceOf({ effect, ending, lateError }: AbandonedCall): Evidence | undefined {
+  if (ending === "succeeded") return { kind: "late" };
+  const stored = unconfirmedBecause(effect);
   const why =
-    outcome === undefined || isRejection(outcome.error)
-      ? unconfirmedBecause(effect)
-      : effectError(env, effect, outcome.error).message;
+    ending === "stopped"
+      ? stored
+      : (stored ?? lateError ?? "its worker stopped without recording an outcome");
   return why === undefined ? undefined : { kind: "unconfirmed", why };
 }

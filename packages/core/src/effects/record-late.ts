@@ -79,11 +79,11 @@ export async function recordLateAnswer(
     attempt: effect.attempts,
     ...(isFound && { isFound }),
   };
+  await deps.abandoned.report(effect, outcome); // first, because nothing else would lead a worker to this call
   await whenAvailable(NEVER_ABORTED, () => deps.store.recordLateAnswer(effect.id, answer));
   await whenAvailable(NEVER_ABORTED, () =>
     reportLateSuccess(deps, effect, { kind: isFound ? "found" : "late" }),
   );
-  await deps.abandoned.report(effect, outcome);
 }
 
 /** Record an outcome that arrived after its attempt's timeout, without waiting. A failure is logged. */

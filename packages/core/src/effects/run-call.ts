@@ -255,7 +255,8 @@ async function settleAttempt(
     deps.store.rescheduleEffect(effect, delayMs, errors),
   );
   deps.onRescheduled(delayMs);
-  await deps.abandoned.reportRescheduled({ ...effect, errors });
+  const wasCancelled = () => deps.abandoned.wasCancelledInDoubt({ ...effect, errors });
+  if (await whenAvailable(controller.signal, wasCancelled)) await recordLate(deps, effect, outcome);
 }
 
 /** Whether the call has used all of its attempts, and the last one crashed its worker in isolation. */

@@ -4,9 +4,11 @@ import { END_EVENT_FIELDS } from "../charts/publish-declaration.ts";
 import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import { cloneJson, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { findMaskedParts, withoutParts } from "../kernel/omit-masked.ts";
 import { isCachedResult } from "../kernel/result-texts.ts";
 import { shareJson } from "../kernel/share-json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
+import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { snapshotOf } from "./configuration.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
 import type { ContextOperation, MicrostepPublications, StepPlan } from "./step-plan-types.ts";
@@ -60,7 +62,7 @@ export function replay(machine: CompiledMachine, plan: StepPlan, start: ReplaySt
 
 /** Build a microstep's publications from its context. `json` returns the context as JSON. */
 export function announce(
-  { internals }: CompiledMachine,
+  machine: CompiledMachine,
   { transitions, states }: MicrostepPublications,
   context: object,
   json: () => JsonObject,
@@ -69,10 +71,20 @@ export function announce(
     ...transitions.map((publication) => transitionPublication(publication, context)),
     ...states.map(({ publishes, path, results }) => ({
       type: publishes ?? path,
-      data: internals.redact(results ? endEventData(context, results) : json()),
+      ...stateData(machine, results ? endEventData(context, results) : json()),
       source: "state" as const,
     })),
   ];
+}
+
+/** A saga's end event leaves its masked fields out. Other charts keep the masks, as xstate-statemachine specifies. */
+function stateData(
+  { internals, logic }: CompiledMachine,
+  context: JsonObject,
+): Pick<Publication, "data" | "omitted"> {
+  const data = internals.redact(context);
+  const omitted = hasSagaLogic(logic) ? findMaskedParts(context, data) : [];
+  return omitted.length === 0 ? { data } : { data: withoutParts(data, omitted), omitted };
 }
 
 /** The other results are left out before anything is copied or masked, because they may be large. */

@@ -60,6 +60,8 @@ export interface Publication {
   /** The context field used as the event's entire data, if the chart names one. */
   readonly dataFrom?: string;
   readonly source: "transition" | "state";
+  /** The paths of the masked parts that were left out of `data`. */
+  readonly omitted?: readonly (readonly (string | number)[])[];
   /** Set if a deferred event led to it, rather than the event of the step. */
   readonly deferredCause?: DeferredCause;
 }

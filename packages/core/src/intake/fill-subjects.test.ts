@@ -59,6 +59,16 @@ it("neither calls nor bypasses a decode of the application, which may change the
   expect(decode).not.toHaveBeenCalled();
 });
 
+it("replaces only the generic type, by one from the data or by the fallback", async () => {
+  const mapping = { subjectFrom: "/orderId", typeFrom: "/kind", type: "payments" };
+  const decode = decodeJson({ ...mapping, genericType: "taken" });
+  const paid = structured('{"orderId":1,"kind":"paid"}');
+  expect(await fill(paid, decode)).toMatchObject({ id: "e1", type: "paid", subject: "1" });
+  expect(await fill(BINARY, decode)).toMatchObject({ type: "payments", source: "/till" });
+  expect((await fill(structured(DATA, { type: "own" }), decode)).type).toBe("own");
+  expect((await fill(paid, decodeJson(mapping))).type).toBe("taken");
+});
+
 it("keeps the event's own subject", async () => {
   expect((await fill(structured(DATA, { subject: "own" }))).subject).toBe("own");
 });

@@ -1,5 +1,5 @@
 import type { DecodeMessage } from "../brokers/broker.ts";
-import { findMappedSubject } from "../brokers/json-mapping.ts";
+import { findMappedSubject, withMappedType } from "../brokers/json-mapping.ts";
 import { readArrival } from "../brokers/read-arrival.ts";
 import type { IntakeDelivery } from "../brokers/subscription.ts";
 import { replaceEnvelope } from "../envelope/create-envelope.ts";
@@ -17,12 +17,18 @@ interface FillSettings {
 
 /**
  * Give each CloudEvent without a subject the one that the intake's `subjectFrom` finds. A consumed type is left alone, because
- * a subject would start machines and change the keys of relayed messages.
+ * a subject would start machines and change the keys of relayed messages. A `genericType` is replaced first.
  */
 export async function fillSubjects(
-  batch: readonly IntakeDelivery[],
+  arrived: readonly IntakeDelivery[],
   settings: FillSettings,
 ): Promise<readonly IntakeDelivery[]> {
+  const batch = arrived.map((delivery) => {
+    const envelope = withMappedType(delivery.envelope, () => delivery.raw?.(), settings.decode);
+    return envelope === delivery.envelope
+      ? delivery
+      : { ...delivery, envelope, isStructured: false };
+  });
   const found = batch.map((delivery) => findWithSubject(delivery, settings));
   if (found.every((envelope) => envelope === undefined)) return batch;
   const consumed = await settings.listConsumedTypes();

@@ -29,7 +29,7 @@ export function describeStep(
   plan: Plan,
 ): StepDescription {
   const { step } = plan;
-  const show = (value: JsonValue) => env.capture.redact(value, machineId).value;
+  const show = (value: JsonValue) => env.capture.shown.redact(value, machineId).value;
   const lookup =
     instance === undefined
       ? env.machines.current(machineId)

@@ -18,6 +18,7 @@ export {
   silenceText,
   silentIntakesText,
 } from "../dead-letters/silent-intakes.ts";
+export { awaitedReceivers } from "./diagnosis/awaited-receivers.ts";
 export {
   cancellationNote,
   causesText,
@@ -30,7 +31,14 @@ export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { type Outline, outlineOf } from "./diagnosis/lead-text.ts";
 export { ownActionsOf } from "./diagnosis/own-actions.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
-export { intakeBehindText, usualText, withTied } from "./diagnosis/usually-text.ts";
+export {
+  isHeldUp,
+  newAddressesText,
+  pauseText,
+  UNCONFIRMED_TEXT,
+  usualText,
+  withTied,
+} from "./diagnosis/usually-text.ts";
 export { isSerial } from "./story/namesakes.ts";
 
 /** What to say of a subject that has no diagnosis. */
@@ -428,3 +436,4 @@ export function actionName<Kind extends string>(kind: Kind): Exclude<Kind, "canc
 export function ambiguousCancelText(prefix: string): string {
   return `'${prefix}cancel' does not exist: use '${prefix}compensate' to undo the completed steps, as client.cancel does, or '${prefix}terminate' to stop without undoing them`;
 }
+export { receiverText } from "../receivers/receiver-text.ts";

@@ -126,7 +126,8 @@ function failedPlan(
     const event =
       effect.call.actor === undefined ? failed : { ...failed, thrown: error, ...sentOf(work) };
     const stepped = stepInstance(runtime.compiled, instance.snapshot, event);
-    const scrub = (text: string) => env.capture.scrub(text, effect.machineId, quotableDataOf(work));
+    const scrub = (text: string) =>
+      env.capture.scrubSecrets(text, effect.machineId, quotableDataOf(work));
     const step = "thrown" in event ? withErrorMasks(stepped, instance.snapshot, scrub) : stepped;
     if (!goesOn && pausesSaga(runtime, { ...effect, errors }, instance, step, error))
       return deadLetterCallPlan(env, work, runtime, instance, error, "paused");

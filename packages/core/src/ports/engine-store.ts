@@ -4,6 +4,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
+import type { AbandonedCall, AbandonedEnding } from "./abandoned-call.ts";
 import type { DeferredCall, PermitReport, QueuedCall } from "./call-limits.ts";
 import type { DueCalls } from "./due-calls.ts";
 import type { FirstStart } from "./first-start.ts";
@@ -353,12 +354,15 @@ export interface EffectStore extends Partial<ItemStore> {
    * calls of charts and XState machines are not reported.
    */
   findLaterWork?(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
-  /** The calls with these refs that the step with this revision has cancelled, if they have had an error or a crash. */
-  findCancelledCalls?(
-    instance: InstanceKey,
-    refs: readonly string[],
-    revision: number,
-  ): Promise<readonly EffectRecord[]>;
+  /** Store a call as abandoned and due, unless a higher ending is known. A commit does so for the attempted calls that it cancels. */
+  noteAbandoned?(effectId: string, ending: AbandonedEnding): Promise<void>;
+  /**
+   * The abandoned calls that are due, which become due again after `ABANDONED_RECHECK_MS`. A running one is due when its lease
+   * expires. One that this worker has leased, and that is not among `heldIds`, is returned as stopped.
+   */
+  claimAbandoned?(heldIds: readonly string[]): Promise<readonly AbandonedCall[]>;
+  /** Mark an abandoned call as decided, provided that its ending has not changed. */
+  endAbandoned?(effectId: string, ending: AbandonedEnding): Promise<void>;
   /** Append a note to a call, whatever its status. */
   recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
   /**

@@ -58,10 +58,14 @@ export interface UpkeepStore {
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
   indexFields?(bytesMax?: number): Promise<boolean>;
+  /** Find the receivers and steps at which observed orders have stalled. */
+  judgeStalls?(): Promise<void>;
   /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
   groupFailures?(bytesMax?: number): Promise<boolean>;
   /** Update the index of the effects that rollbacks have left. @returns whether more sagas are ready */
   indexLeftEffects?(bytesMax?: number): Promise<boolean>;
+  /** Update the observed orders and the summaries of their steps. @returns whether more events are ready */
+  indexOrders?(): Promise<boolean>;
   /** End the operator commands that wait for a child saga which has stopped again. */
   endBlockedCommands?(): Promise<void>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */

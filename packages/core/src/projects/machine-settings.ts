@@ -2,6 +2,7 @@ import {
   findRedactionSettingsProblem,
   type RedactionSettings,
 } from "../kernel/redaction/redaction-settings.ts";
+import { createKeyTest } from "../kernel/redaction/secret-keys.ts";
 import { findLifetimeProblem } from "../sagas/key-lifetime.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
@@ -108,12 +109,32 @@ export function requireMachineCode(machine: MachineDefinition, index: number): v
   }
 }
 
-/** A machine's redaction settings: its own or else the project's, plus its `redactKeys`. */
+/** A machine's redaction settings: the project's, plus its own and its `redactKeys`. */
 export function machineRedactionOf(
   { redaction, redactKeys = [] }: MachineDefinition,
   common: RedactionSettings = {},
 ): RedactionSettings {
-  const settings = redaction ?? common;
+  const settings = redaction === undefined ? common : addRedaction(common, redaction);
   if (redactKeys.length === 0) return settings;
   return { ...settings, extraKeys: [...(settings.extraKeys ?? []), ...redactKeys] };
+}
+
+/**
+ * A machine masks every name that its project lists, unless its own `allowedKeys` exempts it. It inherits no `mode`,
+ * `keys` or `values: false`, each of which would switch off built-in rules that its own settings leave on.
+ */
+function addRedaction(common: RedactionSettings, own: RedactionSettings): RedactionSettings {
+  const namesOf = ({ keys = [], extraKeys = [] }: RedactionSettings) => [...keys, ...extraKeys];
+  const isOwnName = createKeyTest({ keys: namesOf(own) });
+  const extraKeys = new Set([...namesOf(common), ...(own.extraKeys ?? [])]);
+  const inherited = (common.allowedKeys ?? []).filter((key) => !isOwnName(key));
+  const allowedKeys = new Set([...inherited, ...(own.allowedKeys ?? [])]);
+  const emails = common.emails || (own.emails ?? common.emails);
+  return {
+    ...own,
+    ...(extraKeys.size > 0 && { extraKeys: [...extraKeys] }),
+    ...(allowedKeys.size > 0 && { allowedKeys: [...allowedKeys] }),
+    ...(common.values && { values: true }),
+    ...(emails !== undefined && { emails }),
+  };
 }

@@ -57,6 +57,8 @@ describe("a project with observers", () => {
     ["no types at all", [{ ...carrier, types: [] }], "observers[0].types must name a type"],
     ["a wildcard", [{ ...carrier, types: ["*"] }], "must be exact types, got '*'"],
     ["a wildcard as a final type", [{ ...carrier, finalTypes: ["*"] }], "finalTypes must be exact"],
+    ["a pointer to compare by", [{ ...carrier, compareBy: "/kind" }], "must be one dotted path"],
+    ["several fields to compare by", [{ ...carrier, compareBy: ["a"] as never }], 'got ["a"]'],
     ["final types that are no list", [{ ...carrier, finalTypes: "a" as never }], "must be a list"],
     [
       "a final type that it does not send",
@@ -121,8 +123,9 @@ describe("a project with receivers", () => {
       shop([carrier], { receivers: [depot] }),
       shop([carrier], { receivers: [{ ...depot, types: ["lost"] }] }),
       shop([{ ...carrier, finalTypes: ["packed"] }]),
+      shop([{ ...carrier, compareBy: "kind" }]),
     ];
-    expect(new Set([released, ...changed.map(revisionHashOf)]).size).toBe(4);
+    expect(new Set([released, ...changed.map(revisionHashOf)]).size).toBe(5);
   });
 });
 

@@ -2,6 +2,10 @@ import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
 
+const DOTTED_PATH = /^(?!\/)[^.\p{Cc}]+(?:\.[^.\p{Cc}]+)*$/u;
+
+const ADDRESS = /^[^\p{Cc}\p{Cs}]{1,255}$/u;
+
 /**
  * @throws {InvalidProjectError} if an observer is indistinguishable from another observer or a machine, or has
  *   conflicting settings
@@ -21,6 +25,7 @@ export function requireObservers(
     requireName(`${field}.topic`, observer.topic);
     requireTypes(`${field}.types`, observer.types);
     requireFinalTypes(`${field}.finalTypes`, observer);
+    requireCompareBy(`${field}.compareBy`, observer.compareBy);
     if (machineIds.has(observer.name)) {
       throw new InvalidProjectError(`${field}.name`, `'${observer.name}' is a machine`);
     }
@@ -41,7 +46,7 @@ export function requireReceivers(
   topics: ReadonlySet<string>,
   machineIds: ReadonlySet<string>,
 ): void {
-  for (const [index, { name, topic, types }] of receivers.entries()) {
+  for (const [index, { name, topic, types, queue, group }] of receivers.entries()) {
     const field = `receivers[${index}]`;
     requireName(`${field}.name`, name ?? "");
     if (machineIds.has(name)) {
@@ -53,6 +58,16 @@ export function requireReceivers(
     }
     requireTypeList(`${field}.types`, types);
     if (types.length === 0) throw new InvalidProjectError(`${field}.types`, "must name a type");
+    for (const [setting, address] of Object.entries({ queue, group })) {
+      if (address === undefined || (typeof address === "string" && ADDRESS.test(address))) continue;
+      throw new InvalidProjectError(`${field}.${setting}`, "must be its name at the broker");
+    }
+    if (queue !== undefined && group !== undefined) {
+      throw new InvalidProjectError(
+        `${field}.group`,
+        "is for Kafka, and queue for RabbitMQ: set one",
+      );
+    }
     if (receivers.slice(0, index).some((one) => one.name === name && one.topic === topic)) {
       throw new InvalidProjectError(`${field}.name`, `'${name}' receives from '${topic}' twice`);
     }
@@ -64,6 +79,12 @@ function requireFinalTypes(field: string, { types, finalTypes = [] }: ObserverDe
   const unlisted = finalTypes.find((type) => types?.includes(type) === false);
   if (unlisted === undefined) return;
   throw new InvalidProjectError(field, `'${unlisted}' is not among the observer's types`);
+}
+
+function requireCompareBy(field: string, path: unknown): void {
+  if (path === undefined || (typeof path === "string" && DOTTED_PATH.test(path))) return;
+  const problem = `must be one dotted path in the event's data, such as 'shipping.method', got ${JSON.stringify(path)}`;
+  throw new InvalidProjectError(field, problem);
 }
 
 function requireTypeList(field: string, types: readonly string[]): void {

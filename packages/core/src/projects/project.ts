@@ -29,7 +29,7 @@ export interface ProjectDefinition {
   readonly relays?: readonly RelayDefinition[];
   /** External services whose envelopes are recorded, so that they appear in conversations. Default: none. */
   readonly observers?: readonly ObserverDefinition[];
-  /** The event types that external services consume, which the choreography map draws as lines. Default: none. */
+  /** External consumers: the event types that each gets, and the queue or group whose backlog the worker reads. Default: none. */
   readonly receivers?: readonly ReceiverDefinition[];
   /** Deliver a topic's events to a sink in order, from a durable cursor. Default: none. */
   readonly feeds?: readonly FeedDefinition[];
@@ -52,7 +52,7 @@ export interface ProjectDefinition {
   readonly documents?: DocumentSettings;
   /** Maximum length of a causation chain; an envelope beyond it is dead-lettered. Default 100. */
   readonly causationDepthMax?: number;
-  /** Which values are masked in displayed data. Default: credentials, payment data and personal identifiers. */
+  /** Which values are masked in displayed data. Default: credentials, payment data, personal identifiers, and e-mail and street addresses. */
   readonly redaction?: RedactionSettings;
   /** How long dead letters are kept; default forever. */
   readonly letterRetention?: LetterRetention;
@@ -177,7 +177,7 @@ export interface MachineDefinition {
   readonly secondStart?: "dead_letter" | "ignore";
   /** Key names whose values are masked besides the built-in ones. */
   readonly redactKeys?: readonly string[];
-  /** What is masked in this machine's dead letters, reports and announcements; default the project's. */
+  /** What is masked in this machine's data, in addition to what the project's `redaction` masks. */
   readonly redaction?: RedactionSettings;
   /** Whether dead letters and their announcements include the instance's snapshot; default true. */
   readonly includeSnapshot?: boolean;
@@ -290,6 +290,16 @@ export interface ObserverDefinition {
   readonly types?: readonly string[];
   /** The service's event types that end a process. A subject that has one is never reported as quiet. Default: none. */
   readonly finalTypes?: readonly string[];
+  /**
+   * A field of the event data that distinguishes kinds of order, as a dotted path: `shipping.method`. An order is compared
+   * only with those that have the same value in their first event on this topic that has one. Default: none.
+   */
+  readonly compareBy?: string;
+  /**
+   * Fields of the service's event data that an order is found and erased by, as dotted paths: `customer.email`. They are
+   * indexed like a machine's, also for stored events. Default: none.
+   */
+  readonly searchable?: readonly string[];
 }
 
 /** An external service that consumes events from its own queue or consumer group. Sagascope delivers nothing to it. */
@@ -300,4 +310,8 @@ export interface ReceiverDefinition {
   readonly topic: string;
   /** The exact event types that the service consumes. */
   readonly types: readonly string[];
+  /** Its queue on RabbitMQ, whose backlog and consumers the worker reads. Default: `name`. */
+  readonly queue?: string;
+  /** Its consumer group on Kafka, whose lag and state the worker reads. Default: `name`. */
+  readonly group?: string;
 }

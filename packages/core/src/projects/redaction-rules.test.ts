@@ -1,5 +1,6 @@
-import { describe, expect, it } from "vitest";
-import { createDisplayRedaction, redactionRulesOf } from "./redaction-rules.ts";
+import { describe, expect, it, vi } from "vitest";
+import { silentLogger } from "../kernel/logger.ts";
+import { createDisplayRedaction, redactionRulesOf, withRedactedLog } from "./redaction-rules.ts";
 
 const machine = (id: string, settings = {}) => ({
   chart: { id, initial: "a", states: { a: {} } },
@@ -8,7 +9,7 @@ const machine = (id: string, settings = {}) => ({
 });
 
 describe("redactionRulesOf", () => {
-  it("returns the project's rule and each machine's, with machine settings overriding the project's", () => {
+  it("returns the project's rule and each machine's, to which the project's is added", () => {
     const rules = redactionRulesOf({
       redaction: { emails: true },
       machines: [
@@ -20,9 +21,35 @@ describe("redactionRulesOf", () => {
     expect(rules).toEqual([
       { machineId: undefined, settings: { emails: true } },
       { machineId: "plain", settings: { emails: true } },
-      { machineId: "own", settings: { extraKeys: ["lot"] } },
+      { machineId: "own", settings: { emails: true, extraKeys: ["lot"] } },
       { machineId: "more", settings: { emails: true, extraKeys: ["bin"] } },
     ]);
+  });
+
+  it.each([
+    [{ extraKeys: ["lot"] }, { extraKeys: ["bin"] }, ["/pin", "/lot", "/bin"]],
+    [{ keys: ["lot"] }, { extraKeys: ["bin"] }, ["/pin", "/lot", "/bin"]],
+    [{ extraKeys: ["lot"] }, { keys: ["bin"] }, ["/lot", "/bin"]],
+    [{ extraKeys: ["lot"] }, { mode: "substrings" }, ["/pin", "/lot"]],
+    [{ allowedKeys: ["pin", "bin"] }, { extraKeys: ["bin"] }, ["/bin"]],
+    [{ extraKeys: ["lot"] }, { allowedKeys: ["lot"] }, ["/pin"]],
+  ])("under a project's %j and a machine's %j, masks %j", (redaction, own, paths) => {
+    const rules = redactionRulesOf({ redaction, machines: [machine("m", { redaction: own })] });
+    const redactor = createDisplayRedaction(rules).of("m");
+    expect(redactor.redact({ pin: "1", lot: "2", bin: "3" }).paths).toEqual(paths);
+  });
+});
+
+describe("withRedactedLog", () => {
+  it("applies the built-in rules, the project's and each machine's", () => {
+    const warn = vi.fn();
+    const project = {
+      redaction: { mode: "substrings" as const, extraKeys: ["lot"] },
+      machines: [machine("m", { redactKeys: ["bin"] })],
+    };
+    const { logger } = withRedactedLog({ project, logger: { ...silentLogger, warn } });
+    logger.warn("failed", { lot: "1", bin: "2", note: "4111 1111 1111 1111", n: 3 });
+    expect(warn).toHaveBeenCalledWith("failed", { lot: "***", bin: "***", note: "***", n: 3 });
   });
 });
 
@@ -39,12 +66,13 @@ describe("createDisplayRedaction", () => {
   it("masks a machine's data with only that machine's rules", () => {
     const of = (machineId: string) => redaction.of(machineId).redact(DATA).value;
     expect(of("lots")).toEqual({
-      ...DATA,
+      note: "ask ***",
       pin: "***",
       lot: "***",
       box: { lot: "***", pin: "***" },
     });
-    expect(of("open")).toEqual(DATA);
+    expect(of("open")).toEqual({ ...DATA, note: "ask ***" });
+    expect(redaction.stored.of("open").redact(DATA).value).toEqual(DATA);
   });
 
   it("applies all machines' rules to data that belongs to no machine or to an unregistered machine", () => {
@@ -67,6 +95,7 @@ describe("createDisplayRedaction", () => {
       const { shared } = createDisplayRedaction(rules);
       expect(shared.redact(DATA).value).toEqual({
         ...DATA,
+        note: "ask ***",
         pin: "***",
         box: { lot: "L-2", pin: "***" },
       });

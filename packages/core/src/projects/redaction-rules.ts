@@ -1,5 +1,7 @@
+import { createLogRedactor, type Logger, redactingLogger } from "../kernel/logger.ts";
 import { chainRedactors } from "../kernel/redaction/chain-redactors.ts";
 import type { DeclaredNames, NameSource } from "../kernel/redaction/declared-names.ts";
+import { displayRedactorOf } from "../kernel/redaction/personal-data.ts";
 import {
   findRedactionSettingsProblem,
   type RedactionSettings,
@@ -31,9 +33,15 @@ export interface DisplayRedaction {
   readonly shared: Redactor;
 }
 
+/** A {@link DisplayRedaction}, which also masks e-mail addresses and street lines, and its narrower counterpart. */
+export interface ShownAndStored extends DisplayRedaction {
+  /** The redactors for data that is indexed or that a program receives. They leave addresses readable. */
+  readonly stored: DisplayRedaction;
+}
+
 type Rules = Pick<ProjectDefinition, "machines" | "redaction">;
 
-/** A project's rules: its own, then one for each machine. A machine's settings replace the project's. */
+/** A project's rules: its own, then one for each machine. A machine's settings add to the project's. */
 export function redactionRulesOf(project: Rules): readonly RedactionRule[] {
   const machines = project.machines.map((machine, index) => ({
     machineId: machineIdOf(machine, index),
@@ -59,12 +67,35 @@ export function namesOfMachines(machines: readonly MachineDefinition[]): NameSou
 export function createDisplayRedaction(
   rules: readonly StoredRule[],
   names?: NameSource,
+): ShownAndStored {
+  let stored: DisplayRedaction | undefined;
+  return {
+    ...byMachine(rules, (settings) => displayRedactorOf(settings, names)),
+    get stored() {
+      stored ??= byMachine(rules, (settings) => redactorOf(settings, names));
+      return stored;
+    },
+  };
+}
+
+/** Redact before a project's logger. Many lines name no machine, so the built-in rules and those of every machine apply. */
+export function withRedactedLog<
+  Options extends { readonly project: Rules; readonly logger: Logger },
+>(options: Options): Options {
+  const rules = [{ machineId: undefined, settings: {} }, ...redactionRulesOf(options.project)];
+  const { shared } = byMachine(rules, createLogRedactor);
+  return { ...options, logger: redactingLogger(options.logger, shared) };
+}
+
+function byMachine(
+  rules: readonly StoredRule[],
+  create: (settings: RedactionSettings) => Redactor,
 ): DisplayRedaction {
   const made = new Map<string, Redactor>();
   const redactorFor = (settings: unknown) => {
     const usable = findRedactionSettingsProblem(settings) ? {} : (settings as RedactionSettings);
     const key = JSON.stringify(usable);
-    const redactor = made.get(key) ?? redactorOf(usable, names);
+    const redactor = made.get(key) ?? create(usable);
     made.set(key, redactor);
     return redactor;
   };
@@ -73,7 +104,7 @@ export function createDisplayRedaction(
     const redactor = redactorFor(settings);
     if (machineId !== undefined) own.set(machineId, redactor);
   }
-  const [first = redactorOf({}, names), ...others] = made.values();
+  const [first = create({}), ...others] = made.values();
   const shared = chainRedactors(first, ...others);
   return {
     of: (machineId) => (machineId === undefined ? undefined : own.get(machineId)) ?? shared,

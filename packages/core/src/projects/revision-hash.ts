@@ -19,21 +19,31 @@ export function revisionHashOf(project: Project): string {
     project.observers.map(({ name, topic, source, types }) => [name, topic, source, types]),
     redactionRulesOf(project),
   ];
-  const searchable = project.machines.flatMap((one) =>
-    (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
-  );
+  const searchable = [
+    ...project.machines.flatMap((one) =>
+      (one.searchable ?? []).map((field) => [machineIdOf(one), field]),
+    ),
+    ...project.observers.flatMap(({ name, topic, searchable = [] }) =>
+      searchable.map((field) => [name, topic, field]),
+    ),
+  ];
   const sources = (project.deadLetterSources ?? []).map(({ name }) => name);
-  const receivers = (project.receivers ?? []).map(({ name, topic, types }) => ({
+  const receivers = (project.receivers ?? []).map(({ name, topic, types, queue, group }) => ({
     name,
     topic,
     types,
+    queue,
+    group,
   }));
   const finalTypes = project.observers.flatMap(({ name, topic, finalTypes = [] }) =>
     finalTypes.map((type) => [name, topic, type]),
   );
+  const compareBy = project.observers.flatMap(({ name, topic, compareBy }) =>
+    compareBy === undefined ? [] : { name, topic, compareBy },
+  );
   const schedules = (project.schedules ?? []).map(scheduleOf);
   // These lists are left out of the hash when empty, so that projects that do not use them keep their existing hash.
-  const optional = [searchable, sources, schedules, receivers, finalTypes].filter(
+  const optional = [searchable, sources, schedules, receivers, finalTypes, compareBy].filter(
     (list) => list.length > 0,
   );
   const sorted = [...lists, ...optional].map((list: readonly unknown[]) =>

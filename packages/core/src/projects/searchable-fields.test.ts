@@ -5,12 +5,7 @@ import { defineProject } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";
 import { projectWarningsOf } from "./project-warnings.ts";
 import { revisionHashOf } from "./revision-hash.ts";
-import {
-  fieldAddressesOf,
-  fieldEntriesOf,
-  fieldKeyOf,
-  hasFieldValue,
-} from "./searchable-fields.ts";
+import { fieldAddressesOf, fieldEntriesOf, fieldKeyOf } from "./searchable-fields.ts";
 
 const projectWith = (machine: Partial<MachineDefinition>) =>
   defineProject({
@@ -45,7 +40,7 @@ describe("searchable fields", () => {
     expect(revisionHashOf(projectWith({ searchable: ["customer"] }))).not.toBe(plain);
   });
 
-  it("are compared ignoring case, accents and punctuation", () => {
+  it("have keys that ignore case, accents and punctuation", () => {
     expect(fieldKeyOf("“Zoë STRASSE-Müller”")).toBe(fieldKeyOf("zoe straße muller"));
     expect(fieldKeyOf("INV-2026/001")).toBe("inv2026001");
   });
@@ -91,8 +86,6 @@ describe("searchable fields", () => {
     const context = { email: [" Ann.A@X.org ", "ann.a@x.org", "none", "ann:secret@host"] };
     expect(keysOf("email", context)).toEqual([]);
     expect(fieldAddressesOf("email", context)).toEqual(["ann.a@x.org"]);
-    expect(hasFieldValue("email", context, "ANN.A@x.org")).toBe(true);
-    expect(hasFieldValue("email", context, "anna@x.org")).toBe(false);
   });
 
   it("do not index a value that is even partly masked", () => {

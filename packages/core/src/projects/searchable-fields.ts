@@ -7,7 +7,7 @@ import { InvalidProjectError } from "./errors.ts";
 import { machineIdOf } from "./machine-names.ts";
 import { machineRedactionOf } from "./machine-settings.ts";
 import type { ProjectDefinition } from "./project.ts";
-import { namesOfMachines } from "./redaction-rules.ts";
+import { namesOfMachines, redactionRulesOf } from "./redaction-rules.ts";
 
 const FIELDS_MAX = 16;
 const PATH = /^(?=.{1,200}$)[^.\p{Cc}]+(?:\.[^.\p{Cc}]+)*$/u;
@@ -31,26 +31,40 @@ export interface FieldEntry {
 }
 
 /** @throws {InvalidProjectError} if a searchable field is malformed, repeated, or masked by its name and not an e-mail address */
-export function requireSearchable({ machines, redaction }: ProjectDefinition): void {
+export function requireSearchable(project: ProjectDefinition): void {
+  const { machines, observers = [], redaction } = project;
+  const names = namesOfMachines(machines);
   for (const [index, machine] of machines.entries()) {
-    const { searchable } = machine;
+    if (machine.searchable === undefined) continue;
+    const redactor = redactorOf(machineRedactionOf(machine, redaction), names);
+    requireFields(`machines[${index}]`, machine.searchable, [redactor]);
+  }
+  for (const [index, { searchable }] of observers.entries()) {
     if (searchable === undefined) continue;
-    const refuse = (problem: string) =>
-      new InvalidProjectError(`machines[${index}].searchable`, problem);
-    if (!Array.isArray(searchable) || searchable.length > FIELDS_MAX) {
-      throw refuse(`must be a list of at most ${FIELDS_MAX} context paths`);
+    // Every rule masks an envelope.
+    const redactors = redactionRulesOf(project).map(({ settings }) => redactorOf(settings, names));
+    requireFields(`observers[${index}]`, searchable, redactors);
+  }
+}
+
+function requireFields(
+  owner: string,
+  fields: readonly string[],
+  redactors: readonly Redactor[],
+): void {
+  const refuse = (problem: string) => new InvalidProjectError(`${owner}.searchable`, problem);
+  if (!Array.isArray(fields) || fields.length > FIELDS_MAX) {
+    throw refuse(`must be a list of at most ${FIELDS_MAX} dotted paths`);
+  }
+  for (const [at, field] of fields.entries()) {
+    if (typeof field !== "string" || !PATH.test(field) || field.startsWith("/")) {
+      throw refuse(`'${String(field)}' must be a dotted path such as 'invoice.number'`);
     }
-    const redactor = redactorOf(machineRedactionOf(machine, redaction), namesOfMachines(machines));
-    for (const [at, field] of searchable.entries()) {
-      if (typeof field !== "string" || !PATH.test(field) || field.startsWith("/")) {
-        throw refuse(`'${String(field)}' must be a dotted path such as 'invoice.number'`);
-      }
-      if (searchable.indexOf(field) !== at) throw refuse(`'${field}' appears twice`);
-      if (isUnsearchable(field, redactor)) {
-        throw refuse(
-          `'${field}' is masked by the redaction rules, and a masked field is searchable only if it is an e-mail address with a name such as 'email' or 'contactEmail'; to show and search it, add its name to 'redaction.allowedKeys'`,
-        );
-      }
+    if (fields.indexOf(field) !== at) throw refuse(`'${field}' appears twice`);
+    if (redactors.some((redactor) => isUnsearchable(field, redactor))) {
+      throw refuse(
+        `'${field}' is masked by the redaction rules, and a masked field is searchable only if it is an e-mail address with a name such as 'email' or 'contactEmail'; to show and search it, add its name to 'redaction.allowedKeys'`,
+      );
     }
   }
 }
@@ -70,14 +84,14 @@ export function maskedInputWarningsOf({ machines, redaction }: ProjectDefinition
   });
 }
 
-function isUnsearchable(field: string, redactor: Redactor): boolean {
+export function isUnsearchable(field: string, redactor: Redactor): boolean {
   if (ADDRESS_FIELD.test(fieldKeyOf(field))) return false;
   const path = field.split(".");
   const sample = path.reduceRight<unknown>((value, name) => ({ [name]: value }), "sample");
   return unmaskedValues(sample, redactor.redact(sample).value, path).length === 0;
 }
 
-/** Normalize a field's value for comparison, removing case, accents, spaces and punctuation. */
+/** A value's index key, without case, accents, spaces and punctuation. Equal keys do not make equal values. */
 export function fieldKeyOf(value: string): string {
   return wordsOf(value).join("");
 }
@@ -105,14 +119,6 @@ export function fieldAddressesOf(field: string, context: unknown): string[] {
   return [...new Set(values.flatMap((value) => addressOf(value) ?? []))];
 }
 
-/** Whether a field has this whole value, masked or not. An e-mail address must match with its punctuation. */
-export function hasFieldValue(field: string, context: unknown, value: string): boolean {
-  const address = addressOf(value);
-  if (address !== undefined) return fieldAddressesOf(field, context).includes(address);
-  const wanted = fieldKeyOf(value);
-  return fieldEntriesOf(field, context, context).some(({ key, whole }) => whole && key === wanted);
-}
-
 /**
  * The index entries of one field. Only strings and numbers that redaction left unchanged are indexed.
  *
@@ -134,7 +140,7 @@ export function fieldEntriesOf(field: string, context: unknown, masked: unknown)
 }
 
 /** A field's unmasked values. If a saga's context has none at that path, they are read from its input. */
-function fieldValuesOf(field: string, context: unknown, masked: unknown): string[] {
+export function fieldValuesOf(field: string, context: unknown, masked: unknown): string[] {
   const path = field.split(".");
   // The stored snapshot is all that the indexer and an erasure have, so a saga is recognised by its context.
   const isSaga = isJsonObject(context) && Array.isArray(context.compensated);

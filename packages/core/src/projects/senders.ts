@@ -17,6 +17,7 @@ interface Observer {
   readonly source?: string | null | undefined;
   readonly types?: readonly string[] | undefined;
   readonly finalTypes?: readonly string[] | undefined;
+  readonly compareBy?: string | null | undefined;
 }
 
 /** What the projects' observers and the imported documents say about external services. */

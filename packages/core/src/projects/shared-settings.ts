@@ -88,7 +88,8 @@ function maskingBoth(own: RedactionSettings, other: RedactionSettings): Redactio
     extraKeys: union([own.extraKeys, other.extraKeys, unlisted]),
     allowedKeys: own.allowedKeys?.filter((key) => !isMaskedByOther(key)),
     values: own.values !== false || other.values !== false,
-    emails: own.emails === true || other.emails === true,
+    // Unset masks more than false does, and less than true.
+    emails: own.emails === other.emails ? own.emails : own.emails || other.emails || undefined,
   };
 }
 

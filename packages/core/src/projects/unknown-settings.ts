@@ -105,8 +105,16 @@ const OF_ENTRIES = {
     source: true,
     types: true,
     finalTypes: true,
+    compareBy: true,
+    searchable: true,
   }),
-  receivers: fieldsOf<ReceiverDefinition>({ name: true, topic: true, types: true }),
+  receivers: fieldsOf<ReceiverDefinition>({
+    name: true,
+    topic: true,
+    types: true,
+    queue: true,
+    group: true,
+  }),
   feeds: fieldsOf<FeedDefinition>({
     name: true,
     topic: true,

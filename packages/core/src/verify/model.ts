@@ -1,6 +1,6 @@
 import { compileChart } from "../charts/compile-chart.ts";
 import { parseChart } from "../charts/parse-chart.ts";
-import type { LetterCapture } from "../dead-letters/capture.ts";
+import type { LetterCapture, Masking } from "../dead-letters/capture.ts";
 import { buildMachineRuntime, type MachineRuntime } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { chartVersionOf } from "../projects/chart-version.ts";
@@ -20,10 +20,13 @@ export interface Model {
   readonly declared: Declarations;
 }
 
+const NO_MASKING: Masking = { redact: (value) => ({ value, paths: [] }), scrub: (text) => text };
+
 /** A no-op dead-letter capture: the search has no real data, so there is nothing to mask or seal. */
 const NO_CAPTURE: LetterCapture = {
-  redact: (value) => ({ value, paths: [] }),
-  scrub: (text) => text,
+  ...NO_MASKING,
+  scrubSecrets: NO_MASKING.scrub,
+  shown: NO_MASKING,
   omitsSnapshot: () => true,
   cause: () => ({ fingerprint: "", title: "" }),
   seal: () => undefined,

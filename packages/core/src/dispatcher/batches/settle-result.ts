@@ -80,11 +80,6 @@ function settleCommitted(
   lanes.finish(work);
   if (commit?.instance !== undefined) effects?.noteStep(commit, commit.instance.revision);
   if (commit !== undefined && commit.cancelledEffects.length > 0) {
-    effects?.cancel(
-      commit.machineId,
-      commit.subject,
-      commit.cancelledEffects,
-      commit.instance?.revision,
-    );
+    effects?.cancel(commit.machineId, commit.subject, commit.cancelledEffects);
   }
 }

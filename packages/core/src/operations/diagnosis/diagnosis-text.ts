@@ -5,6 +5,7 @@ import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, nextRoundText, timerStartsRound } from "../../sagas/round-standing.ts";
+import { comparisonSentences } from "./comparison-text.ts";
 import type { Exits, Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
 import {
   briefEndedSentences,
@@ -26,7 +27,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
-import { inSequence, intakeBehindText, usuallySentences } from "./usually-text.ts";
+import { inSequence } from "./usually-text.ts";
 
 export type Worded = Explanation & { readonly status?: string };
 type EventLink = Extract<Link, { readonly kind: "awaits-event" }>;
@@ -154,25 +155,28 @@ function doubtSentences({ doubt, at }: Explanation): string[] {
   ];
 }
 
-function eventsText(events: readonly SentEvent[]): string {
+function eventsText(sent: readonly SentEvent[]): string {
+  const events = sent.map((one) => (one.isUnnamed ? { ...one, service: undefined } : one));
   const sender = events[0]?.service;
   const isShared = sender && events.length > 2 && events.every((one) => one.service === sender);
-  const all = events.map(({ event, service }) =>
+  const texts = events.map(({ event, service }) =>
     service && !isShared ? `${event} from ${service}` : event,
   );
+  const all = [...new Set(texts)];
   if (all.length === 1) return all.join("");
   return `${all.slice(0, -1).join(", ")}, and ${all.at(-1)}${isShared ? `, all from ${sender}` : ""}`;
 }
 
 function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen">): string[] {
-  const { rivals, undocumented, usually, intakeBehind } = problem;
+  const { rivals, undocumented } = problem;
+  const { first, rest } = comparisonSentences(subject, problem);
   return [
+    ...first,
     `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText(inSequence([problem, ...rivals], problem))}.`,
     undocumented.length === 0
       ? ""
       : `Also seen, but listed by no observer or document: ${undocumented.join(", ")}.`,
-    ...(usually ? usuallySentences(subject, usually) : []),
-    intakeBehind === undefined ? "" : intakeBehindText(intakeBehind),
+    ...rest,
   ];
 }
 

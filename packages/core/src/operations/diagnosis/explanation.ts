@@ -220,6 +220,7 @@ export type Problem = ProblemBase &
         readonly kind: "last-seen";
         readonly event: string;
         readonly service: string | undefined;
+        readonly isUnnamed?: true;
         readonly rivals: readonly SentEvent[];
         readonly undocumented: readonly string[];
       })
@@ -337,6 +338,8 @@ export interface Doubt {
 export interface SentEvent {
   readonly event: string;
   readonly service: string | undefined;
+  /** Set if `service` is only called after an exchange, a topic or a routing key. */
+  readonly isUnnamed?: true;
 }
 
 /** An external service, and the type of an event that it receives. The type of a dead letter may be empty. */

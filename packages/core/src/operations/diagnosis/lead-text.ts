@@ -3,6 +3,7 @@
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { plural } from "../../kernel/plural.ts";
+import { comparisonSentences } from "./comparison-text.ts";
 import {
   closingSentences,
   nameAt,
@@ -24,7 +25,6 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
-import { usuallySentences } from "./usually-text.ts";
 
 const LEAD_LENGTH_MAX = 160;
 const ERROR_LENGTH_MAX = 70;
@@ -152,10 +152,12 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
       return `${name} still needs ${problem.clientEvent ?? problem.event}, which was recorded but caused no transition.`;
     case "last-seen": {
       const { usually } = problem;
-      if (usually === undefined || (cause.silent && usually.verdict !== "quiet")) break;
-      const sentences = usuallySentences(at.subject, usually);
-      const whole = sentences.join(" ");
-      return whole.length <= LEAD_LENGTH_MAX ? whole : (sentences[0] ?? "");
+      const { first, rest } = comparisonSentences(at.subject, problem);
+      if (usually === undefined) break;
+      if (cause.silent && usually.verdict !== "quiet" && first.length === 0) break;
+      const [fact = "", detail] = [...first, ...rest];
+      const whole = `${fact} ${detail ?? ""}`.trim();
+      return whole.length <= LEAD_LENGTH_MAX ? whole : fact;
     }
   }
   return problemSentences(cause, wording).find(Boolean) ?? "";

@@ -156,10 +156,16 @@ export function lastSeenOf(
   const named = open.filter(
     (one) => flow.described.some(isSame(one)) || expectedSenders(facts, one).length > 0,
   );
-  if (named.length === 0) return { candidates: listed(open), undocumented: [] };
+  // Only documents describe a whole process. An observer lists the types that had been seen when it was written.
+  const isDescribed = flow.events.some((one) => flow.described.some(isSame(one)));
+  if (named.length === 0 || !isDescribed)
+    return { candidates: listed(facts, open), undocumented: [] };
   const others = open.filter((one) => !named.includes(one));
   return {
-    candidates: listed(named.filter((one) => !isSuperseded(facts, named, one))),
+    candidates: listed(
+      facts,
+      named.filter((one) => !isSuperseded(facts, named, one)),
+    ),
     undocumented: [...new Set(others.map(({ type }) => type))].sort(),
   };
 }
@@ -190,8 +196,15 @@ function isSuperseded(
 }
 
 /** Each type once per sender, in alphabetical order. */
-export function listed(events: readonly SeenEvent[]): readonly SentEvent[] {
+export function listed(
+  { unnamedSenders = [] }: SubjectFacts,
+  events: readonly SeenEvent[],
+): readonly SentEvent[] {
   return [...new Map(events.map((one) => [`${one.type} ${one.sender}`, one]))]
     .sort(([one], [other]) => one.localeCompare(other, "en"))
-    .map(([, { type, sender }]) => ({ event: type, service: sender }));
+    .map(([, { type, sender }]) => ({
+      event: type,
+      service: sender,
+      ...(sender !== undefined && unnamedSenders.includes(sender) && { isUnnamed: true as const }),
+    }));
 }

@@ -120,7 +120,7 @@ export function letterDetailsOf(
 ): LetterDetails {
   const last = lastOf(errors);
   return {
-    error: lastErrorText(errors, redactor) ?? title,
+    error: lastErrorText(errors, redactor) ?? redactor.redactText(title),
     errorName: last?.name,
     thrown: last?.code === "STEP_FAILED" ? thrownText(errors, redactor) : undefined,
     ref: stepRefOfLetter(workKey),

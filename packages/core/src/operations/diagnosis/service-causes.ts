@@ -96,7 +96,7 @@ export function observedCauses(facts: SubjectFacts, letters: readonly LetterFact
       .map((letter, at) => ({
         ...failureOf(letter),
         ...(isDoubted(letter) && {
-          doubt: doubtOf(facts, inSequence(listed(flow.events), facts.comparison)),
+          doubt: doubtOf(facts, inSequence(listed(facts, flow.events), facts.comparison)),
         }),
         ...(at === stopping.length - 1 && silent.length > 0 && { silent }),
       }));

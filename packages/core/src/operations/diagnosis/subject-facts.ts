@@ -270,6 +270,8 @@ export interface SubjectFacts {
     readonly types: readonly string[];
     readonly finalTypes?: readonly string[];
   }[];
+  /** The observers that are only called after an exchange, a topic or a routing key. */
+  readonly unnamedSenders?: readonly string[];
   /** The services whose documents were imported. */
   readonly services?: readonly MatchedService[];
   /**

@@ -1,7 +1,7 @@
 // The order of events that have the same time. A stream processor gives its output the timestamp of its input.
 
 import { groupBy } from "../../kernel/group-by.ts";
-import type { Order, OrderEvent } from "./usually-next.ts";
+import type { Order, OrderEvent } from "./observed-order.ts";
 
 /** Two intakes race, so the stored order counts only if it is one way this many times as often as the other. */
 const STORED_FACTOR = 4;

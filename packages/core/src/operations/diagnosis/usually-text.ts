@@ -1,8 +1,9 @@
 // The wording of what similar orders did next. It states the evidence, and never calls an order finished. Browser-safe.
 
-import { plural } from "../../kernel/plural.ts";
-import type { Comparison, TiedEvent, TopicEvent, Usually } from "./usually.ts";
-import { PEERS_MIN } from "./usually-next.ts";
+import type { NewAddress } from "../../receivers/new-addresses.ts";
+import { newAddressText } from "../../receivers/receiver-text.ts";
+import { PEERS_MIN } from "./usual-step.ts";
+import type { Comparison, PausedComparison, TiedEvent, TopicEvent, Usually } from "./usually.ts";
 
 const NAMED_MAX = 3;
 const UNITS = [
@@ -11,45 +12,54 @@ const UNITS = [
   ["min", 60_000],
 ] as const;
 
+export const UNCONFIRMED_TEXT =
+  "This counts only as possibly quiet: the step has been observed for less than a week, so its service may just be closed.";
+
 /** How long a subject has waited, and what similar orders did at that point. */
 export function usuallySentences(subject: string, usually: Usually): readonly string[] {
-  const { verdict, after, waitedMs, hasRepeats } = usually;
+  const { verdict, waitedMs, hasRepeats, isUnconfirmed } = usually;
   if (verdict === "final") return [usualText(usually)];
-  const wait = `for ${spanText(waitedMs, Math.floor)}, since ${namesOf(usually, after).join(" and ")}`;
+  const wait = `for ${spanText(waitedMs, Math.floor)}, since ${afterText(usually)}`;
   const state = verdict === "quiet" ? "been quiet" : "had no event";
+  const doubt = isUnconfirmed ? ", but opening hours are not known yet" : "";
   return [
-    `${subject} has ${hasRepeats ? "had only repeated events" : state} ${wait}.`,
+    `${subject} has ${hasRepeats ? "had only repeated events" : state} ${wait}${doubt}.`,
     usualText(usually),
   ];
 }
 
-/** What similar orders did. */
+export function afterText(usually: Usually): string {
+  return namesOf(usually, usually.after).join(" and ");
+}
+
+/** What orders did at the same step. The counts include the judged order. */
 export function usualText(usually: Usually): string {
-  const { verdict, of, next, withinMs = 0, oldestMs = 0, slower, others, final } = usually;
+  const { verdict, of, next, withinMs = 0, oldestMs = 0, hasClosedHours, final } = usually;
   const count = next.reduce((sum, one) => sum + one.count, 0);
-  const share =
-    of === 1
-      ? `the only similar order ${count === 1 ? "went on" : "has not gone on"}`
-      : `${count || "none"} of ${of} similar orders went on`;
+  const share = `${count || "none"} of ${of} orders with these events went on`;
   const to = count === 0 ? "" : `, to ${nextText(usually)}`;
   switch (verdict) {
     case "final":
       return `No further event is expected, because ${final?.event} is listed in finalTypes.`;
     case "too-few":
       if (of >= PEERS_MIN)
-        return `It is one of the first orders with these events. Counting later ones, ${share}${to}.`;
-      return `It takes ${PEERS_MIN} earlier orders with the same events to tell what usually follows. So far, ${of === 0 ? "no similar order has been found" : share}${to}.`;
+        return `It is older than every similar order that went on. In the last four weeks, ${share}${to}.`;
+      return `It takes ${PEERS_MIN} similar orders to tell what usually follows. So far, ${of <= 1 ? "there is no other" : share}${to}.`;
     case "usual-end":
       return `Usually nothing follows: ${share} in up to ${spanText(oldestMs, Math.floor)}${to}.`;
     case "unclear":
       return `It is unclear whether anything should follow: ${share}${to}.`;
-    default: {
-      const rest = others
-        ? ` Of ${plural(others.of, others.areNewer ? "newer one" : "older one")}, ${others.goneOn || "none"} went on.`
-        : "";
-      return `${nextText(usually)} usually follows: ${share} within ${spanText(withinMs, Math.ceil)}.${slower ? ` Another ${slower} took longer.` : ""}${rest}`;
-    }
+    default:
+      return `${nextText(usually)} usually follows within ${spanText(withinMs, Math.ceil)}${hasClosedHours ? " of opening hours" : ""}.`;
   }
+}
+
+/** Whether an order is quiet, or its message waits at a stuck receiver for longer than is known to be usual. */
+export function isHeldUp({ usually, receivers = [] }: Comparison): boolean {
+  const isOpen = usually?.verdict === "too-few" || usually?.verdict === "unclear";
+  return (
+    usually?.verdict === "quiet" || (isOpen && receivers.some((one) => one.message === "waiting"))
+  );
 }
 
 /** Sorts a subject's events into the order in which it had them, if that has been read. */
@@ -62,8 +72,20 @@ export function inSequence<Event extends Omit<TopicEvent, "topic">>(
   return events.toSorted((one, other) => placeOf(one) - placeOf(other));
 }
 
-export function intakeBehindText(intake: string): string {
-  return `Orders are not compared while the intake '${intake}' is not reading or has a backlog.`;
+/** Why orders are not compared, if they are not. */
+export function pauseText({ intakeBehind, isIndexing }: PausedComparison): string | undefined {
+  if (intakeBehind !== undefined)
+    return `Orders are not compared while the intake '${intakeBehind}' is not reading or has a backlog.`;
+  return (
+    isIndexing && "Orders are not compared while their events wait for a worker to index them."
+  );
+}
+
+export function newAddressesText(addresses: readonly NewAddress[] = []): string | undefined {
+  if (addresses.length === 0) return undefined;
+  const names = addresses.slice(0, NAMED_MAX).map(newAddressText);
+  if (addresses.length > NAMED_MAX) names.push(`${addresses.length - NAMED_MAX} more`);
+  return `The next event may have gone to an address that is new and not observed: ${names.join("; ")}.`;
 }
 
 function nextText(usually: Usually): string {
@@ -96,7 +118,7 @@ function nameOf({ after, next }: Usually, { event, service, topic }: TopicEvent)
 }
 
 /** A unit is used from two on, so that rounding changes a time by less than half. */
-function spanText(ms: number, round: (value: number) => number): string {
+export function spanText(ms: number, round: (value: number) => number): string {
   const [unit, unitMs] = UNITS.find(([, size]) => ms >= 2 * size) ?? ["s", 1_000];
   return `${Math.max(1, round(ms / unitMs))} ${unit}`;
 }

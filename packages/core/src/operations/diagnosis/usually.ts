@@ -1,3 +1,6 @@
+import type { NewAddress } from "../../receivers/new-addresses.ts";
+import type { ReceiverState, whereIsMessage } from "../../receivers/receiver-state.ts";
+
 /** The type of an event, with its sender and topic. */
 export interface TopicEvent {
   readonly event: string;
@@ -27,22 +30,41 @@ export interface Usually {
   readonly of: number;
   /** The most frequent first. */
   readonly next: readonly NextEvent[];
-  /** With `quiet` and `on-its-way`: the time within which the orders in `next` went on. */
+  /** With `quiet` and `on-its-way`: the usual wait. It counts only opening hours. */
   readonly withinMs?: number;
-  /** With `quiet` and `on-its-way`: how many of the counted orders went on after more than that time. */
-  readonly slower?: number;
-  /** With `quiet` and `on-its-way`: the similar orders that are not counted, such as those of an outage. */
-  readonly others?: { readonly areNewer: boolean; readonly of: number; readonly goneOn: number };
+  /** With `quiet` and `on-its-way`: set if there are times of the week at which no order goes on. */
+  readonly hasClosedHours?: true;
+  /** With `quiet`: set if the step's opening hours are not known yet, and the broker does not confirm the stall. */
+  readonly isUnconfirmed?: true;
   /** With `usual-end` and `unclear`: how long ago the oldest of the counted orders was at this point. */
   readonly oldestMs?: number;
   /** With `final`: the subject's event that an observer lists in `finalTypes`. */
   readonly final?: TopicEvent;
 }
 
-/** How a subject compares with similar ones, or the intake that prevents a comparison. */
-export interface Comparison {
-  readonly usually?: Usually | undefined;
+/** What prevents a comparison, if anything. */
+export interface PausedComparison {
+  /** An intake that is not reading, or has a backlog. */
   readonly intakeBehind?: string;
+  readonly isIndexing?: true;
+}
+
+/** A receiver that an order waits for, and what its broker shows of the order's message. */
+export interface AwaitedReceiver
+  extends Pick<ReceiverState, "name" | "address" | "broker" | "reading" | "unread"> {
+  readonly message: ReturnType<typeof whereIsMessage>;
+  /** With `waiting`: how many orders wait there at the same step. */
+  readonly orders?: number;
+  /** Set if it does not receive the order's last event, but an earlier one, as in parallel steps. */
+  readonly hasEarlierEvent?: true;
+}
+
+/** How a subject compares with similar ones. */
+export interface Comparison extends PausedComparison {
+  readonly usually?: Usually | undefined;
+  readonly receivers?: readonly AwaitedReceiver[];
+  /** Beside a quiet order: the topics and routing keys that have appeared at a broker, and are not observed. */
+  readonly newAddresses?: readonly NewAddress[];
   /** The subject's types of event, in the order in which it first had them. */
   readonly sequence?: readonly TopicEvent[];
 }

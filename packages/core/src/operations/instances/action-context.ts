@@ -288,7 +288,7 @@ export function failureOf(
   const { name, message } = describeThrown(cause);
   const known = [command.parameters, instance.snapshot, restored];
   const scrub = (text: string) =>
-    env.capture.scrub(maskKeptErrors(text, instance.snapshot), instance.machineId, known);
+    env.capture.shown.scrub(maskKeptErrors(text, instance.snapshot), instance.machineId, known);
   return { name: scrub(name), message: scrub(message) };
 }
 

@@ -19,11 +19,15 @@ export function maskFindings(
   if (first === undefined) return [];
   const textsOf = (value: unknown) => new Set(findMasks(value).map(({ text }) => text));
   const stored = textsOf(snapshot);
-  const shown = textsOf(capture.redact(maskKeptErrors(snapshot), machineId).value);
+  const shown = textsOf(capture.shown.redact(maskKeptErrors(snapshot), machineId).value);
   const copied = typed.find(
     ({ text, isCertain }) => isCertain || (shown.has(text) && !stored.has(text)),
   );
   const { text, path } = copied ?? first;
-  const mask = { text, path: capture.scrub(path, machineId), isCertain: copied !== undefined };
+  const mask = {
+    text,
+    path: capture.shown.scrub(path, machineId),
+    isCertain: copied !== undefined,
+  };
   return [finding("Request", copied ? "refusal" : "warning", describeMask(mask))];
 }

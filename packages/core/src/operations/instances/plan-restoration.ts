@@ -96,7 +96,7 @@ export function planRestoration(
     ...letters.map(({ id }) => ({ kind: "letter-resolved" as const, letterId: id, resolution })),
   ];
   const commit = commitOf(situation, restoration, settlements);
-  const show = (value: JsonValue) => env.capture.redact(value, instance.machineId).value;
+  const show = (value: JsonValue) => env.capture.shown.redact(value, instance.machineId).value;
   const contextBefore = snapshotContext(maskKeptErrors(instance.snapshot));
   const report: InstanceReport = {
     ...base,

@@ -67,7 +67,9 @@ export function planEvent(
     const told = withStep(situation, report, step);
     const detail = {
       event: type,
-      ...(payload === undefined ? {} : { payload: env.capture.redact(payload, machineId).value }),
+      ...(payload === undefined
+        ? {}
+        : { payload: env.capture.shown.redact(payload, machineId).value }),
     };
     if (step.transitions.length === 0) {
       const warning = `no transition handles '${type}' in ${statesText(situation, instance.states)}: nothing changes`;

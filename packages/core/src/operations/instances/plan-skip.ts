@@ -252,7 +252,7 @@ function planItemSkip(
 
 function detailOf({ env, instance, action }: ActionContext<SkipAction>, call: string): JsonObject {
   const { output = null, answer } = action;
-  const shown = env.capture.redact(output, instance.machineId).value;
+  const shown = env.capture.shown.redact(output, instance.machineId).value;
   return { call, output: shown, ...(answer && { answer }) };
 }
 

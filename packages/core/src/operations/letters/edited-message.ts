@@ -1,7 +1,7 @@
 import { bodyText } from "../../brokers/message-field.ts";
 import { textHeaders } from "../../brokers/raw-headers.ts";
 import { unwrapBody } from "../../dead-letters/body-encoding.ts";
-import type { LetterCapture } from "../../dead-letters/capture.ts";
+import type { LetterCapture, Masking } from "../../dead-letters/capture.ts";
 import { maskedMessageView } from "../../dead-letters/message-view.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
@@ -47,10 +47,11 @@ export function editedMessage(
   const removedHeaders = steps.flatMap((step, at) => removedHeader(stored, step, at));
   const isBodyEdited = removedHeaders.length < steps.length;
   const { body, warnings } = isBodyEdited
-    ? editedBody(stored, steps, removedHeaders, capture)
+    ? editedBody(stored, steps, removedHeaders, capture.shown)
     : { body: stored.body, warnings: [] };
   const message = withoutHeaders({ ...stored, body }, (name) => removedHeaders.includes(name));
-  const show = (one: RawMessage): JsonValue => maskedMessageView(one, capture, original).value;
+  const show = (one: RawMessage): JsonValue =>
+    maskedMessageView(one, capture.shown, original).value;
   const changes = changesOf(steps, show(stored), show(message));
   return { message, isBodyEdited, removedHeaders, changes, warnings };
 }
@@ -79,7 +80,7 @@ function editedBody(
   stored: RawMessage,
   steps: readonly EditStep[],
   removedHeaders: readonly string[],
-  capture: LetterCapture,
+  capture: Masking,
 ): { readonly body: Uint8Array; readonly warnings: readonly string[] } {
   // Apply the header steps too, so that an error reports the failing step's position in the whole edit.
   const headers = Object.fromEntries(removedHeaders.map((name) => [name, null]));
@@ -93,7 +94,7 @@ function editedBody(
 }
 
 /** Masks as `maskedMessageView` does, but at any size, so that an edit can shorten a body that is too large to show. */
-function withMaskedBody(document: JsonObject, capture: LetterCapture): JsonObject {
+function withMaskedBody(document: JsonObject, capture: Masking): JsonObject {
   const text = stringifyTagged(document.body);
   const body = /^[{[]/.test(text) ? capture.redact(parseTagged(text), undefined).value : MASK;
   return { ...document, body };

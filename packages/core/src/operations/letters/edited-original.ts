@@ -56,7 +56,7 @@ export function editedOriginal(
     )
       return { kind: "refused", why: `a masked value cannot be moved: ${original.why}` };
     const showFor = (machineId: string | undefined) => (value: JsonObject) =>
-      env.capture.redact(parseTagged(stringifyTagged(value)), machineId).value;
+      env.capture.shown.redact(parseTagged(stringifyTagged(value)), machineId).value;
     const show = showFor(letter.machineId);
     const warnings = checkEditMasks(before, steps, show);
     if (target.kind === "machine" && target.machine !== letter.machineId)
@@ -101,6 +101,6 @@ function schemaProblem(
   const { type } = envelope;
   const mismatch = env.declaredCheck(machine, type)?.(roundedDataOf(envelope) ?? {});
   if (mismatch === undefined) return undefined;
-  const field = env.capture.scrub(mismatch.field, machine);
+  const field = env.capture.shown.scrub(mismatch.field, machine);
   return `the edited data does not match the schema of '${type}': ${field} ${mismatch.problem}`;
 }

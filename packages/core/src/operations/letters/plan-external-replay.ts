@@ -208,6 +208,6 @@ function deliveryOf(
     removedHeaders: [...new Set(stored.rawHeaders.map(([name]) => name))].filter(
       (name) => !sent.has(name),
     ),
-    message: isShown ? maskedMessageView(message, env.capture, stored).value : undefined,
+    message: isShown ? maskedMessageView(message, env.capture.shown, stored).value : undefined,
   };
 }

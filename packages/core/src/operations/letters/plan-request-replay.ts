@@ -65,7 +65,7 @@ export function planRequestReplay(
     outcome: "requested" as const,
     machineVersion: runtime.version,
     publications: [
-      { type: request.command, data: env.capture.redact(data, key.machineId).value },
+      { type: request.command, data: env.capture.shown.redact(data, key.machineId).value },
       ...compensated.map(({ type }) => ({ type })),
     ],
   };
@@ -144,7 +144,7 @@ function compensatingCommandOf(
     const data = atEngineTime(env.clock, () => dataOf(runtime, request, { ...context, results }));
     return { runtime, instance, request, data, hasResult, lost };
   } catch (error) {
-    const why = env.capture.scrub(String(error), key.machineId, [context, results]);
+    const why = env.capture.shown.scrub(String(error), key.machineId, [context, results]);
     return `the data of '${request.command}' could not be computed${hasResult ? "" : ` without context.results.${step}`} (${why})`;
   }
 }

@@ -4,6 +4,7 @@ import { stepInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isJsonObject, type JsonObject } from "../../kernel/json.ts";
+import { withoutParts } from "../../kernel/omit-masked.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { contextOf } from "../../ledger/entries/saga-progress.ts";
 import { ItemsFailedError } from "../../planner/errors.ts";
@@ -236,7 +237,10 @@ function compare(
   const isAdded = (at: number): boolean => planned[at] !== step.publications[at];
   const eventsOf = (events: NonNullable<typeof published>) =>
     events.map(({ type, data = null }, at) =>
-      isMirror(at) || isAdded(at) ? { type } : { type, data },
+      isMirror(at) || isAdded(at)
+        ? { type }
+        : // Earlier releases recorded masks in place of the omitted parts.
+          { type, data: withoutParts(data, step.publications[at]?.omitted ?? []) },
     );
   const afters = comparison.recorded.get(recorded.chartId)?.afters ?? [];
   const was = outlineOf(recorded, afters, recorded.calls, published && eventsOf(published));

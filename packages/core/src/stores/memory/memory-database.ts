@@ -2,6 +2,7 @@ import { type Clock, systemClock } from "../../kernel/clock.ts";
 import type { WorkCounts } from "../../ports/work-counts.ts";
 import type { ScheduleState } from "../../schedules/schedule-state.ts";
 import type {
+  AbandonedCallRow,
   AuditRow,
   ChartRow,
   ClaimRow,
@@ -54,6 +55,8 @@ export interface MemoryTables {
   readonly effects: Table<EffectRow>;
   /** An index of the pending and dead-lettered effects, so that a claim does not scan all effects. */
   readonly openEffects: Table<EffectRow>;
+  /** By effect id. */
+  readonly abandonedCalls?: Table<AbandonedCallRow>;
   readonly permits: Table<PermitRow>;
   /** The queue that each limited service served last. */
   readonly lastQueues: Table<string>;
@@ -177,6 +180,7 @@ function createTables(journal: Journal): MemoryTables {
     history: createTable(journal),
     effects: createTable(journal),
     openEffects: createTable(journal),
+    abandonedCalls: createTable(journal),
     permits: createTable(journal),
     lastQueues: createTable(journal),
     timers: createTable(journal),

@@ -2,6 +2,7 @@ import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { StoredEdit } from "../../dead-letters/letter-edits.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
+import type { AbandonedEnding } from "../../ports/abandoned-call.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
@@ -173,6 +174,12 @@ export interface PermitRow {
   readonly heldUntilMs: number;
   readonly sentAtMs: number;
   readonly windowsMs: readonly number[];
+}
+
+export interface AbandonedCallRow {
+  readonly ending: AbandonedEnding;
+  readonly sinceMs: number;
+  readonly dueAtMs: number;
 }
 
 export interface TimerRow extends Omit<TimerWrite, "delayMs"> {

@@ -1,4 +1,4 @@
-import type { Logger } from "../../kernel/logger.ts";
+import { type Logger, redactingLogger } from "../../kernel/logger.ts";
 import type { DatabasePassword } from "../../ports/database-password.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
@@ -43,7 +43,8 @@ export interface PostgresEngineSettings {
 }
 
 /** The stores of an engine, on one PostgreSQL database. */
-export function postgresEngineStores(settings: PostgresEngineSettings): EngineStores {
+export function postgresEngineStores(given: PostgresEngineSettings): EngineStores {
+  const settings = { ...given, logger: redactingLogger(given.logger) };
   const { project, workerId, effectLeaseMs } = settings;
   const sql = fromPgPool(settings.pools.work, { prepared: true });
   const relaxed = fromPgPool(settings.pools.relaxed, { prepared: true });

@@ -165,6 +165,13 @@ export function cancelEffects(
       CANCELLABLE.has(row.status);
     if (!isMeant) continue;
     putEffect(db, { ...row, status: "cancelled" });
+    const { leasedUntilMs } = row;
+    const wasAttempted = leasedUntilMs !== undefined || row.deaths + row.errors.length > 0;
+    if (wasAttempted && db.abandonedCalls?.get(String(row.id)) === undefined) {
+      const ending = leasedUntilMs === undefined ? "stopped" : "running";
+      const times = { sinceMs: db.nowMs(), dueAtMs: leasedUntilMs ?? db.nowMs() };
+      db.abandonedCalls?.put(String(row.id), { ending, ...times });
+    }
     // A replay command that retried this call is concluded too.
     if (row.commandId !== undefined) {
       concludeCommand(db, { commandId: row.commandId, outcome: "cancelled" });

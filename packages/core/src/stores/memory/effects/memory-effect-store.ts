@@ -11,6 +11,7 @@ import type { MemoryWorker } from "../memory-worker.ts";
 import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
+import { memoryAbandonedCalls } from "./abandoned-call-store.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
 import { countDueCalls, takeOnly } from "./due-calls.ts";
 import { findLaterWork } from "./find-later-work.ts";
@@ -48,6 +49,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
   };
 
   return {
+    ...memoryAbandonedCalls(db, worker),
     ...memoryItemStore(db),
 
     claimEffects: async (shards, limit, except = [], _bytesMax = 0, largeLimit = limit, only) =>
@@ -157,9 +159,13 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     renewEffects: async (ids) =>
       db.transaction(() =>
         ids.filter((id) => {
+          const untilMs = db.nowMs() + worker.effectLeaseMs;
+          const abandoned = db.abandonedCalls?.get(id);
+          if (abandoned?.ending === "running")
+            db.abandonedCalls?.put(id, { ...abandoned, dueAtMs: untilMs });
           const row = findOwnCall(id);
           if (row === undefined) return false;
-          putEffect(db, { ...row, leasedUntilMs: db.nowMs() + worker.effectLeaseMs });
+          putEffect(db, { ...row, leasedUntilMs: untilMs });
           return true;
         }),
       ),
@@ -174,17 +180,6 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       }),
 
     findLaterWork: async (effectId, withinMs) => findLaterWork(db, effectId, withinMs),
-
-    findCancelledCalls: async ({ machineId, subject }, refs, revision) => {
-      const earlier = db.effects
-        .rows()
-        .filter((row) => row.machineId === machineId && row.subject === subject)
-        .filter((row) => row.kind === "invoke" && row.revision < revision);
-      return refs
-        .flatMap((ref) => earlier.findLast((row) => row.ref === ref) ?? [])
-        .filter((row) => row.status === "cancelled" && row.deaths + row.errors.length > 0)
-        .map((row) => toEffectRecord(db, row));
-    },
 
     recordLateResult: async (effectId, late) =>
       db.transaction(() => {

@@ -1,5 +1,6 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import type { ApprovalPermission } from "../../../operations/commands/approval.ts";
+import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -59,10 +60,15 @@ export interface ApprovalView {
   readonly action: JsonObject | null;
 }
 
-/** The requests that are neither used nor expired, open ones first. */
+/**
+ * The requests that are neither used nor expired, open ones first.
+ *
+ * @param reader - gets the reasons of their own requests unmasked, because starting one repeats its reason
+ */
 export async function listApprovals(
   sql: Sql,
   withErasures: boolean,
+  reader?: string,
 ): Promise<readonly ApprovalView[]> {
   const requests = await sql.query<ApprovalView>("list approvals", LIST, [withErasures]);
   if (requests.length === 0) return [];
@@ -71,7 +77,9 @@ export async function listApprovals(
     DESCRIBE,
     [requests.map(({ targetId }) => targetId)],
   );
-  return requests.map((request) => {
+  const masked = await maskTexts(sql, requests, "reason");
+  return requests.map((stored, at) => {
+    const request = stored.requestedBy === reader ? stored : (masked[at] ?? stored);
     const found = selections.find(({ id }) => id === request.targetId);
     return found
       ? { ...request, members: found.members, dryRunId: request.dryRunId ?? found.dryRunId }

@@ -1,5 +1,5 @@
 import type { JsonValue } from "../../../kernel/json.ts";
-import { redact } from "../../../kernel/redaction/redactor.ts";
+import { maskAuditEntry } from "../../../operations/audit/mask-audit.ts";
 import { descendantsOf } from "../instances/family-sql.ts";
 import type { Sql } from "../sql.ts";
 import { AUDIT_COLUMNS, type AuditRow } from "./list-audit.ts";
@@ -51,12 +51,10 @@ export async function searchAudit(
   page: { readonly beforeSeq?: string; readonly limit: number },
 ): Promise<readonly AuditView[]> {
   const rows = await findAuditRows(sql, filter, page);
-  return rows.map((row) => ({
-    ...row,
-    target: String(redact(row.target).value),
-    reason: row.reason == null ? null : String(redact(row.reason).value),
-    detail: redact(JSON.parse(row.detail)).value,
-  }));
+  return rows.map((row) => {
+    const shown = maskAuditEntry(row);
+    return { ...row, ...shown, detail: shown.detail.value };
+  });
 }
 
 /** As `searchAudit`, but unmasked. */

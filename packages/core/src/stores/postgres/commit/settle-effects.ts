@@ -106,7 +106,7 @@ const ENDS_IN_REFUSAL = `${ERRORS} -> -1 ->> 'refusal' = 'definite'
 const REVIVE_EFFECTS = `${reviveSql("unnest($1::text[], $2::text[], $3::text[], $4::int[]) AS s (machine_id, subject, ref, if_refused)")}
     AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND (s.if_refused = 0 OR (${ENDS_IN_REFUSAL}))`;
 
-/** Cancels the open calls of exited states, and finishes any replay command that was retrying one of them. */
+/** Cancels the open calls of exited states, stores the attempted ones as abandoned, and finishes any replay command that was retrying one of them. */
 const CANCEL_EFFECTS = `
   WITH cancelled AS (
     UPDATE sagascope.effect e
@@ -114,7 +114,12 @@ const CANCEL_EFFECTS = `
     FROM unnest($1::text[], $2::text[], $3::text[]) AS s (machine_id, subject, ref)
     WHERE e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref
       AND e.kind = 'invoke' AND e.status IN ('pending', 'dead')
-    RETURNING e.command_id
+    RETURNING e.id, e.project, e.command_id, e.leased_until, e.deaths > 0 OR e.errors::text <> '[]' AS has_failed
+  ), abandoned AS (
+    INSERT INTO sagascope.abandoned_call (effect_id, project, ending, due_at)
+    SELECT id, project, CASE WHEN leased_until IS NULL THEN 'stopped' ELSE 'running' END, coalesce(leased_until, clock_timestamp())
+    FROM cancelled WHERE leased_until IS NOT NULL OR has_failed
+    ON CONFLICT DO NOTHING
   )
   UPDATE sagascope.operator_command c
   SET status = 'done', finished_at = clock_timestamp(), claimed_until = NULL,

@@ -33,6 +33,7 @@ export function throttleRejectedPasswords(
       logger.warn(MESSAGE, { ...(file && { file }), fix, error, suppressed });
     };
   return {
+    ...logger, // so that an engine does not redact the errors again before they are recognized here
     debug: (message, fields) => logger.debug(message, fields),
     info: (message, fields) => logger.info(message, fields),
     warn: lineOf("warn"),

@@ -6,6 +6,7 @@ import { appendAudit } from "../audit/append-audit.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { selectsFingerprintSql, withFamily } from "./cause-sql.ts";
+import { maskTexts } from "./mask-texts.ts";
 
 const NOTE_CHARACTERS_MAX = 4_000;
 const NAME_CHARACTERS_MAX = 200;
@@ -51,7 +52,10 @@ export async function findCauseTriage(sql: Sql, fingerprint: string): Promise<Ca
     ]),
     sql.query<CauseTriage["notes"][number]>("list notes of group", LIST_NOTES, [fingerprint]),
   ]);
-  return { ...(care ?? { assignee: null, assignedBy: null, assignedAt: null }), notes };
+  return {
+    ...(care ?? { assignee: null, assignedBy: null, assignedAt: null }),
+    notes: await maskTexts(sql, notes, "note"),
+  };
 }
 
 /**

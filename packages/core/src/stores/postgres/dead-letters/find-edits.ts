@@ -101,7 +101,8 @@ export async function findLetterVersions(
   const edits = [...(row.entries ?? []), row.unstored].flatMap((entry) => {
     if (entry === null) return [];
     const paths = new Set(entry.detail.edit?.changes.map(({ path }) => redactor.redactText(path)));
-    const { actor, reason, at } = entry;
+    const { actor, at } = entry;
+    const reason = entry.reason && redactor.redactText(entry.reason);
     return { actor, reason, at: new Date(at), paths: [...paths], isStored: entry !== row.unstored };
   });
   return {

@@ -8,6 +8,7 @@ import {
   searchValues,
   tallies,
 } from "./letter-condition.ts";
+import { maskTexts } from "./mask-texts.ts";
 import { type CauseSample, titleCauses } from "./title-causes.ts";
 
 const TREND_HOURS = 24;
@@ -97,8 +98,14 @@ export async function listLetterGroups(
     ...values,
     fingerprints,
   ]);
-  return (await titleCauses(sql, groups)).map((group) => ({
+  const notes = await maskTexts(
+    sql,
+    groups.map(({ lastNote }) => ({ note: lastNote?.note })),
+    "note",
+  );
+  return (await titleCauses(sql, groups)).map((group, at) => ({
     ...group,
+    lastNote: group.lastNote && { ...group.lastNote, note: notes[at]?.note ?? "" },
     trend: trendOf(hours.filter(({ fingerprint }) => fingerprint === group.fingerprint)),
   }));
 }

@@ -2,7 +2,7 @@ import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
 /**
- * Mask fields that quote an error message, using the current redaction rules, which may be stricter than those at
+ * Mask fields that hold an error's or an operator's text, using the current redaction rules, which may be stricter than those at
  * capture.
  */
 export async function maskTexts<Row extends object>(
@@ -10,7 +10,7 @@ export async function maskTexts<Row extends object>(
   rows: readonly Row[],
   ...fields: readonly (keyof Row)[]
 ): Promise<Row[]> {
-  if (rows.length === 0) return [];
+  if (!rows.some((row) => fields.some((field) => typeof row[field] === "string"))) return [...rows];
   const { shared } = await readDisplayRedaction(sql);
   return rows.map((row) => {
     const masked = fields.flatMap((field) => {

@@ -1,3 +1,4 @@
+import { maskLetter } from "../../../dead-letters/letter-display.ts";
 import { messageView } from "../../../dead-letters/message-view.ts";
 import { unpackMessage } from "../../../dead-letters/stored-message.ts";
 import type { JsonObject, JsonValue } from "../../../kernel/json.ts";
@@ -9,11 +10,12 @@ import { errorMessage } from "../../../kernel/thrown.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import type { OriginalColumn } from "./find-edits.ts";
 
 const FIND_SEALED = `
-  SELECT source, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths", original, original_sealed AS "originalSealed"
+  SELECT source, machine_id AS "machineId", envelope, sealed, seal_key_id AS "keyId", redacted_paths AS "redactedPaths", original, original_sealed AS "originalSealed"
   FROM sagascope.dead_letter WHERE id = $1`;
 const NOTIFY_CHANGE = `SELECT pg_notify('sagascope_change', '{"a":1}')`;
 const PATHS_MAX = 100;
@@ -36,11 +38,11 @@ export interface UnsealedField {
   readonly value?: JsonValue;
 }
 
-interface Sealed {
+interface Sealed extends OriginalColumn {
   readonly source: string;
+  readonly machineId: string | null;
   readonly sealed: Uint8Array | null;
   readonly keyId: string | null;
-  readonly redactedPaths: readonly string[];
   readonly original: OriginalColumn | null;
   readonly originalSealed: Uint8Array | null;
 }
@@ -116,8 +118,13 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
     const envelope = row.source === "external" ? view : parseOrText(bytes.toString("utf8"));
     return { envelope, view };
   };
+  const redactor = (await readDisplayRedaction(sql)).of(row.machineId ?? undefined);
+  // More is masked on display than at capture, such as addresses.
+  const maskedPathsOf = ({ envelope, redactedPaths }: OriginalColumn): readonly string[] =>
+    maskLetter({ envelope, redactedPaths, snapshot: null, errors: [] }, redactor).redactedPaths;
   try {
-    const { redactedPaths, originalSealed } = row;
+    const { originalSealed } = row;
+    const redactedPaths = maskedPathsOf(row);
     const opened = { kind: "opened", keyId: row.keyId ?? "" } as const;
     const stored = versionOf(row.sealed);
     if (row.original === null) return { ...opened, original: stored, redactedPaths };
@@ -127,7 +134,7 @@ async function open(sql: Sql, keys: SealKeyRing | undefined, id: string): Promis
       original: isKept ? versionOf(originalSealed) : undefined,
       edited: stored,
       redactedPaths: [
-        ...(isKept ? row.original.redactedPaths : []),
+        ...(isKept ? maskedPathsOf(row.original) : []),
         ...redactedPaths.map((path) => `${EDITED}${path}`),
       ],
     };

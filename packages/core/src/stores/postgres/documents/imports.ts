@@ -1,11 +1,14 @@
 import { documentRecord } from "../../../asyncapi/document-record.ts";
 import { InvalidDocumentError } from "../../../asyncapi/errors.ts";
 import { outlineOf } from "../../../asyncapi/outline.ts";
+import { InvalidConfigError } from "../../../kernel/errors.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { writeDocument } from "./write-document.ts";
 
+const FIND_IMPORT =
+  "SELECT 1 FROM sagascope.asyncapi_document WHERE kind = 'import' AND name = $1 LIMIT 1";
 const DELETE_IMPORT = `
   DELETE FROM sagascope.asyncapi_document WHERE kind = 'import' AND name = $1 RETURNING id`;
 
@@ -19,6 +22,8 @@ export interface DocumentImport {
   /** As returned by `readForeignDocument`. */
   readonly document: JsonObject;
   readonly actor: string;
+  /** Refuse a name that is taken, instead of storing that service's next version. */
+  readonly isNew?: boolean | undefined;
 }
 
 /**
@@ -27,10 +32,11 @@ export interface DocumentImport {
  *
  * @returns its name and id
  * @throws {InvalidDocumentError} if it has no valid name
+ * @throws {InvalidConfigError} if a new service's name is taken
  */
 export async function importDocument(
   pool: SqlPool,
-  { document, actor, ...wanted }: DocumentImport,
+  { document, actor, isNew, ...wanted }: DocumentImport,
 ): Promise<{ readonly name: string; readonly id: number }> {
   const name = wanted.name ?? outlineOf(document).title;
   if (!NAME.test(name)) {
@@ -40,6 +46,12 @@ export async function importDocument(
     );
   }
   return pool.transaction("import document", async (sql) => {
+    if (isNew && (await sql.query("find import", FIND_IMPORT, [name])).length > 0) {
+      throw new InvalidConfigError(
+        "name",
+        `'${name}' is taken: choose another, or import the document as that service's next version`,
+      );
+    }
     const record = documentRecord("import", name, document);
     const id = await writeDocument(sql, record, { actor, isCurrent: true });
     const { version, passages } = record;

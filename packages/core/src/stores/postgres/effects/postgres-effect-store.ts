@@ -11,11 +11,11 @@ import {
   restartTimeoutsSql,
   startTimeouts,
 } from "../timers/step-timeouts.ts";
+import { postgresAbandonedCalls } from "./abandoned-call-store.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
 import { callsOfKindSql, kindKeyOf, listDueCalls } from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
-import { findCancelledCalls } from "./find-cancelled-calls.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import {
   CLAIMABLE,
@@ -107,6 +107,9 @@ const RENEW_EFFECTS = `
     UPDATE sagascope.effect
     SET leased_until = clock_timestamp() + $1::double precision * interval '1 millisecond'
     WHERE id = ANY (ARRAY (${HELD} FOR NO KEY UPDATE SKIP LOCKED))
+  ), abandoned AS (
+    UPDATE sagascope.abandoned_call SET due_at = clock_timestamp() + $1::double precision * interval '1 millisecond'
+    WHERE effect_id = ANY ($2::bigint[]) AND ending = 'running'
   ) ${HELD}`;
 
 /** Reschedules a call for a retry, and counts the retry in `work_entry`. */
@@ -152,6 +155,7 @@ export function postgresEffectStore(
     ...postgresLimitedCalls(sql, owner),
     ...postgresCallProgress(sql, owner),
     ...postgresCallLookups(sql, owner),
+    ...postgresAbandonedCalls(sql, owner),
 
     claimEffects: async (
       shards,
@@ -241,9 +245,6 @@ export function postgresEffectStore(
     },
 
     findLaterWork: (effectId, withinMs) => findLaterWork(sql, effectId, withinMs),
-
-    findCancelledCalls: (instance, refs, revision) =>
-      findCancelledCalls(sql, instance, refs, revision),
 
     recordLateResult: async (effectId, result) => {
       await sql.query("record late result", RECORD_LATE, [JSON.stringify(result), effectId]);

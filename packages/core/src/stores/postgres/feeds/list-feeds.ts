@@ -1,4 +1,6 @@
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
+import { maskError } from "../../../dead-letters/letter-display.ts";
+import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 
 /** When the oldest undelivered event of feed `f`, stream `s` and cursor `c` was recorded. */
@@ -69,9 +71,15 @@ export interface FeedView {
 }
 
 /** All registered feeds, one row per partition. */
-export function listFeeds(
+export async function listFeeds(
   sql: Sql,
   { project }: { readonly project?: string } = {},
 ): Promise<readonly FeedView[]> {
-  return sql.query<FeedView>("list feeds", LIST_FEEDS, [project ?? null]);
+  const feeds = await sql.query<FeedView>("list feeds", LIST_FEEDS, [project ?? null]);
+  if (feeds.every(({ lastError }) => lastError === null)) return feeds;
+  const { shared } = await readDisplayRedaction(sql);
+  return feeds.map((feed) => ({
+    ...feed,
+    lastError: feed.lastError && maskError(feed.lastError, shared),
+  }));
 }

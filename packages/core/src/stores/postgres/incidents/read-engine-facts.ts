@@ -18,6 +18,7 @@ import { listInputs } from "../workers/list-inputs.ts";
 import { listStalledWork } from "../workers/list-stalled-work.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
 import { listRefusedSteps } from "./list-refused-steps.ts";
+import { listStalls } from "./list-stalls.ts";
 import { listUncompensatedSteps } from "./list-uncompensated-steps.ts";
 
 /** The other kinds belong to a project, and a role that is limited to machines may not read them. */
@@ -90,6 +91,7 @@ export async function readEngineFacts(
       ({ project }) => !stalled.some((one) => one.project === project),
     ),
     inputs: await listInputs(sql, { declaredOnly: isPartial }),
+    ...(!isPartial && { stalls: await listStalls(sql) }),
     stuckGroups: await share("stuck", () => countStuck(sql)),
     refusedSteps: await share("refused steps", () => listRefusedSteps(sql)),
     uncompensatedSteps: await share("uncompensated steps", () => listUncompensatedSteps(sql)),

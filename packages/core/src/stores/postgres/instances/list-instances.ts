@@ -6,7 +6,11 @@ import type {
   ShownAs,
 } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
-import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effect-sql.ts";
+import {
+  hasLeftEffectSql,
+  leftEffectsSql,
+  readUnindexedEffects,
+} from "../left-effects/left-effect-sql.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
@@ -54,6 +58,8 @@ const LIST_EFFECT_REMAINS = listText(
   `JOIN (SELECT DISTINCT machine_id, subject FROM (${leftEffectsSql("$7::jsonb")}) e) k USING (machine_id, subject)`,
   `${DISPLAY_STATUS} IN ('compensated', 'cancelled')`,
 );
+
+const LIST_UNDONE = listText("", `NOT ${hasLeftEffectSql("$7::jsonb")}`);
 
 const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
 
@@ -103,7 +109,7 @@ export async function listInstances(
     is ?? null,
     is ? STORED_AS[is].phases : [],
     await readChartTraits(sql),
-    ...(filter.is === "effect_remains" ? [await readUnindexedEffects(sql)] : []),
+    ...([LIST_EFFECT_REMAINS, LIST_UNDONE].includes(text) ? [await readUnindexedEffects(sql)] : []),
   ]);
   return withRemains(sql, await maskRetries(sql, rows));
 }
@@ -125,6 +131,9 @@ function queryOf(
       return [LIST_IN_DOUBT, "completed"];
     case "effect_remains":
       return [LIST_EFFECT_REMAINS];
+    case "compensated":
+    case "cancelled":
+      return [LIST_UNDONE, is];
     default:
       return [LIST_INSTANCES, is];
   }

@@ -18,6 +18,11 @@ const LIST_UNINDEXED = `
  */
 export async function readUnindexedEffects(sql: Sql): Promise<string> {
   const keys = await sql.query<InstanceKey>("list unindexed rollbacks", LIST_UNINDEXED);
+  return readEffectsByName(sql, keys);
+}
+
+/** Like {@link readUnindexedEffects}, for the given instances. */
+export async function readEffectsByName(sql: Sql, keys: readonly InstanceKey[]): Promise<string> {
   const byName = new Map<string, LeftEffectRow[]>(
     keys.map(({ machineId, subject }) => [`${machineId}/${subject}`, []]),
   );

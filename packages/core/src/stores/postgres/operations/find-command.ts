@@ -1,6 +1,7 @@
 import { sleep } from "../../../kernel/wait.ts";
 import type { CommandReport } from "../../../operations/instances/instance-report.ts";
 import type { CommandTarget } from "../../../ports/records.ts";
+import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
 import { listReleaseWarnings } from "../workers/list-worker-releases.ts";
 
@@ -27,10 +28,18 @@ export interface CommandView {
 
 /** An operator's command by id, if it exists. A dry run's report also warns of outdated workers that are running now. */
 export async function findCommand(sql: Sql, id: string): Promise<CommandView | undefined> {
-  const [row] = await sql.query<CommandView>("find command", FIND_COMMAND, [id]);
+  const [stored] = await sql.query<CommandView>("find command", FIND_COMMAND, [id]);
+  const row = stored && (await withMaskedError(sql, stored));
   if (!row?.dryRun || !Array.isArray(row.result?.warnings)) return row;
   const warnings = [...row.result.warnings, ...(await listReleaseWarnings(sql, row.project))];
   return { ...row, result: { ...row.result, warnings } };
+}
+
+async function withMaskedError(sql: Sql, command: CommandView): Promise<CommandView> {
+  const { result } = command;
+  if (!result?.error) return command;
+  const [error] = await maskTexts(sql, [result.error], "name", "message");
+  return { ...command, result: { ...result, error } };
 }
 
 const FIRST_WAIT_MS = 15;

@@ -1,6 +1,6 @@
 import {
   createDisplayRedaction,
-  type DisplayRedaction,
+  type ShownAndStored,
   type StoredRule,
 } from "../../../projects/redaction-rules.ts";
 import type { Sql } from "../sql.ts";
@@ -11,7 +11,7 @@ const READ_RULES = `
   ORDER BY project, machine_id`;
 
 /** The redaction for display, from the rules of every project in this database. */
-export async function readDisplayRedaction(sql: Sql): Promise<DisplayRedaction> {
+export async function readDisplayRedaction(sql: Sql): Promise<ShownAndStored> {
   const rows = await sql.query<{ readonly machineId: string | null; readonly settings: unknown }>(
     "read redaction",
     READ_RULES,

@@ -1,4 +1,6 @@
+import { unnamedObservers } from "../../../choreography/unnamed-observers.ts";
 import type { ProjectDefinition, ReceiverDefinition } from "../../../projects/project.ts";
+import type { KnownServices } from "../../../projects/senders.ts";
 import type { Sql } from "../sql.ts";
 import type { Revision } from "./revisions.ts";
 
@@ -15,7 +17,13 @@ export async function registerReceivers(
   { receivers = [] }: ProjectDefinition,
 ): Promise<void> {
   if (receivers.length === 0) return;
-  const stored = receivers.map(({ name, topic, types }) => ({ name, topic, types }));
+  const stored = receivers.map(({ name, topic, types, queue, group }) => ({
+    name,
+    topic,
+    types,
+    queue,
+    group,
+  }));
   await sql.query("register receivers", SET_RECEIVERS, [project, hash, JSON.stringify(stored)]);
 }
 
@@ -26,4 +34,15 @@ export async function listReceivers(sql: Sql): Promise<readonly ReceiverDefiniti
     LIST_RECEIVERS,
   );
   return rows.flatMap(({ receivers }) => receivers);
+}
+
+/** The names of the observers that name no real service. The receivers are read only if one may be among them. */
+export async function listUnnamedSenders(
+  sql: Sql,
+  { observers, services = [] }: KnownServices,
+): Promise<readonly string[]> {
+  const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);
+  if (unnamedObservers(observers, namesOf(services)).length === 0) return [];
+  const receivers = await listReceivers(sql);
+  return namesOf(unnamedObservers(observers, namesOf([...services, ...receivers])));
 }

@@ -6,9 +6,10 @@ const DELETE_OBSERVERS = "DELETE FROM sagascope.observer WHERE project = $1";
 
 /** $5 and $6 hold one array literal per observer, because a multidimensional array cannot have rows of different lengths. */
 const INSERT_OBSERVERS = `
-  INSERT INTO sagascope.observer (project, name, topic, source, types, final_types)
-  SELECT $1, o.name, o.topic, o.source, o.types::text[], o.final_types::text[]
-  FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::text[]) AS o (name, topic, source, types, final_types)`;
+  INSERT INTO sagascope.observer (project, name, topic, source, types, final_types, compare_by)
+  SELECT $1, o.name, o.topic, o.source, o.types::text[], o.final_types::text[], o.compare_by
+  FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[])
+    AS o (name, topic, source, types, final_types, compare_by)`;
 
 /** Replace a project's stored observers, so that the console can name them. */
 export async function registerObservers(
@@ -24,5 +25,6 @@ export async function registerObservers(
     observers.map(({ source }) => source ?? null),
     observers.map(({ types = [] }) => toArrayLiteral(types)),
     observers.map(({ finalTypes = [] }) => toArrayLiteral(finalTypes)),
+    observers.map(({ compareBy }) => compareBy ?? null),
   ]);
 }

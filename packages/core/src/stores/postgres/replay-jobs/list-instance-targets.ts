@@ -6,6 +6,7 @@ import {
 } from "../../../operations/jobs/bulk-action.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { addressOf, fieldKeyOf } from "../../../projects/searchable-fields.ts";
+import { equalValuePattern } from "../../../projects/value-comparison.ts";
 import { ABOVE_FAILED_CHILDREN } from "../instances/display-status-sql.ts";
 import { findRetryGroup } from "../retries/list-retry-groups.ts";
 import { RETRYING_KEYS } from "../retries/retry-sql.ts";
@@ -49,7 +50,7 @@ const LIST_TARGETS = `
     AND ($5::text IS NULL OR i.phase = $5) AND ($6::text[] IS NULL OR i.subject = ANY ($6))
     AND ($8::text IS NULL OR i.subject IN (
       SELECT v.subject FROM sagascope.searchable_field f JOIN sagascope.instance_field v ON v.field_id = f.id
-      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole
+      WHERE f.machine_id = $1 AND NOT f.retired AND ($7::text IS NULL OR f.field = $7) AND v.key = $8 AND v.whole AND v.value ~ $16
       UNION ALL
       SELECT a.subject FROM sagascope.searchable_field f
       JOIN sagascope.instance_address a ON a.field_id = f.id AND a.digest = sagascope.address_digest(f.salt, $15)
@@ -85,6 +86,7 @@ export async function listInstanceTargets(
       ? undefined
       : ((await findRetryGroup(sql, retrying, machine))?.subjects ?? []),
     addressOf(value ?? ""),
+    equalValuePattern(value ?? "", field),
   ];
   return sql.query<InstanceTarget>(
     "list instances to select",

@@ -176,7 +176,7 @@ export interface ReplayItemView {
 }
 
 /** Bulk jobs, newest first, optionally after a given job or for one selection. */
-export function listReplayJobs(
+export async function listReplayJobs(
   sql: Sql,
   page: {
     readonly limit: number;
@@ -187,7 +187,7 @@ export function listReplayJobs(
   },
 ): Promise<readonly ReplayJobView[]> {
   const { limit, afterId = null, selectionId = null, only = null } = page;
-  return readWithSends<ReplayJobView>(sql, () =>
+  const jobs = await readWithSends<ReplayJobView>(sql, () =>
     sql.query<ReplayJobView & SendRow>("list replay jobs", LIST_JOBS, [
       limit,
       afterId,
@@ -195,13 +195,15 @@ export function listReplayJobs(
       only,
     ]),
   );
+  return maskTexts(sql, jobs, "reason");
 }
 
 /** A job by id, if it exists. */
 export async function findReplayJob(sql: Sql, id: string): Promise<ReplayJobView | undefined> {
-  const [row] = await readWithSends<ReplayJobView>(sql, () =>
+  const jobs = await readWithSends<ReplayJobView>(sql, () =>
     sql.query<ReplayJobView & SendRow>("find replay job", FIND_JOB, [id]),
   );
+  const [row] = await maskTexts(sql, jobs, "reason");
   if (!row?.dryRun || row.state === "running") return row;
   return { ...row, summary: await summarizeDryRun(sql, id) };
 }

@@ -2,6 +2,7 @@ import { readBytesOf } from "../../../kernel/in-flight-bytes.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
 import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
+import { type OrderField, writeOrderFields } from "./write-order-fields.ts";
 
 /** Instances per transaction. */
 const BATCH = 200;
@@ -21,26 +22,29 @@ const OLDER_WORKERS = `
  * backfilled again once the last such worker has gone, also after a rollback.
  */
 const IS_OUTDATED = `
-  NOT f.retired
+  NOT f.retired AND f.machine_id <> ''
   AND (f.indexed_since IS NULL OR EXISTS (${OLDER_WORKERS} AND greatest(w.heartbeat_at, w.stopped_at) > f.indexed_since))
   AND NOT EXISTS (${OLDER_WORKERS} AND ${workerIsAlive("clock_timestamp()")})`;
 const RESTART_BACKFILL = `
   UPDATE sagascope.searchable_field f SET backfill_from = '', indexed_since = clock_timestamp()
   WHERE f.project = $1 AND ${IS_OUTDATED}`;
 
+/** The queue of a field's changes. The observers of a project share one. */
+const QUEUE = "CASE WHEN f.machine_id = '' THEN '@' || f.project ELSE f.machine_id END";
+
 const HAS_WORK = `
   SELECT 1 FROM sagascope.searchable_field f
-  WHERE f.project = $1 AND (f.retired OR f.backfill_from IS NOT NULL OR (${IS_OUTDATED})
-    OR EXISTS (SELECT FROM sagascope.instance_field_change c WHERE c.machine_id = f.machine_id))
+  WHERE f.project = $1 AND (f.retired OR f.backfill_from IS NOT NULL OR f.orders_from IS NOT NULL OR (${IS_OUTDATED})
+    OR EXISTS (SELECT FROM sagascope.instance_field_change c WHERE c.machine_id = ${QUEUE}))
   LIMIT 1`;
 
 /** Allows one indexer per project, so that values from an older snapshot never overwrite newer ones. */
 const TRY_LOCK = "SELECT pg_try_advisory_xact_lock(727081, hashtext($1)) AS locked";
 
 const LIST_FIELDS = `
-  SELECT id, machine_id AS "machineId", field, redaction, retired,
-         CASE WHEN declared_at < clock_timestamp() - interval '${SETTLE}' THEN backfill_from END AS "backfillFrom"
-  FROM sagascope.searchable_field WHERE project = $1 ORDER BY id`;
+  SELECT id, machine_id AS "machineId", field, redaction, retired, observer, topic, ${QUEUE} AS queue,
+         CASE WHEN declared_at < clock_timestamp() - interval '${SETTLE}' THEN coalesce(orders_from::text, backfill_from) END AS "backfillFrom"
+  FROM sagascope.searchable_field f WHERE project = $1 ORDER BY id`;
 
 const TAKE_CHANGES = `
   DELETE FROM sagascope.instance_field_change
@@ -53,6 +57,11 @@ const NEXT_SUBJECTS = `
 const MOVE_BACKFILL =
   "UPDATE sagascope.searchable_field SET backfill_from = $2 WHERE id = ANY ($1)";
 
+const NEXT_ORDERS = `
+  SELECT id::text AS subject FROM sagascope.observed_order WHERE id > $1::bigint ORDER BY id LIMIT ${BATCH}`;
+const MOVE_ORDERS =
+  "UPDATE sagascope.searchable_field SET orders_from = $2::bigint WHERE id = ANY ($1)";
+
 const DELETE_VALUES = `
   WITH gone AS (
     DELETE FROM sagascope.instance_field WHERE ctid = ANY (ARRAY(
@@ -61,18 +70,23 @@ const DELETE_VALUES = `
   ), digests AS (
     DELETE FROM sagascope.instance_address WHERE ctid = ANY (ARRAY(
       SELECT ctid FROM sagascope.instance_address WHERE field_id = $1 LIMIT ${DELETED_MAX}))
+    RETURNING 1
+  ), orders AS (
+    DELETE FROM sagascope.order_field WHERE ctid = ANY (ARRAY(
+      SELECT ctid FROM sagascope.order_field WHERE field_id = $1 LIMIT ${DELETED_MAX}))
     RETURNING 1)
-  SELECT greatest((SELECT count(*) FROM gone), (SELECT count(*) FROM digests))::int AS count`;
+  SELECT greatest((SELECT count(*) FROM gone), (SELECT count(*) FROM digests), (SELECT count(*) FROM orders))::int AS count`;
 const DELETE_FIELD = "DELETE FROM sagascope.searchable_field WHERE id = $1";
 
-interface FieldRow extends IndexedField {
+interface FieldRow extends IndexedField, OrderField {
+  readonly queue: string;
   readonly retired: boolean;
   /** The position at which the backfill resumes; null when it is complete or not yet due. */
   readonly backfillFrom: string | null;
 }
 
 /**
- * Bring the index of a project's searchable fields up to date: changed instances, the backfill of new fields, and the deletion of
+ * Bring the index of a project's searchable fields up to date: changed instances, changed observed orders, the backfill of new fields, and the deletion of
  * retired ones. Each batch is a transaction, so any worker continues after a crash.
  *
  * @returns whether more work is ready
@@ -96,11 +110,11 @@ async function indexBatch(sql: Sql, project: string, bytesMax: number): Promise<
   await sql.query("restart backfill", RESTART_BACKFILL, [project]);
   const all = await sql.query<FieldRow>("list searchable fields", LIST_FIELDS, [project]);
   const more: boolean[] = [];
-  for (const machineId of new Set(all.map((field) => field.machineId))) {
-    const own = all.filter((field) => field.machineId === machineId);
+  for (const queue of new Set(all.map((field) => field.queue))) {
+    const own = all.filter((field) => field.queue === queue);
     const fields = own.filter(({ retired }) => !retired);
-    const hasChanges = await indexChanges(sql, machineId, fields, bytesMax);
-    more.push(hasChanges, await backfill(sql, machineId, fields, bytesMax));
+    const hasChanges = await indexChanges(sql, queue, fields, bytesMax);
+    more.push(hasChanges, await backfill(sql, fields, bytesMax));
     // Do not delete retired fields while the machine has queued changes. The queue is found only through a field, so
     // deleting the last field would orphan it.
     if (hasChanges) continue;
@@ -111,30 +125,42 @@ async function indexBatch(sql: Sql, project: string, bytesMax: number): Promise<
 
 async function indexChanges(
   sql: Sql,
-  machineId: string,
+  queue: string,
   fields: readonly FieldRow[],
   bytesMax: number,
 ) {
-  const subjects = await subjectsOf(sql, TAKE_CHANGES, [machineId]);
-  await writeFieldValues(sql, machineId, fields, subjects, bytesMax);
+  const subjects = await subjectsOf(sql, TAKE_CHANGES, [queue]);
+  await write(sql, fields, subjects, bytesMax);
   return subjects.length === BATCH;
 }
 
-/** Fields that were declared together share one pass over the instances. */
-async function backfill(
-  sql: Sql,
-  machineId: string,
-  fields: readonly FieldRow[],
-  bytesMax: number,
-) {
-  const from = fields.find(({ backfillFrom }) => backfillFrom !== null)?.backfillFrom;
-  if (from === undefined) return false;
+/** Fields that were declared together share one pass over the instances or orders. */
+async function backfill(sql: Sql, fields: readonly FieldRow[], bytesMax: number) {
+  const first = fields.find(({ backfillFrom }) => backfillFrom !== null);
+  if (first === undefined) return false;
+  const { machineId, backfillFrom: from } = first;
   const due = fields.filter(({ backfillFrom }) => backfillFrom === from);
-  const subjects = await subjectsOf(sql, NEXT_SUBJECTS, [machineId, from]);
-  await writeFieldValues(sql, machineId, due, subjects, bytesMax);
+  const subjects = await (machineId === ""
+    ? subjectsOf(sql, NEXT_ORDERS, [from])
+    : subjectsOf(sql, NEXT_SUBJECTS, [machineId, from]));
+  await write(sql, due, subjects, bytesMax);
   const next = subjects.length === BATCH ? subjects.at(-1) : null;
-  await sql.query("move backfill", MOVE_BACKFILL, [due.map(({ id }) => id), next]);
+  const move = machineId === "" ? MOVE_ORDERS : MOVE_BACKFILL;
+  await sql.query("move backfill", move, [due.map(({ id }) => id), next]);
   return true;
+}
+
+/** @param fields - of one machine, or of observers, whose `subjects` are the ids of orders */
+async function write(
+  sql: Sql,
+  fields: readonly FieldRow[],
+  subjects: readonly string[],
+  bytesMax: number,
+): Promise<void> {
+  const [first] = fields;
+  if (first === undefined || subjects.length === 0) return;
+  if (first.machineId === "") await writeOrderFields(sql, fields, subjects, bytesMax);
+  else await writeFieldValues(sql, first.machineId, fields, subjects, bytesMax);
 }
 
 async function remove(sql: Sql, id: number): Promise<boolean> {

@@ -78,7 +78,7 @@ async function writeFitting(
   const redactor = createDisplayRedaction(
     [{ machineId, settings: first.redaction }],
     () => names,
-  ).of(machineId);
+  ).stored.of(machineId);
   const instances = await sql.query<{ subject: string; snapshot: { context?: unknown } | null }>(
     "read snapshots to index",
     READ_SNAPSHOTS,
@@ -112,6 +112,6 @@ async function writeFitting(
   return instances.length;
 }
 
-function columnsOf<Row>(rows: readonly Row[], names: readonly (keyof Row)[]): unknown[][] {
+export function columnsOf<Row>(rows: readonly Row[], names: readonly (keyof Row)[]): unknown[][] {
   return names.map((name) => rows.map((row) => row[name]));
 }

@@ -19,6 +19,7 @@ import { isNamesake } from "../../../operations/story/story-members.ts";
 import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
 import { listLetterSources } from "../projects/letter-sources.ts";
+import { findOrdersByField } from "../search/find-orders.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
@@ -63,7 +64,7 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly isPartial: boolean;
     readonly hasSources: boolean;
     readonly silentIntakes?: readonly SilentIntake[];
-    /** The recorded subjects that have the given one as their id, if there are any. */
+    /** The recorded subjects that have the given one as their id, or else as the value of an observer's searchable field, if there are any. */
     readonly meant?: readonly string[];
   };
 }
@@ -110,6 +111,18 @@ export async function diagnoseSubject(
     }
   }
   return withChoices(reports, subject) ?? report;
+}
+
+const MEANT_MAX = 20;
+
+async function listMeant(sql: Sql, text: string, isPartial: boolean): Promise<readonly string[]> {
+  const ofId = await listSubjectsOfId(sql, text, isPartial);
+  if (ofId.length > 0 || isPartial) return ofId;
+  const orders = await findOrdersByField(sql, text);
+  return [...new Set(orders.flatMap(({ subject, exact }) => (exact ? subject : [])))].slice(
+    0,
+    MEANT_MAX,
+  );
 }
 
 /** One report for several things with the same number, or undefined if there are no two. */
@@ -187,7 +200,7 @@ async function diagnoseInStory(
     displayStatus: mostUrgentStatus(withoutListeners(instances))?.displayStatus,
   };
   if (found.diagnosis === undefined && story.envelopes.length === 0) {
-    const meant = await listSubjectsOfId(sql, subject, isPartial);
+    const meant = await listMeant(sql, subject, isPartial);
     return {
       ...own,
       unrecorded: {

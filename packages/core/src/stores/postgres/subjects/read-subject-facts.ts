@@ -1,4 +1,5 @@
 import { findRejectedBy } from "../../../dead-letters/failed-consumer.ts";
+import { maskError } from "../../../dead-letters/letter-display.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { sendsKey } from "../../../ledger/key-facts.ts";
@@ -43,7 +44,7 @@ import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
-import { listReceivers } from "../projects/receivers.ts";
+import { listReceivers, listUnnamedSenders } from "../projects/receivers.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChildren } from "./read-children.ts";
@@ -148,7 +149,7 @@ export async function readSubjectFacts(
   const allLetters = row.letters.map(
     ({ errors, title, workKey, occurrences, failedConsumer, dead, ...letter }) => ({
       ...letter,
-      deadCall: deadCallOf(dead),
+      deadCall: deadCallOf(dead, redaction.of(letter.machineId ?? undefined)),
       rejectedBy: findRejectedBy(letter.consumer, failedConsumer, names),
       ...letterDetailsOf(
         { errors, title, workKey, occurrences, reason: letter.reason },
@@ -214,6 +215,7 @@ export async function readSubjectFacts(
     sharedLetters: allLetters.filter((letter) => !isRelevant(letter)),
     events: row.events,
     observers: row.observers,
+    unnamedSenders: await listUnnamedSenders(sql, { observers: row.observers, services }),
     services,
     routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
     machines: row.machines.flatMap(({ chartId, topic, keys, ...machine }) => {
@@ -231,10 +233,15 @@ export async function readSubjectFacts(
   };
 }
 
-function deadCallOf(dead: Row["letters"][number]["dead"]): PastCall | undefined {
+function deadCallOf(
+  dead: Row["letters"][number]["dead"],
+  redactor: Redactor,
+): PastCall | undefined {
   if (dead === null) return undefined;
   const { wholeCall, ...row } = dead;
-  return sendsKey(wholeCall) ? toPastCall(row) : undefined;
+  if (!sendsKey(wholeCall)) return undefined;
+  const call = toPastCall(row);
+  return { ...call, errors: call.errors.map((error) => maskError(error, redactor)) };
 }
 
 async function readRow(

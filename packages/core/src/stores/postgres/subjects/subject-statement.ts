@@ -126,7 +126,8 @@ const EVENTS = `
     WHERE ${IS_EARLIER_EVENT} IS NOT TRUE) e`;
 
 export const LIST_OBSERVERS = `
-  SELECT name, topic, source, types, final_types AS "finalTypes" FROM sagascope.observer ORDER BY project, name`;
+  SELECT name, topic, source, types, final_types AS "finalTypes", compare_by AS "compareBy"
+  FROM sagascope.observer ORDER BY project, name, topic`;
 
 const MACHINES = `
   SELECT m.machine_id AS "machineId", m.chart_id AS "chartId", m.topic, m.keys,

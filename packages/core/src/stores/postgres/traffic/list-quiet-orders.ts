@@ -1,128 +1,151 @@
-import { setImmediate as yieldTurn } from "node:timers/promises";
 import { groupBy } from "../../../kernel/group-by.ts";
-import { tieBreakerOf } from "../../../operations/diagnosis/tied-events.ts";
-import type { Usually } from "../../../operations/diagnosis/usually.ts";
+import { awaitedReceivers } from "../../../operations/diagnosis/awaited-receivers.ts";
 import {
+  judgeWait,
   mayBeQuiet,
-  type Peer,
-  peersOf,
-  usuallyNext,
-} from "../../../operations/diagnosis/usually-next.ts";
+  withBrokerFacts,
+} from "../../../operations/diagnosis/step-summary.ts";
+import {
+  HISTORY_MS,
+  isExpectedToGoOn,
+  PEERS_MIN,
+} from "../../../operations/diagnosis/usual-step.ts";
+import type { PausedComparison, Usually } from "../../../operations/diagnosis/usually.ts";
+import { isConfirmedBy } from "../../../operations/incidents/stall-rule.ts";
+import type { NewAddress } from "../../../receivers/new-addresses.ts";
+import { type ReceiverState, whereIsMessage } from "../../../receivers/receiver-state.ts";
+import { readReceiverStates } from "../projects/receiver-readings.ts";
 import type { Sql } from "../sql.ts";
 import {
-  type Orders,
-  observedTopicsOf,
-  readKnownServices,
-  readOrders,
-  sampleOrders,
-} from "./read-orders.ts";
-import { findIntakeBehind } from "./read-usually.ts";
+  listObservedSteps,
+  type ObservedStep,
+  readWaits,
+  type WaitingOrder,
+} from "./list-observed-steps.ts";
+import { listUnobserved } from "./read-usually.ts";
 
-/** No index finds quiet subjects, so only those of this many envelopes are judged. */
-const SCANNED_MAX = 20_000;
 /** Per group. */
 const LISTED_MAX = 100;
-const JUDGED_PER_TURN = 50;
 
-const RECENT = `
-  WITH newest AS MATERIALIZED (
-    SELECT seq, recorded_at, subject, topic, machine_id FROM sagascope.event ORDER BY seq DESC LIMIT ${SCANNED_MAX})
-  SELECT max(seq)::text AS seq, CASE WHEN count(*) = ${SCANNED_MAX} THEN min(recorded_at) END AS since, statement_timestamp() AS now,
-         ARRAY(SELECT subject FROM newest n GROUP BY subject
-               HAVING subject <> '' AND bool_or(topic = ANY ($1::text[])) AND count(machine_id) = 0
-                 AND NOT EXISTS (SELECT FROM sagascope.instance i WHERE i.subject = n.subject OFFSET 0)) AS subjects
-  FROM newest`;
+const PROGRESS = `
+  SELECT EXISTS (SELECT FROM sagascope.observed_order) AS "hasOrders",
+         EXISTS (SELECT FROM sagascope.observed_step WHERE summary -> 'usual' IS NOT NULL OR (summary ->> 'isEnd')::boolean) AS "hasVerdicts"`;
 
 /** The quiet orders that have the same last event, and the same most frequent next one. */
 interface QuietGroup {
   readonly count: number;
   /** The evidence for the order that has waited longest. */
   readonly usually: Usually;
+  /** The receivers that these orders wait for. */
+  readonly receivers: readonly ReceiverState[];
+  /** Set if they are listed only because their messages wait in a stuck queue. */
+  readonly isQueued?: boolean;
   /** The longest wait first. A long list is cut. */
-  readonly orders: readonly { readonly subject: string; readonly waitedMs: number }[];
+  readonly orders: readonly WaitingOrder[];
 }
 
 /** The observed orders without an instance that have gone quiet. */
-export interface QuietOrders {
+export interface QuietOrders extends PausedComparison {
   /** The largest first. */
   readonly groups: readonly QuietGroup[];
-  /** How many orders were judged, and how many of those had too few similar ones for a verdict. */
-  readonly judged: number;
-  readonly tooFew: number;
-  /** Those of `tooFew` that have stopped where most similar orders went on. */
+  /** Orders with too few similar ones for a verdict, which have stopped where most of those went on; and queued ones. */
   readonly possible: readonly QuietGroup[];
-  readonly at?: Date;
-  /** Set if orders without an event since this time were left out. */
-  readonly since?: Date | undefined;
-  /** Set if this intake has prevented a comparison. */
-  readonly intakeBehind?: string | undefined;
+  /** Set if an order is listed. */
+  readonly newAddresses?: readonly NewAddress[];
+  readonly hasOrders: boolean;
+  /** Whether any step has had enough orders for a verdict. */
+  readonly hasVerdicts: boolean;
+  readonly at: Date;
 }
 
 /** `sql` must see every event, because an order would otherwise seem to lack the hidden ones. */
 export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
-  const known = await readKnownServices(sql);
-  const none = { groups: [], possible: [], judged: 0, tooFew: 0 };
-  const topics = observedTopicsOf(known);
-  if (topics.length === 0) return none;
-  const intakeBehind = await findIntakeBehind(sql);
-  if (intakeBehind !== undefined) return { ...none, intakeBehind };
-  const [recent] = await sql.query<{
-    seq: string;
-    since: Date | null;
-    now: Date;
-    subjects: string[];
-  }>("list recent subjects", RECENT, [topics]);
-  if (recent === undefined || recent.subjects.length === 0) return none;
-  const nowMs = recent.now.getTime();
-  const sample = await sampleOrders(sql, known, { seq: recent.seq, recordedAtMs: nowMs });
-  const judged = await judgeAll(await readOrders(sql, known, recent.subjects), sample, nowMs);
+  const { steps, ...state } = await listObservedSteps(sql, { oldestMax: LISTED_MAX });
+  const receivers = await readReceiverStates(sql);
+  const nowMs = state.at.getTime();
+  const all = steps.flatMap((step) => groupOf(step, receivers, nowMs));
+  for (const step of steps)
+    all.push(
+      ...(await withFirstOrders(sql, step, nowMs)).flatMap((one) => groupOf(one, receivers, nowMs)),
+    );
+  const groups = merged(all.filter(({ usually }) => usually.verdict === "quiet"));
+  const possible = merged(all.filter(({ usually }) => mayBeQuiet(usually)));
+  for (const step of steps) possible.push(...(await queuedAt(sql, step, receivers, nowMs)));
+  const [progress] = await sql.query<Pick<QuietOrders, "hasOrders" | "hasVerdicts">>(
+    "check for orders",
+    PROGRESS,
+  );
   return {
-    groups: groupsOf(judged.filter(({ usually }) => usually.verdict === "quiet")),
-    possible: groupsOf(judged.filter(({ usually }) => mayBeQuiet(usually))),
-    judged: judged.length,
-    tooFew: judged.filter(({ usually }) => usually.verdict === "too-few").length,
-    at: recent.now,
-    since: recent.since ?? undefined,
+    ...{ hasOrders: false, hasVerdicts: false, ...progress, ...state, groups, possible },
+    ...(groups.length + possible.length > 0 && { newAddresses: await listUnobserved(sql) }),
   };
 }
 
-interface Judged {
-  readonly subject: string;
-  readonly usually: Usually;
+/** The orders of a step that is not otherwise listed, such as the last, if an incident counts them as waiting in a stuck queue. */
+async function queuedAt(
+  sql: Sql,
+  step: ObservedStep,
+  states: readonly ReceiverState[],
+  nowMs: number,
+): Promise<QuietGroup[]> {
+  const { reading } = awaitedReceivers(step, states).find((one) => isConfirmedBy(one, step)) ?? {};
+  const [own] = [groupOf(step, states, nowMs)].flat();
+  if (!reading || !own || own.usually.verdict === "quiet" || mayBeQuiet(own.usually)) return [];
+  const fromMs = Math.max(reading.emptyAtMs ?? 0, reading.clearedAtMs ?? 0, nowMs - HISTORY_MS);
+  const due = await readWaits(sql, step.id, [[fromMs, nowMs]], LISTED_MAX, nowMs);
+  // If the queue was never seen empty, it may hold any of them.
+  if (due.total > reading.backlog) return [];
+  return [groupOf({ ...step, due }, states, nowMs)]
+    .flat()
+    .map((one) => ({ ...one, isQueued: true }));
 }
 
-async function judgeAll(orders: Orders, sample: Orders, nowMs: number): Promise<Judged[]> {
-  const breakTies = tieBreakerOf([...sample.values()]);
-  const others = new Map([...sample].map(([subject, order]) => [subject, breakTies(order)]));
-  const judged: Judged[] = [];
-  const byTypes = groupBy(orders, ([, own]) => String(own.map(({ key }) => key).sort()));
-  for (const alike of byTypes.values()) {
-    let peers: readonly Peer[] | undefined;
-    for (const [subject, own] of alike) {
-      peers ??= peersOf(own, [...others.values()]);
-      const ownInSample = others.get(subject);
-      const otherPeers = peers.filter(({ order }) => order !== ownInSample);
-      const usually = usuallyNext(breakTies(own), otherPeers, nowMs);
-      if (usually) judged.push({ subject, usually });
-      if (judged.length % JUDGED_PER_TURN === 0) await yieldTurn();
-    }
-  }
-  return judged;
+/** The step with the orders from before any went on. If there are many, the process used to end there. */
+async function withFirstOrders(
+  sql: Sql,
+  step: ObservedStep,
+  nowMs: number,
+): Promise<ObservedStep[]> {
+  const { usual } = step.summary;
+  if (!isExpectedToGoOn(usual)) return [];
+  const due = await readWaits(
+    sql,
+    step.id,
+    [[nowMs - HISTORY_MS, usual.sinceMs]],
+    PEERS_MIN,
+    nowMs,
+  );
+  return due.total < PEERS_MIN ? [{ ...step, due }] : [];
 }
 
-function groupsOf(quiet: readonly Judged[]): QuietGroup[] {
-  const longestFirst = quiet.toSorted(
+function groupOf(
+  step: ObservedStep,
+  states: readonly ReceiverState[],
+  nowMs: number,
+): QuietGroup | [] {
+  const { total, oldest, newest } = step.due;
+  if (oldest[0] === undefined) return [];
+  const receivers = awaitedReceivers(step, states);
+  const storedAtMs = newest.find(({ isWaiting }) => isWaiting)?.storedAtMs ?? 0;
+  const usually = withBrokerFacts(
+    judgeWait(step.after, nowMs - oldest[0].waitedMs, step.summary, nowMs),
+    receivers.map((one) => ({ message: whereIsMessage(one, storedAtMs) })),
+  );
+  return { count: total, usually, receivers, orders: oldest };
+}
+
+/** Several steps can end with one event. With parallel steps, they can lack different ones. */
+function merged(groups: readonly QuietGroup[]): QuietGroup[] {
+  const placeOf = ({ usually: { after, next, isUnconfirmed } }: QuietGroup): string =>
+    JSON.stringify([after, { ...next[0], count: undefined }, isUnconfirmed]);
+  const longestFirst = groups.toSorted(
     (one, other) => other.usually.waitedMs - one.usually.waitedMs,
   );
-  // With parallel steps, orders that have the same last event can lack different ones.
-  const placeOf = ({ usually: { after, next } }: Judged): string =>
-    JSON.stringify([after, { ...next[0], count: undefined }]);
   return [...groupBy(longestFirst, placeOf).values()]
-    .flatMap((all) => {
-      const orders = all
-        .slice(0, LISTED_MAX)
-        .map(({ subject, usually }) => ({ subject, waitedMs: usually.waitedMs }));
-      return all[0] ? { count: all.length, usually: all[0].usually, orders } : [];
+    .flatMap((same) => {
+      const count = same.reduce((sum, one) => sum + one.count, 0);
+      const orders = same.flatMap((one) => one.orders).sort((a, b) => b.waitedMs - a.waitedMs);
+      return same[0] ? { ...same[0], count, orders: orders.slice(0, LISTED_MAX) } : [];
     })
     .sort((one, other) => other.count - one.count);
 }

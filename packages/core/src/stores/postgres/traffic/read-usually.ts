@@ -1,34 +1,69 @@
+import { awaitedReceivers, receivesAny } from "../../../operations/diagnosis/awaited-receivers.ts";
+import { type Order, type Visit, visitsOf } from "../../../operations/diagnosis/observed-order.ts";
+import {
+  judgeOrder,
+  mayBeQuiet,
+  type StepSummary,
+  withBrokerFacts,
+} from "../../../operations/diagnosis/step-summary.ts";
 import { tieBreakerOf } from "../../../operations/diagnosis/tied-events.ts";
-import type { Comparison } from "../../../operations/diagnosis/usually.ts";
-import { peersOf, usuallyNext } from "../../../operations/diagnosis/usually-next.ts";
+import type {
+  AwaitedReceiver,
+  Comparison,
+  PausedComparison,
+} from "../../../operations/diagnosis/usually.ts";
+import { withTied } from "../../../operations/diagnosis/usually-text.ts";
 import { isObservedStory, type Story } from "../../../operations/story/story.ts";
 import { findSender, type KnownServices } from "../../../projects/senders.ts";
+import type { NewAddress } from "../../../receivers/new-addresses.ts";
+import { type ReceiverState, whereIsMessage } from "../../../receivers/receiver-state.ts";
+import { newAddressText } from "../../../receivers/receiver-text.ts";
+import { listNewAddresses } from "../projects/broker-surveys.ts";
+import { readReceiverStates } from "../projects/receiver-readings.ts";
 import type { Sql } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
-import { readKnownServices, readOrders, sampleOrders } from "./read-orders.ts";
+import { isIndexCurrent } from "./index-orders.ts";
+import { readKnownServices, readOrders } from "./read-orders.ts";
+import { readSummary, sampleSequences } from "./summarize-steps.ts";
+import { readKindLimit, stepIdOf } from "./write-orders.ts";
 
 /** A busy intake always has some messages in flight. It stores this many with one statement. */
 const BACKLOG_MAX = 500;
 
-const BOUNDS = `
-  SELECT max(seq)::text AS seq, (extract(epoch FROM min(recorded_at)) * 1000)::float8 AS "recordedAtMs",
-         (SELECT max(seq)::text FROM sagascope.event) AS "newestSeq",
-         (extract(epoch FROM statement_timestamp()) * 1000)::float8 AS "nowMs"
-  FROM (SELECT seq, recorded_at FROM sagascope.event WHERE subject = $1 ORDER BY seq DESC LIMIT 1000) own`;
+const NOW = `SELECT (extract(epoch FROM statement_timestamp()) * 1000)::float8 AS "nowMs"`;
 
-interface Bounds {
-  readonly seq: string;
-  readonly recordedAtMs: number;
-  readonly newestSeq: string;
-  readonly nowMs: number;
+const STORED_SUMMARY = `
+  SELECT summary FROM sagascope.observed_step WHERE id = $1 AND renew_at > clock_timestamp() - interval '1 minute'`;
+
+/** The open orders at step $1 whose newest event was stored after $2, up to $3. */
+const COUNT_WAITING = `
+  SELECT count(*)::int FROM (
+    SELECT FROM sagascope.observed_order WHERE step_id = $1 AND is_open AND last_at > to_timestamp($2::float8 / 1000)
+    ORDER BY arrived_at DESC LIMIT $3) o`;
+
+/** The database's time, by which events are stored. */
+export async function readNow(sql: Sql): Promise<number> {
+  const [row] = await sql.query<{ nowMs: number }>("read the time", NOW);
+  return row?.nowMs ?? Date.now();
 }
 
-/** The name of an intake that is not reading or has a backlog. An order's next event may then be waiting at the broker. */
-export async function findIntakeBehind(sql: Sql): Promise<string | undefined> {
-  return (await listInputs(sql)).find(
+/** Why an order's next event may exist without being known: it waits at the broker, or to be indexed. */
+export async function findPause(
+  sql: Sql,
+  known: KnownServices,
+): Promise<PausedComparison | undefined> {
+  const behind = (await listInputs(sql)).find(
     ({ kind, state, backlog }) =>
       kind === "intake" && (state !== "reading" || (backlog ?? 0) > BACKLOG_MAX),
-  )?.name;
+  );
+  if (behind !== undefined) return { intakeBehind: behind.name };
+  return (await isIndexCurrent(sql, known)) ? undefined : { isIndexing: true };
+}
+
+/** The new topics and routing keys to which a missing event may have been sent. */
+export async function listUnobserved(sql: Sql): Promise<readonly NewAddress[]> {
+  const found = (await listNewAddresses(sql)).filter(({ kind }) => kind !== "queue");
+  return [...new Map(found.map((one) => [newAddressText(one), one])).values()];
 }
 
 /** Compare a subject that has only observed events with similar ones. */
@@ -37,23 +72,64 @@ export async function compareSubject(
   known: KnownServices,
   subject: string,
 ): Promise<Comparison> {
-  const intakeBehind = await findIntakeBehind(sql);
-  const [bounds] = await sql.query<Bounds>("read orders", BOUNDS, [subject]);
-  const stored = (await readOrders(sql, known, [subject])).get(subject);
-  if (bounds === undefined || stored === undefined) return intakeBehind ? { intakeBehind } : {};
-  const judgeUpTo = async (seq: string) => {
-    const sample = await sampleOrders(sql, known, { ...bounds, seq });
-    const others = [...sample].flatMap(([other, order]) => (other === subject ? [] : [order]));
-    const breakTies = tieBreakerOf([stored, ...others]);
-    const own = breakTies(stored);
-    const usually = usuallyNext(own, peersOf(own, others.map(breakTies)), bounds.nowMs);
-    return { usually, sequence: own.map(({ kind }) => kind) };
+  const pause = await findPause(sql, known);
+  const [read] = await readOrders(sql, known, [subject]);
+  const nowMs = await readNow(sql);
+  const own = await withTiesBroken(sql, read?.events ?? [], nowMs);
+  const sequence = own.map(({ kind }) => kind);
+  const visit = visitsOf(own).at(-1);
+  if (read === undefined || visit === undefined) return { ...pause };
+  if (pause !== undefined) return { ...pause, sequence };
+
+  const step = (await readKindLimit(sql))(visit);
+  const summary = await summaryAt(sql, step, nowMs);
+  const usually = judgeOrder(own, summary, nowMs);
+  if (usually === undefined || usually.verdict === "final") return { usually, sequence };
+  const trigger = usually.next.length > 0 ? (summary.trigger ?? usually.after) : usually.after;
+  const states = await readReceiverStates(sql);
+  const receivers: AwaitedReceiver[] = [];
+  for (const state of awaitedReceivers({ types: sequence, trigger, next: usually.next }, states)) {
+    const located = await locateMessage(sql, state, stepIdOf(step), Date.parse(read.lastAt));
+    const hasLast = receivesAny(state, withTied(usually.after));
+    receivers.push(hasLast ? located : { ...located, hasEarlierEvent: true });
+  }
+  const isLate = usually.verdict === "quiet" || mayBeQuiet(usually);
+  const newAddresses = isLate ? await listUnobserved(sql) : [];
+  return {
+    usually: withBrokerFacts(usually, receivers),
+    sequence,
+    ...(receivers.length > 0 && { receivers }),
+    ...(newAddresses.length > 0 && { newAddresses }),
   };
-  const first = await judgeUpTo(bounds.seq);
-  // Kafka's history is stored partition by partition, so earlier orders may have been stored after this one.
-  const needsMore = first.usually?.verdict === "too-few" && bounds.seq !== bounds.newestSeq;
-  const { usually, sequence } = needsMore ? await judgeUpTo(bounds.newestSeq) : first;
-  return intakeBehind === undefined ? { usually, sequence } : { intakeBehind, sequence };
+}
+
+async function withTiesBroken(sql: Sql, order: Order, nowMs: number): Promise<Order> {
+  if (new Set(order.map(({ firstMs }) => firstMs)).size === order.length) return order;
+  return tieBreakerOf([order, ...(await sampleSequences(sql, nowMs))])(order);
+}
+
+/** The stored summary, so that the list of quiet orders agrees. A step at which no order was open has none. */
+async function summaryAt(sql: Sql, visit: Visit, nowMs: number): Promise<StepSummary> {
+  const step = { id: stepIdOf(visit), kind: visit.kind, types: visit.events.map((e) => e.kind) };
+  const [stored] = await sql.query<{ summary: StepSummary }>("read a step", STORED_SUMMARY, [
+    step.id,
+  ]);
+  return (stored ?? (await readSummary(sql, step, nowMs))).summary;
+}
+
+async function locateMessage(
+  sql: Sql,
+  state: ReceiverState,
+  stepId: string,
+  storedAtMs: number,
+): Promise<AwaitedReceiver> {
+  const { name, address, broker, reading, unread } = state;
+  const receiver = { name, address, broker, reading, unread };
+  const message = whereIsMessage(state, storedAtMs);
+  if (message !== "waiting" || reading === undefined) return { ...receiver, message };
+  const values = [stepId, reading.emptyAtMs ?? 0, reading.backlog];
+  const [row] = await sql.query<{ count: number }>("count waiting orders", COUNT_WAITING, values);
+  return { ...receiver, message, orders: Math.max(1, row?.count ?? 0) };
 }
 
 /** Adds `tiePlace` to the envelopes of an observed story that has events of equal time. */

@@ -4,6 +4,7 @@ import { deleteExpiredCounts, foldCounts } from "../counts/fold-counts.ts";
 import { type LetterPurge, purgeLetters } from "../dead-letters/purge-letters.ts";
 import { expireErasures } from "../erasure/find-erasure.ts";
 import { recordDatabaseSize } from "../growth/database-size.ts";
+import { judgeStalls } from "../incidents/judge-stalls.ts";
 import { expireDeletionCounts } from "../instances/key-tags.ts";
 import { indexLeftEffects } from "../left-effects/index-left-effects.ts";
 import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
@@ -11,6 +12,7 @@ import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
 import type { SqlPool } from "../sql.ts";
+import { indexOrders } from "../traffic/index-orders.ts";
 import { forgetReceipts } from "./forget-receipts.ts";
 
 const PARTITION_DAYS_AHEAD = 14;
@@ -56,8 +58,10 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
       } while (folded === FOLDED_MAX);
     },
     indexFields: (bytesMax) => indexFields(sql, project, bytesMax),
+    judgeStalls: () => judgeStalls(sql),
     groupFailures: (bytesMax) => groupFailures(sql, bytesMax),
     indexLeftEffects: (bytesMax) => indexLeftEffects(sql, bytesMax),
+    indexOrders: () => indexOrders(sql),
     endBlockedCommands: () => endBlockedCommands(sql, project),
     rollUpTallies: async () => {
       await sql.query("roll up tallies", "SELECT sagascope.roll_up_letter_tallies()");

@@ -1,4 +1,4 @@
-import { redactErrorText } from "../../../../kernel/redaction/redactor.ts";
+import { displayRedactorOf } from "../../../../kernel/redaction/personal-data.ts";
 import type { Sql } from "../../sql.ts";
 import { type Transaction, toSql } from "../../transactions/transaction.ts";
 import { letterOrder } from "./message-order.ts";
@@ -57,10 +57,11 @@ export async function listDeadLetters(
      ORDER BY ${letterOrder(outbox, "o", "DESC")} LIMIT $2`,
     [withResolved, limit],
   );
+  const redactor = displayRedactorOf();
   return rows.map((row) => ({
     ...row,
     attempts: Number(row.attempts),
     deliveries: Number(row.deliveries),
-    error: row.error === null ? null : redactErrorText(row.error),
+    error: row.error === null ? null : redactor.redactText(row.error),
   }));
 }

@@ -1,5 +1,5 @@
 import { InvalidConfigError } from "../../../../kernel/errors.ts";
-import { type Logger, silentLogger } from "../../../../kernel/logger.ts";
+import { type Logger, redactingLogger } from "../../../../kernel/logger.ts";
 import type { OutboxWakeUps } from "../../../../outbox/outbox-storage.ts";
 import type { DatabasePassword } from "../../../../ports/database-password.ts";
 import { listenOn } from "../../listen-on.ts";
@@ -31,7 +31,7 @@ export interface OutboxWakeUpOptions {
 export function outboxWakeUps(table: OutboxTable, options: OutboxWakeUpOptions): OutboxWakeUps {
   const { notifyChannel } = table;
   const { connectionString, topics, visibilityDelayMs = 0, reconnectMs } = options;
-  const { logger = silentLogger } = options;
+  const logger = redactingLogger(options.logger);
   if (notifyChannel === undefined) {
     throw new InvalidConfigError("notifyChannel", `of table '${table.name}' is not set`);
   }

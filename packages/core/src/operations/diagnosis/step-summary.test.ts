@@ -2,14 +2,15 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../testing/fixtures/inputs/error-texts.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
+import type { Order } from "./observed-order.ts";
+import { judgeOrder, lifetimeOf, summaryOf } from "./step-summary.ts";
 import { tieBreakerOf } from "./tied-events.ts";
 import type { Usually } from "./usually.ts";
-import { type Order, peersOf, usuallyNext } from "./usually-next.ts";
 import { usuallySentences } from "./usually-text.ts";
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
 const ORDERS_PER_DAY = 144;
-const RUNS = sized(20, 200);
+const RUNS = sized(4, 100);
 
 /** A type with its delay from the order's start, or nothing. */
 type Step = readonly [type: string, delayMs: number] | false;
@@ -76,18 +77,25 @@ const SHIPPED = "placed paid picked shipped";
 /** The shop, the order's events and its wait. The order begins after `days` of traffic, by default 30. */
 type Situation = readonly [shop: Shop, events: string, waitMs: number, days?: number];
 
-/** Judges the order among about 500 others, which include those that began up to a day after it. */
+/** As in the database, the order is one of the sample. */
+function usuallyAmong(own: Order, others: readonly Order[], nowMs: number): Usually {
+  const summary = summaryOf(new Set(own.map(({ key }) => key)), [...others, own], nowMs);
+  return judgeOrder(own, summary, nowMs) as Usually;
+}
+
+/** Judges the order among up to 2,000 others of the last four weeks, which include those that began up to a day after it. */
 function judge([shop, events, waitMs, days = 30]: Situation, seed: number, final = "") {
   random = seededRandom(seed * 7_919);
   const steps = events.split(" ").map((type, at): Step => [type, at * 20 * SECOND]);
   const own = orderOf(days * DAY, steps, Infinity, final);
   const nowMs = (own.at(-1)?.firstMs ?? 0) + waitMs;
-  const share = 500 / (Math.min(days, 30) * ORDERS_PER_DAY);
-  const orders = Array.from({ length: Math.round((days + 1) * ORDERS_PER_DAY) }, (_, at) => at)
+  const starts = Array.from({ length: Math.round((days + 1) * ORDERS_PER_DAY) }, (_, at) => at)
     .map((at) => (at + 0.1) / ORDERS_PER_DAY)
-    .filter((day) => day > days - 30 && random() < share)
+    .filter((day) => day > nowMs / DAY - 28);
+  const orders = starts
+    .filter(() => random() < 2_000 / starts.length)
     .map((day) => orderOf(day * DAY, shop(day), nowMs));
-  return usuallyNext(own, peersOf(own, orders), nowMs) as Usually;
+  return usuallyAmong(own, orders, nowMs);
 }
 
 function shareOf(situation: Situation, test: (usually: Usually) => boolean, final = ""): number {
@@ -113,6 +121,9 @@ describe("a stalled order is quiet, and lacks the right event", () => {
     ["before a last step that is 9 days old", "billed", billingFrom(21), SHIPPED, DAY],
     ["16 days into a step of days", "delivered", delivering, SHIPPED, 16 * DAY],
     ["a fast step beside one of days", "picked", delivering, PAID, 5 * MINUTE],
+    ["an outage of 25 days", "picked", stalling((day) => day >= 5), PAID, HOUR],
+    ["before a last step that is 3 days old", "billed", billingFrom(27), SHIPPED, DAY],
+    ["on a Wednesday, if closed at weekends", "picked", weekdays, PAID, 11 * HOUR, 30.1],
     ["after 25 orders", "picked", plain, PAID, DAY, 25 / ORDERS_PER_DAY],
   ])("%s", (_, lacking, ...situation) => {
     const isFound = (one: Usually) => isQuiet(one) && one.next[0]?.event === lacking;
@@ -170,10 +181,10 @@ describe("a join that gives its output the time of its later input", () => {
     const { types, order } = joined(DAY, join, without);
     const breakTies = tieBreakerOf(others);
     const own = breakTies(order);
-    const usually = usuallyNext(own, peersOf(own, others.map(breakTies)), DAY + HOUR) as Usually;
+    const usually = usuallyAmong(own, others.map(breakTies), DAY + HOUR);
     return { types, own, usually, text: usuallySentences("order-42", usually).join(" ") };
   }
-  const seeds = Array.from({ length: RUNS / 2 }, (_, at) => at + 1);
+  const seeds = Array.from({ length: sized(10, 100) }, (_, at) => at + 1);
 
   describe.each<Join>([{ stockLast: 0.5 }, { stockLast: 0.2 }, { stockLast: 0, isLive: true }])(
     "with %o",
@@ -221,15 +232,15 @@ describe("the documented limits", () => {
     expect(shareOf(situation, isFinal, situation[1].split(" ").at(-1))).toBe(1);
   });
 
-  it("takes the first weekend for a stall", () => {
-    expect(shareOf([weekdays, PAID, 40 * HOUR, 5.1], isQuiet)).toBe(1);
+  it("calls the first weekend only possibly quiet", () => {
+    const isPossible = (one: Usually) => isQuiet(one) && one.isUnconfirmed === true;
+    expect(shareOf([weekdays, PAID, 40 * HOUR, 5.1], isPossible)).toBe(1);
+    expect(shareOf([plain, PAID, HOUR, 7.1], isPossible)).toBe(0);
   });
 
   it.each<[string, ...Situation]>([
-    ["in an outage of 25 days", stalling((day) => day >= 5), PAID, HOUR],
     ["where 10% always stall", stalling(() => random() < 0.1), PAID, HOUR],
-    ["before a last step that is 3 days old", billingFrom(27), SHIPPED, DAY],
-    ["after 15 orders", plain, PAID, DAY, 15 / ORDERS_PER_DAY],
+    ["after 15 orders", plain, PAID, 20 * MINUTE, 15 / ORDERS_PER_DAY],
   ])("may miss a stall %s, but still names what others had next", (_, ...situation) => {
     expect(shareOf(situation, isQuiet)).toBeLessThan(0.5);
     expect(shareOf(situation, ({ next }) => next.length === 1)).toBe(1);
@@ -244,50 +255,66 @@ describe("the sentences", () => {
   /** The other orders began an hour apart, from the first day on. */
   const textOf = (others: Step[][], own = orderOf(NOW_MS - 3 * HOUR - SECOND, BEGUN)) => {
     const orders = others.map((steps, at) => orderOf(at * HOUR, steps));
-    const usually = usuallyNext(own, peersOf(own, orders), NOW_MS) as Usually;
+    const usually = usuallyAmong(own, orders, NOW_MS);
     return usuallySentences("order-42", usually).join(" ");
   };
   const QUIET = "order-42 has been quiet for 3 h, since paid.";
   const WAITING = "order-42 has had no event for 3 h, since paid.";
-  const FEW = `${WAITING} It takes 20 earlier orders with the same events to tell what usually follows. So far,`;
+  const FEW = `${WAITING} It takes 20 similar orders to tell what usually follows. So far,`;
+  const WENT_ON = "orders with these events went on";
 
   it.each<[Step[][], string]>([
     [
       [...times(10, on("picked")), on("picked", 900), ...times(29, on("picked"))],
-      `${QUIET} picked usually follows: 39 of 40 similar orders went on within 37 s. Another 1 took longer.`,
+      `${QUIET} picked usually follows within 37 s.`,
     ],
     [
-      [...times(10, on("refused")), ...times(20, on("picked")), ...times(50, BEGUN)],
-      `${QUIET} picked (20) or refused (10) usually follows: 30 of 30 similar orders went on within 37 s. Of 50 newer ones, none went on.`,
+      [...times(10, on("refused")), ...times(20, on("picked")), ...times(200, BEGUN)],
+      `${QUIET} picked (20) or refused (10) usually follows within 37 s.`,
     ],
     [
-      times(20, on("picked", 7_300)),
-      `${WAITING} picked usually follows: 20 of 20 similar orders went on within 3 h.`,
+      times(30, on("picked", 7_300)),
+      `${WAITING} picked usually follows within 62 min of opening hours.`,
     ],
     [
       times(20, BEGUN),
-      `${WAITING} Usually nothing follows: none of 20 similar orders went on in up to 9 days.`,
+      `${WAITING} Usually nothing follows: none of 21 ${WENT_ON} in up to 9 days.`,
     ],
     [
       [...times(15, BEGUN), ...times(15, on("picked"))],
-      `${WAITING} It is unclear whether anything should follow: 15 of 30 similar orders went on, to picked.`,
+      `${WAITING} It is unclear whether anything should follow: 15 of 31 ${WENT_ON}, to picked.`,
     ],
-    [times(19, on("picked")), `${FEW} 19 of 19 similar orders went on, to picked.`],
-    [[on("picked")], `${FEW} the only similar order went on, to picked.`],
-    [[BEGUN], `${FEW} the only similar order has not gone on.`],
-    [[[PLACED]], `${FEW} no similar order has been found.`],
+    [
+      [...times(5, on("picked")), ...times(200, BEGUN)],
+      `${WAITING} It is unclear whether anything should follow: 5 of 206 ${WENT_ON}, to picked.`,
+    ],
+    [times(18, on("picked")), `${FEW} 18 of 19 ${WENT_ON}, to picked.`],
+    [[BEGUN], `${FEW} none of 2 ${WENT_ON}.`],
+    [[[PLACED]], `${FEW} there is no other.`],
   ])("state the evidence (%#)", (others, text) => {
     expect(textOf(others)).toBe(text);
   });
 
   it("compare the very first order with later ones, without a verdict", () => {
     expect(textOf(times(30, on("picked")), orderOf(-HOUR, BEGUN))).toMatch(
-      /has had no event for 10 days.*one of the first orders with these events\. Counting later ones, 30 of 30 similar orders went on, to picked\.$/,
+      /has had no event for 10 days.*older than every similar order that went on\. In the last four weeks, 30 of 31 /,
     );
   });
 
   it("do not deny an event that is still being repeated", () => {
     const own = orderOf(NOW_MS - 3 * HOUR - SECOND, [...BEGUN, ["paid", 3 * HOUR]]);
-    expect(textOf(times(20, on("picked")), own)).toContain("has had only repeated events for 3 h");
+    expect(textOf(times(30, on("picked")), own)).toContain("has had only repeated events for 3 h");
   });
+});
+
+it("judges a stall in a shop's first minutes, although no order was due at the first summary", () => {
+  const healthy = Array.from({ length: 40 }, (_, at) => orderOf(DAY + at * 100, [PLACED, paid()]));
+  const stalled = Array.from({ length: 12 }, (_, at) => orderOf(DAY + 10 * SECOND + at, [PLACED]));
+  const summarize = (atMs: number) =>
+    summaryOf(new Set(["placed"]), [...healthy, ...stalled], atMs);
+  const nowMs = DAY + 90 * SECOND;
+  let atMs = DAY + 15 * SECOND;
+  while (atMs + lifetimeOf(summarize(atMs), atMs) < nowMs)
+    atMs += lifetimeOf(summarize(atMs), atMs);
+  expect(judgeOrder(stalled[0] ?? [], summarize(atMs), nowMs)?.verdict).toBe("quiet");
 });

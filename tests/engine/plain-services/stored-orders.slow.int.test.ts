@@ -1,0 +1,382 @@
+// The stored orders of a generated shop, however its events arrive and leave. Events are written by SQL, as by any release.
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import type { ObserverDefinition } from "../../../packages/core/src/projects/project.ts";
+import { addListing } from "../../../packages/core/src/receivers/new-addresses.ts";
+import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
+import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
+import {
+  claimSurvey,
+  storeSurvey,
+} from "../../../packages/core/src/stores/postgres/projects/broker-surveys.ts";
+import {
+  claimReceiver,
+  recordReceiverSample,
+} from "../../../packages/core/src/stores/postgres/projects/receiver-readings.ts";
+import { registerProject } from "../../../packages/core/src/stores/postgres/projects/register-project.ts";
+import { fromPgPool, type SqlPool } from "../../../packages/core/src/stores/postgres/sql.ts";
+import { diagnoseSubject } from "../../../packages/core/src/stores/postgres/subjects/diagnose-subject.ts";
+import { indexOrders } from "../../../packages/core/src/stores/postgres/traffic/index-orders.ts";
+import { listObservedSteps } from "../../../packages/core/src/stores/postgres/traffic/list-observed-steps.ts";
+import { listQuietOrders } from "../../../packages/core/src/stores/postgres/traffic/list-quiet-orders.ts";
+import { tablesMentioning } from "../../../packages/core/src/testing/fixtures/postgres/tables-mentioning.ts";
+import {
+  createTestDatabase,
+  type TestDatabase,
+} from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
+import { DAY, HOUR, MINUTE, SECOND, shop } from "./shops.ts";
+
+interface ShopEvent {
+  readonly subject: string;
+  readonly type: string;
+  readonly atMs: number;
+  readonly data?: object;
+}
+
+const NOW_MS = Date.now();
+const INSERT = `
+  INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, envelope, sent_at)
+  SELECT gen_random_uuid(), 'shop', type, subject, 'bus', subject, 'received', envelope::json, to_timestamp("atMs" / 1000)
+  FROM json_to_recordset($1::json) AS e (subject text, type text, "atMs" float8, envelope text)`;
+
+let database: TestDatabase;
+let sql: SqlPool;
+beforeEach(async () => {
+  database = await createTestDatabase();
+  sql = fromPgPool(database.pool);
+});
+afterEach(() => database.drop());
+
+const rowsOf = (events: readonly ShopEvent[]): string =>
+  JSON.stringify(
+    events.map(({ data, ...one }) => ({ ...one, envelope: JSON.stringify({ data }) })),
+  );
+const store = (events: readonly ShopEvent[]) => database.pool.query(INSERT, [rowsOf(events)]);
+const index = () => indexOrders(sql, { renewsAll: true });
+const register = (observer: Partial<ObserverDefinition> = {}) =>
+  registerProject(
+    sql,
+    defineProject({
+      name: "shop",
+      observers: [{ name: "shop", topic: "bus", ...observer }],
+      receivers: [
+        { name: "warehouse", topic: "bus", types: ["paid"], queue: "inventory_queue" },
+        { name: "audit", topic: "bus", types: ["placed", "paid", "picked"] },
+      ],
+    }),
+  );
+const quietAfter = async (type: string) =>
+  (await listQuietOrders(sql)).groups.find(({ usually }) => usually.after.event === type);
+const diagnosisOf = async (subject: string) => (await diagnoseSubject(sql, subject)).diagnosis;
+
+/** Each order's stored steps, as its types by then with the time of arrival, and whether it is still there. */
+async function storedVisits(): Promise<string[]> {
+  const { rows } = await database.pool.query(`
+    SELECT (SELECT subject FROM sagascope.event WHERE seq = o.last_seq), s.types, v.arrived_at, v.step_id = o.step_id AS is_last
+    FROM sagascope.observed_order o JOIN sagascope.observed_visit v ON v.order_id = o.id JOIN sagascope.observed_step s ON s.id = v.step_id`);
+  return rows
+    .map(({ subject, types, arrived_at, is_last }) =>
+      [
+        subject,
+        types.map(({ event }: { event: string }) => event).sort(),
+        +arrived_at,
+        is_last,
+      ].join(" "),
+    )
+    .sort();
+}
+
+function visitsIn(events: readonly ShopEvent[]): string[] {
+  return events
+    .map(({ subject, atMs }) => {
+      const own = events.filter((one) => one.subject === subject);
+      const types = own.filter((one) => one.atMs <= atMs).map(({ type }) => type);
+      return [subject, types.sort(), atMs, types.length === own.length].join(" ");
+    })
+    .sort();
+}
+
+describe("a generated shop, whose order service has been down for two days", () => {
+  const TO = 18.5 * DAY;
+  const outages = [{ service: "orders", from: TO - 2 * DAY, to: TO + DAY }];
+  const { steps } = shop({ seed: 101, perDay: 90, from: 2 * DAY, to: TO, outages });
+  const events = steps
+    .flatMap(({ type, kind, visits }) =>
+      visits.map(({ id, at }) => ({
+        ...{ subject: `order-${id}`, type, atMs: Math.round(NOW_MS - 10 * MINUTE - TO + at) },
+        // PostgreSQL's JSON operators fail on a NUL.
+        data: type === "placed" ? { note: "\0", item: { isDigital: kind === "download" } } : {},
+      })),
+    )
+    .sort((one, other) => one.atMs - other.atMs);
+  const expected = visitsIn(events);
+  const stalled = steps
+    .filter(({ type }) => type === "paid")
+    .flatMap(({ visits }) => visits.filter(({ leftAt }) => leftAt > TO));
+
+  it("gets the same rows from before the upgrade as partition by partition, and lists every stall", async () => {
+    await store(events);
+    await register();
+    expect(await listQuietOrders(sql)).toMatchObject({ isIndexing: true, groups: [] });
+    while (await indexOrders(sql)) expect((await listObservedSteps(sql)).isIndexing).toBe(true);
+    expect(await storedVisits()).toEqual(expected);
+    const whole = await quietAfter("paid");
+    expect(stalled.length).toBeGreaterThan(100);
+    expect(whole).toMatchObject({ count: stalled.length, usually: { verdict: "quiet" } });
+    expect(whole?.usually.isUnconfirmed).toBeUndefined();
+
+    await database.pool.query("DELETE FROM sagascope.event");
+    await index();
+    expect(await tablesMentioning(database.pool, "confirmed")).toEqual([]);
+    for (const type of new Set(events.map((one) => one.type).toReversed()))
+      for (const partition of [0, 1]) {
+        await store(
+          events.filter((one) => one.type === type && one.subject.length % 2 === partition),
+        );
+        await indexOrders(sql);
+      }
+    await index();
+    expect(await storedVisits()).toEqual(expected);
+    expect((await quietAfter("paid"))?.orders.map(({ subject }) => subject)).toEqual(
+      whole?.orders.map(({ subject }) => subject),
+    );
+  }, 60_000);
+
+  it("follows retention and erasure, by this release or an earlier one", async () => {
+    await register();
+    await store(events);
+    await index();
+    const [own = "", earlier = ""] =
+      (await quietAfter("paid"))?.orders.map((one) => one.subject) ?? [];
+    const plan = await planErasure(sql, { subjects: [own], actor: "ada" });
+    await runErasure(sql, { id: plan.id, hash: plan.hash, actor: "ada", reason: "request 17" });
+    expect((await quietAfter("paid"))?.count).toBe(stalled.length - 1);
+
+    await database.pool.query("DELETE FROM sagascope.event WHERE subject = $1", [earlier]);
+    expect(await tablesMentioning(database.pool, `${earlier},`)).toEqual([]);
+    expect(JSON.stringify(await listQuietOrders(sql))).not.toContain(`"${earlier}"`);
+    const cutoffMs = NOW_MS - 9 * DAY;
+    await database.pool.query("DELETE FROM sagascope.event WHERE sent_at < $1", [
+      new Date(cutoffMs),
+    ]);
+    await index();
+    // An order is kept whole until its last event expires.
+    const kept = new Set(events.flatMap(({ subject, atMs }) => (atMs >= cutoffMs ? subject : [])));
+    for (const subject of [own, earlier]) kept.delete(subject);
+    expect(await storedVisits()).toEqual(
+      visitsIn(events.filter(({ subject }) => kept.has(subject))),
+    );
+  }, 60_000);
+});
+
+/** Orders that began a minute apart, the first `startMs` ago. */
+function ordersOf(
+  [first, count]: readonly [number, number],
+  types: string,
+  { startMs = 5 * HOUR, data = (_no: number): object => ({}) } = {},
+): ShopEvent[] {
+  return Array.from({ length: count }, (_, at) => first + at).flatMap((no) =>
+    types.split(" ").map((type, at) => ({
+      ...{ subject: `order-${no}`, type, data: at === 0 ? data(no) : {} },
+      atMs: NOW_MS - startMs + no * MINUTE + at * 2 * SECOND,
+    })),
+  );
+}
+
+const HEALTHY = ordersOf([0, 30], "placed paid picked");
+
+it("indexes an event whose transaction commits after a later one", async () => {
+  await register();
+  const [slow, fast] = [ordersOf([1, 1], "placed"), ordersOf([2, 1], "placed")];
+  const connection = await database.pool.connect();
+  try {
+    await connection.query("BEGIN");
+    await connection.query(INSERT, [rowsOf(slow)]);
+    await store(fast);
+    await index();
+    await connection.query("COMMIT");
+  } finally {
+    connection.release(true);
+  }
+  await indexOrders(sql);
+  expect(await storedVisits()).toEqual(visitsIn([...slow, ...fast]));
+});
+
+it("renews a summary soon when history arrives, and reads corrected events again", async () => {
+  await register();
+  await store(ordersOf([0, 31], "placed paid"));
+  await indexOrders(sql);
+  expect(await quietAfter("paid")).toBeUndefined();
+  await store(HEALTHY.filter(({ type }) => type === "picked"));
+  await expect
+    .poll(() => indexOrders(sql).then(() => quietAfter("paid")), { timeout: 20_000 })
+    .toMatchObject({ count: 1 });
+
+  await database.pool.query(
+    "UPDATE sagascope.event SET subject = 'order-30' WHERE subject = 'order-29' AND type = 'picked'",
+  );
+  expect((await diagnosisOf("order-30"))?.summary).toMatch(/not compared while/);
+  await indexOrders(sql);
+  expect(await storedVisits()).toContainEqual(
+    expect.stringMatching(/^order-29 paid,placed \d+ true$/),
+  );
+});
+
+it("indexes an order again if an erasure deletes only some of its events", async () => {
+  await register({ searchable: ["email"] });
+  const emails = ["ada@example.org", "bo@example.org"];
+  const events = ordersOf([1, 1], "placed paid").map((one, at) => ({
+    ...one,
+    data: { email: emails[at] },
+  }));
+  await store(events);
+  await index();
+  const plan = await planErasure(sql, { address: "ada@example.org", actor: "ada" });
+  await runErasure(sql, { id: plan.id, hash: plan.hash, actor: "ada", reason: "request 18" });
+  await indexOrders(sql);
+  expect(await storedVisits()).toEqual(visitsIn(events.slice(1)));
+});
+
+it("stores nothing for a project without observers, or once they are removed", async () => {
+  await store(HEALTHY);
+  await index();
+  expect(await tablesMentioning(database.pool, "picked")).toEqual(["event"]);
+  await register();
+  await index();
+  expect(await storedVisits()).toEqual(visitsIn(HEALTHY));
+  await registerProject(
+    sql,
+    defineProject({ name: "shop", observers: [{ name: "a", topic: "b" }] }),
+  );
+  await index();
+  expect(await tablesMentioning(database.pool, "picked")).not.toContain("observed_step");
+  expect(await storedVisits()).toEqual([]);
+});
+
+describe("compareBy", () => {
+  const kinds = (isDigital: boolean) => ({ data: () => ({ note: "\0", item: { isDigital } }) });
+  const mixed = [
+    ...ordersOf([0, 90], "placed paid picked", kinds(false)).filter(
+      ({ subject }) => !/[123]$/.test(subject),
+    ),
+    ...ordersOf([0, 90], "placed paid", kinds(true)).filter(({ subject }) =>
+      /[123]$/.test(subject),
+    ),
+    ...ordersOf([100, 2], "placed paid", kinds(false)),
+  ];
+
+  it("finds the stalls that a second kind of order hides, also if it is added later", async () => {
+    await register();
+    await store(mixed);
+    await index();
+    expect(await quietAfter("paid")).toBeUndefined();
+    await register({ compareBy: "item.isDigital" });
+    expect(await listQuietOrders(sql)).toMatchObject({ isIndexing: true });
+    await index();
+    expect((await quietAfter("paid"))?.orders).toMatchObject([
+      { subject: "order-100" },
+      { subject: "order-101" },
+    ]);
+    expect((await diagnosisOf("order-100"))?.summary).toContain("has been quiet");
+    expect((await diagnosisOf("order-81"))?.summary).toContain("Usually nothing follows");
+  });
+
+  it("stores no value, and still compares orders if each has its own", async () => {
+    await register({ compareBy: "customer" });
+    const data = (no: number) => ({ customer: `Ada Lovelace ${no}` });
+    await store(ordersOf([0, 150], "placed paid picked", { data }));
+    await store(ordersOf([150, 1], "placed paid", { data }));
+    await index();
+    expect(await tablesMentioning(database.pool, "Lovelace")).toEqual(["event"]);
+    expect(await quietAfter("paid")).toMatchObject({ count: 1 });
+  });
+});
+
+describe("the diagnosis of a stalled order", () => {
+  const USUAL = "picked usually follows within 2 s.";
+  const report = async (address: string, backlog: number, hasConsumers: boolean) => {
+    const claim = await claimReceiver(sql, { project: "shop", topic: "bus", address }, -1);
+    const counts = { backlog, hasConsumers, isComplete: true };
+    if (claim) await recordReceiverSample(sql, claim, { broker: "kafka", counts });
+  };
+  beforeEach(async () => {
+    await register({ types: ["placed", "paid", "picked"] });
+    await store([...HEALTHY, ...ordersOf([40, 12], "placed paid")]);
+    await index();
+  });
+
+  it("begins with the receiver that has no consumer, which confirms the stall", async () => {
+    expect((await diagnosisOf("order-42"))?.summary).toMatch(
+      /only as possibly quiet.* It was sent to inventory_queue, which has not been read/,
+    );
+    expect((await quietAfter("paid"))?.usually.isUnconfirmed).toBe(true);
+    await report("inventory_queue", 12, false);
+    await report("audit", 114, false);
+    const fact =
+      "12 orders are waiting for inventory_queue, which has no consumer. order-42 has waited there since paid, 4 h ago.";
+    expect(await diagnosisOf("order-42")).toMatchObject({
+      lead: fact,
+      summary: `${fact} ${USUAL} Seen: placed from shop, and paid from shop.`,
+    });
+    const group = await quietAfter("paid");
+    expect(group).toMatchObject({ count: 12, receivers: [{ address: "inventory_queue" }] });
+    expect(group?.usually.isUnconfirmed).toBeUndefined();
+    expect((await diagnosisOf("order-7"))?.summary).toMatch(
+      /^The last message for order-7 waits in audit, .* Usually nothing follows/,
+    );
+  });
+
+  it("lists the orders whose last message waits in a stuck queue", async () => {
+    expect((await listQuietOrders(sql)).possible).toEqual([]);
+    await report("audit", 114, false);
+    expect((await listQuietOrders(sql)).possible).toMatchObject([
+      {
+        isQueued: true,
+        usually: { after: { event: "picked" } },
+        receivers: [{ address: "audit" }],
+      },
+    ]);
+  });
+
+  it("does not date a wait from an event that the receiver does not get", async () => {
+    const receivers = [{ name: "shop", topic: "bus", types: ["placed"], queue: "early_queue" }];
+    const observers = [{ name: "shop", topic: "bus" }];
+    await registerProject(sql, defineProject({ name: "shop", observers, receivers }));
+    await index();
+    await report("early_queue", 12, false);
+    expect((await diagnosisOf("order-42"))?.lead).toMatch(
+      /waiting for early_queue.* order-42 has had no event since paid, 4 h ago/,
+    );
+  });
+
+  it("says that the message was consumed, and names a new topic", async () => {
+    await report("inventory_queue", 0, true);
+    const claim = await claimSurvey(sql, { project: "shop", broker: "kafka" }, 0);
+    const listing = { atMs: Date.now(), topics: ["bus", "other"] };
+    const added = { kind: "topic", name: "stock.v2", isObserved: false } as const;
+    if (claim)
+      await storeSurvey(
+        sql,
+        claim,
+        addListing(addListing(undefined, [], listing), [added], listing),
+      );
+    const { summary, lead } = (await diagnosisOf("order-42")) ?? {};
+    expect(lead).toMatch(
+      /^The message for order-42 was consumed from inventory_queue, .* and nothing followed\./,
+    );
+    expect(summary).toMatch(/new and not observed: topic 'stock.v2'\.$/);
+    expect((await listQuietOrders(sql)).newAddresses).toHaveLength(1);
+    expect((await diagnosisOf("order-7"))?.summary).not.toMatch(/stock.v2|consumed/);
+  });
+
+  it("takes a type that no observer lists as a step like any other", async () => {
+    await store([
+      ...ordersOf([60, 30], "placed declined cancelled"),
+      ...ordersOf([90, 1], "placed declined"),
+    ]);
+    await index();
+    expect((await diagnosisOf("order-90"))?.summary).toMatch(
+      /^Seen: placed from shop, and declined from shop\. order-90 has been quiet .* cancelled usually follows/,
+    );
+  });
+});
