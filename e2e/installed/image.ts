@@ -48,10 +48,10 @@ export async function buildImage(
       ${buildah} config --env PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin base
       ${buildah} config --env OPENSSL_CONF=/dev/null base
       ${run} base sh -ec 'useradd --uid 1000 --create-home node; rm -r /etc/ssl/certs /var/cache/apt /var/lib/apt'
-      ${buildah} commit base node:24-slim
+      ${buildah} commit base node:22-slim
       ${buildah} copy base ${CERTIFICATES} ${CERTIFICATES}
       ${buildah} config --env NODE_EXTRA_CA_CERTS=${CERTIFICATES} base
-      ${buildah} commit --rm base node:24`));
+      ${buildah} commit --rm base node:22`));
   await test.step("build the Dockerfile", () =>
     project.run(`
       ${buildah} build --isolation chroot --pull-never --tag project .

@@ -21,7 +21,15 @@ test(`the Dockerfile builds an image without secrets, in which the compose file'
   await startTutorialProject(folder, browser);
   await folder.run("npx sagascope init --docker");
   const secret = "# a planted secret";
-  for (const file of [".env", ".env.production", ".npmrc", ".sagascope/keys", ".git/secret"])
+  for (const file of [
+    ".env",
+    ".env.production",
+    ".npmrc",
+    ".sagascope/keys",
+    ".git/secret",
+    "tls.pem",
+    "tls.key",
+  ])
     for (const parent of [".", "apps/api"]) folder.write(`${parent}/${file}`, secret);
   folder.write("apps/api/ordinary.txt", secret); // shows that the search finds what was copied
   await folder.run("chmod -R go= apps sagas sagascope.config.ts package.json");

@@ -6,6 +6,10 @@ import { runHere } from "./testing/run-here.ts";
 
 it.each([
   [["--order-id", "id"], "need --from"],
+  [["--topics", "shop.*"], "need --from"],
+  [["--from", "amqp://127.0.0.1", "--connection", "a.mjs"], "only for Kafka"],
+  [["--from", "kafka://127.0.0.1", "--connection", "client.properties"], "must be a module"],
+  [["--from", "kafka://127.0.0.1", "--connection", "missing.mjs"], "cannot be imported"],
   [["--from", "redis://cache"], "must begin with amqp://"],
   [["--from", "redis://cache", "--docker"], "after 'init --from'"],
 ])("init %j is refused, and writes nothing", async (flags, reason) => {

@@ -59,7 +59,8 @@ function missingText(
   if (machine !== undefined || unrecorded === undefined)
     return `subject '${subject}' has no instance and no open dead letter${machine === undefined ? "" : ` in machine '${machine}'`}${hint}`;
   const lead = `nothing ${unrecorded.isPartial ? "that your role can see " : ""}is recorded for subject '${subject}'${hint}`;
-  if (unrecorded.meant) return `${lead}. Did you mean '${unrecorded.meant.join("' or '")}'?`;
+  if (unrecorded.meant)
+    return `'${subject}' matches several subjects${hint}. Did you mean '${unrecorded.meant.join("' or '")}'?`;
   return [
     lead,
     isSerial(subject) && `If the subject has a prefix, include it, as in 'order-${subject}'`,

@@ -14,7 +14,9 @@ export const docs = defineCommand({
     out: text("output folder; created if missing, and cleared of outdated generated pages"),
     config: text("a sagascope.config.ts to read instead of the database"),
     title: text("site title (default: AsyncAPI)"),
-    "with-traffic": flag("include inferred schemas and masked examples from real envelopes"),
+    "with-traffic": flag(
+      "include inferred schemas and generated examples, without recorded values",
+    ),
   },
   run: async (invocation) => {
     const { docsSite } = await import("@sagascope/core/internal");
@@ -55,6 +57,7 @@ async function ofDatabase(
     readDisplayRedaction,
     sampleEnvelopes,
   } = await import("@sagascope/core/internal");
+  const { withExamples } = await import("@sagascope/core/internal/examples");
   return withDatabase(invocation, async (sql) => {
     const all = await listCurrentDocuments(sql, { limit: DOCUMENTS_MAX });
     const found = completeDocuments(all).filter(({ isHidden }) => !isHidden);
@@ -64,11 +67,8 @@ async function ofDatabase(
     for (const stored of found) {
       const { kind, name, document, passages } = await withObserved(sql, stored);
       const samples = kind === "import" ? [] : await sampleEnvelopes(sql, passages);
-      described.push({
-        kind,
-        name,
-        document: withTraffic(document, samples, (value) => shared.redact(value).value),
-      });
+      const typed = withTraffic(document, samples, (value) => shared.redact(value).value);
+      described.push({ kind, name, document: withExamples(typed, { kind, name }, samples) });
     }
     return described;
   });

@@ -10,7 +10,7 @@ import { tableText } from "../table-text.ts";
 export const eraseDryRun = defineCommand({
   summary: "Find and freeze one customer's data for erasure. Nothing is deleted.",
   usage:
-    "[SUBJECT...] [--address EMAIL] [--field NAME --value TEXT] [--leave-out MACHINE/SUBJECT]... [--include-mentions] [--end-running]",
+    "[SUBJECT...] [--address EMAIL] [--field NAME --value TEXT] [--include MACHINE/SUBJECT]... [--leave-out MACHINE/SUBJECT]... [--include-mentions] [--end-running]",
   arguments: "any",
   options: {
     ...CLIENT_OPTIONS,
@@ -18,9 +18,12 @@ export const eraseDryRun = defineCommand({
       "the customer's e-mail address, in any searchable field or in a message without a subject",
     ),
     field: text("a searchable field, such as customer"),
-    value: text("its whole value; case, accents and punctuation are ignored"),
+    value: text("its exact value; case is ignored only in names and e-mail addresses"),
+    include: repeated("an instance to erase too, as MACHINE/SUBJECT; repeat it for several"),
     "leave-out": repeated("an instance to keep, as MACHINE/SUBJECT; repeat it for several"),
-    "include-mentions": flag("also erase other subjects whose data mentions the customer"),
+    "include-mentions": flag(
+      "also erase messages that contain what you gave and belong to no instance",
+    ),
     "end-running": flag("also delete running instances, without compensating them"),
   },
   run: async (invocation) => {
@@ -29,9 +32,10 @@ export const eraseDryRun = defineCommand({
       subjects: positionals,
       field: options.field,
       value: options.value,
-      // A console before 0.10.0 refuses these keys, even without a value.
+      // An older console refuses these keys, even without a value.
       ...(options.address !== undefined && { address: options.address }),
       ...(options["leave-out"] && { leaveOut: options["leave-out"] }),
+      ...(options.include && { include: options.include }),
       includeMentions: options["include-mentions"],
       endRunning: options["end-running"],
     };
@@ -85,12 +89,27 @@ function print({ output }: Invocation, erasure: Erasure): void {
     tableText(["DATA", "ROWS"], rows, "no data was found"),
     ...warnings.map((warning) => `warning: ${warning}`),
     ...remains.map((remain) => `remains: ${remain}`),
-    ...next.map((line) => `note: ${line}`),
+    ...[...flagNotes(erasure), ...next].map((line) => `note: ${line}`),
     ...(plan === null
       ? []
       : [`to erase: sagascope erase run ${id} --hash ${hash} --yes --reason TEXT`]),
   ];
   output.result(erasure, status === "expired" ? `dry run ${id} has expired` : lines.join("\n"));
+}
+
+/** The flags that erase more of what a dry run lists. */
+function flagNotes({ plan, words }: Erasure): string[] {
+  if (plan === null) return [];
+  return [
+    plan.unfinished.runningInstances > 0 &&
+      !plan.target.endRunning &&
+      "To end running instances, repeat the dry run with --end-running.",
+    Boolean(words.kept?.length) &&
+      "To erase a listed instance too, repeat the dry run with --include MACHINE/SUBJECT.",
+    Boolean(plan.remaining.messages?.length) &&
+      !plan.target.includeMentions &&
+      "To erase the messages that contain what you gave, repeat the dry run with --include-mentions.",
+  ].filter((line) => line !== false);
 }
 
 /** The machines whose instances of a subject would be erased, because unrelated instances can have one number. */

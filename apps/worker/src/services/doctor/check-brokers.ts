@@ -10,6 +10,7 @@ import {
   undeclaredSourcesOf,
 } from "@sagascope/core/internal";
 import { plural } from "../plural.ts";
+import { checkReceivers } from "./check-receivers.ts";
 import { causeOf, codeOf, messageOf, nameOf } from "./error-facts.ts";
 import { FIX_SEAL_KEY, type Finding, ok, problem, warning } from "./finding.ts";
 import { loadProjectOrFinding } from "./load-project-or-finding.ts";
@@ -65,7 +66,30 @@ export async function checkBrokers(
   const feeds = (state?.feedRefusals ?? []).map(({ message }) =>
     problem("feeds", message, "correct the project's settings"),
   );
-  return [...brokers, ...named.flat(), ...undeclared, ...feeds, ...failingInputs(state)];
+  const isReachable = brokers.every(({ state }) => state === "ok");
+  const receivers = isReachable ? await examineReceivers(project, databaseUrl, limits) : [];
+  return [
+    ...brokers,
+    ...named.flat(),
+    ...receivers,
+    ...undeclared,
+    ...feeds,
+    ...failingInputs(state),
+  ];
+}
+
+async function examineReceivers(
+  project: Project,
+  databaseUrl: string | undefined,
+  { answerMs }: BrokerCheckLimits,
+): Promise<readonly Finding[]> {
+  const findings = await within(
+    checkReceivers(project, databaseUrl),
+    ADVICE_ROUND_TRIPS * answerMs,
+  );
+  return findings === TIMED_OUT
+    ? [warning("receivers", "the broker did not answer in time", "check the broker's log")]
+    : findings;
 }
 
 /**

@@ -97,6 +97,11 @@ function findingOf(found: EngineProblem, inputs: readonly InputStatus[]): Findin
         `${text}, such as '${found.subjects.join("', '")}'`,
         "run 'sagascope diagnose' on one of them",
       );
+    case "stalled-orders": {
+      const { subjects } = found.stall;
+      const named = subjects.length > 0 ? ` Waiting longest: '${subjects.join("', '")}'` : "";
+      return warning("stalled orders", `${label} ${detail}${named}`, found.action ?? "");
+    }
     case "refused-step":
       return warning("steps", text, "check the step's provider and the last deploy");
     case "uncompensated-step":

@@ -52,6 +52,19 @@ export async function loadProject(
   if (file === undefined) {
     throw new UsageError("no project: set SAGASCOPE_PROJECT to a sagascope.config.ts");
   }
+  const project = (await importProjectFile(file)) as Partial<Project> | undefined;
+  for (const other of await listOtherVersions(file)) onOtherVersion(other);
+  if (project?.machines === undefined) {
+    throw new UsageError(`project '${file}' must export defineProject(…) as its default`);
+  }
+  if (project.name === undefined) {
+    throw new UsageError(`project '${file}' has no name: pass one to defineProject`);
+  }
+  return project as Project;
+}
+
+/** The default export of one of the user's modules. */
+export async function importProjectFile(file: string): Promise<unknown> {
   if (!IS_CHECKOUT) await import(binUrl("register.mjs")); // a checkout has already registered its TypeScript loaders
   const loaded: Exported = await import(pathToFileURL(path.resolve(file)).href).catch(
     async (error) => {
@@ -61,15 +74,7 @@ export async function loadProject(
         : await withJsonLine(error);
     },
   );
-  for (const other of await listOtherVersions(file)) onOtherVersion(other);
   // In a CommonJS package, `export default` becomes `module.exports.default`, and `import()` wraps that in another
   // `default`.
-  const project = loaded.default?.default ?? loaded.default;
-  if (project?.machines === undefined) {
-    throw new UsageError(`project '${file}' must export defineProject(…) as its default`);
-  }
-  if (project.name === undefined) {
-    throw new UsageError(`project '${file}' has no name: pass one to defineProject`);
-  }
-  return project as Project;
+  return loaded.default?.default ?? loaded.default;
 }

@@ -9,11 +9,13 @@ import {
   listTopicUses,
   noteRetention,
   postgresAlertStore,
+  postgresReceiverStore,
   postgresRetentionStore,
   releaseShare,
   retireWorker,
   sharedTopicWarningsOf,
   startAlertWatch,
+  startReceiverWatch,
   waitAtMost,
   whenReleaseIsRefused,
 } from "@sagascope/core/internal";
@@ -106,6 +108,11 @@ export function runEngine(
       send: createAlertSender(env.alertHosts),
       logger,
     });
+    const receivers = startReceiverWatch({
+      project: context.project,
+      store: postgresReceiverStore(fromPgPool(pools.work)),
+      logger,
+    });
     onStarted(
       engine,
       options.charts.map(({ machineId }) => machineId),
@@ -113,9 +120,9 @@ export function runEngine(
     await aborted(signal, serverChanged, refused);
     if (signal.aborted || refused.aborted) logger.info("worker stopping");
     else logger.warn("PostgreSQL was restarted or replaced; discarding cached state");
-    const alertsStopped = alerts.stop();
+    const watchesStopped = Promise.all([alerts.stop(), receivers.stop()]);
     await engine.stop(serverChanged.aborted || refused.aborted ? 0 : env.pace.stopMs);
-    await waitAtMost(CLEANUP_MS, alertsStopped);
+    await waitAtMost(CLEANUP_MS, watchesStopped);
   });
 }
 

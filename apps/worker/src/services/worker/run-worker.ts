@@ -1,5 +1,10 @@
 import { jsonLogger, type Project, parseSealKeys, SagascopeError } from "@sagascope/core";
-import { describeCreatedResources, isPasswordRejected, waitAtMost } from "@sagascope/core/internal";
+import {
+  describeCreatedResources,
+  isPasswordRejected,
+  waitAtMost,
+  withRedactedLog,
+} from "@sagascope/core/internal";
 import type { Env } from "../../env.ts";
 import { announceDrains, findImplicitDrains } from "./announce-drains.ts";
 import { startHealthServer, type WorkerStatus } from "./health-server.ts";
@@ -30,7 +35,8 @@ export async function runWorker(
   env: WorkerEnv,
   signal: AbortSignal,
 ): Promise<void> {
-  const logger = jsonLogger(readProcessFacts().writeLine, { level: env.debug ? "debug" : "info" });
+  const lines = jsonLogger(readProcessFacts().writeLine, { level: env.debug ? "debug" : "info" });
+  const { logger } = withRedactedLog({ project: declared, logger: lines });
   let worker: LaunchedWorker | undefined;
   let hasStarted = false;
   let stopTracing: (() => Promise<void>) | undefined;

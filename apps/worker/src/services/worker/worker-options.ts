@@ -1,7 +1,7 @@
 import { env as processEnv } from "node:process";
 import { jsonLogger, type Logger, type Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { describeUnknownOption, fieldsOf } from "@sagascope/core/internal";
+import { describeUnknownOption, fieldsOf, withRedactedLog } from "@sagascope/core/internal";
 import { readShare, shareProblem } from "@sagascope/core/internal/share";
 import type { DatabasePassword } from "@sagascope/core/postgres";
 import { parseEnv } from "../../env.ts";
@@ -34,8 +34,8 @@ export interface WorkerOptions {
   /** Whether to apply pending migrations; default true. If false, a pending migration is an error. */
   readonly migrate?: boolean;
   /**
-   * Receives the worker's logs. The default writes redacted JSON lines to standard output. A custom logger receives the
-   * fields unredacted, and must not throw.
+   * Receives the worker's logs, redacted and with errors as plain objects. It must not throw. The default writes JSON
+   * lines to standard output.
    */
   readonly logger?: Logger;
   /** Where the worker's `SAGASCOPE_*` settings, such as `SAGASCOPE_CALLS_MAX`, are read; default `process.env`. */
@@ -84,8 +84,7 @@ export function readWorkerOptions(
   const level = settings.debug ? "debug" : "info";
   const log = logger ?? jsonLogger(readProcessFacts().writeLine, { level });
   return {
-    project,
-    logger: log,
+    ...withRedactedLog({ project, logger: log }),
     env: {
       ...settings,
       databaseUrl,

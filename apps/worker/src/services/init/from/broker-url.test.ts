@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { brokerOf, managementOf, urlSettingOf } from "./broker-url.ts";
+import { brokerOf, managementsOf, urlSettingOf } from "./broker-url.ts";
 
 it.each([
   ["amqp://rabbit/shop", { kind: "plain", text: "amqp://rabbit/shop" }],
@@ -31,5 +31,17 @@ it.each([
   ["amqp://ada:pw@rabbit", "https://admin.test/mq/api/", "https://admin.test/mq", "ada:pw"],
   ["amqp://ada:pw@rabbit", "http://bo:other@rabbit:80", "http://rabbit", "bo:other"],
 ])("the management API of %s, given %s, is at %s", (url, given, base, login) => {
-  expect(managementOf(url, given)).toEqual({ base, authorization: `Basic ${btoa(login)}` });
+  expect(managementsOf(url, given)[0]).toEqual({
+    base,
+    authorization: `Basic ${btoa(login)}`,
+    isGuessed: given === undefined,
+  });
+});
+
+it("also tries a managed broker's port 443, but only with TLS and without --management", () => {
+  const basesOf = (url: string, given?: string) =>
+    managementsOf(url, given).map(({ base }) => base);
+  expect(basesOf("amqps://rabbit/v")).toEqual(["https://rabbit:15671", "https://rabbit"]);
+  expect(basesOf("amqp://rabbit")).toHaveLength(1);
+  expect(basesOf("amqps://rabbit", "https://admin.test")).toHaveLength(1);
 });

@@ -1,5 +1,4 @@
-import querystring from "node:querystring";
-import { isKafkaUrl, isMisread, parseKafkaUrl } from "@sagascope/core/internal";
+import { isKafkaUrl, isMisread, managementOf, parseKafkaUrl } from "@sagascope/core/internal";
 import { UsageError } from "../../../cli/errors.ts";
 
 /** How the configuration gets the broker's URL without holding its password. */
@@ -10,9 +9,6 @@ export type UrlSetting =
 
 /** The scheme and user, the password, and the rest. */
 const AROUND_PASSWORD = /^([^/]*\/\/[^:/?#]*:)([^/?#]*)(@.*)$/s;
-/** RabbitMQ's management port, by convention, is its AMQP port plus this. */
-const MANAGEMENT_OFFSET = 10_000;
-const PORT_MAX = 65_535;
 
 /** @throws {UsageError} if the URL is invalid; the error does not quote it, since it may hold a password */
 export function brokerOf(url: string): "rabbitmq" | "kafka" {
@@ -47,26 +43,25 @@ export function urlSettingOf(
   return name === undefined ? { kind: "password", before, after } : { kind: "variable", name };
 }
 
-/** Where RabbitMQ's management API is, and how to log in: as `given` says, or else as the AMQP URL implies. */
-export function managementOf(
-  url: string,
-  given: string | undefined,
-): { readonly base: string; readonly authorization: string } {
-  const amqp = new URL(url);
-  const isSecure = amqp.protocol === "amqps:";
-  const port = Number(amqp.port || (isSecure ? 5_671 : 5_672)) + MANAGEMENT_OFFSET;
-  if (given === undefined && port > PORT_MAX)
-    throw new UsageError("name RabbitMQ's management API with --management http://HOST:PORT");
-  const text = given ?? `${isSecure ? "https" : "http"}://${amqp.hostname}:${port}`;
-  if (!/^https?:\/\//.test(text) || !URL.canParse(text) || isMisread(new URL(text)))
+export interface Management {
+  readonly base: string;
+  readonly authorization: string;
+  readonly isGuessed: boolean;
+}
+
+/** Where RabbitMQ's management API may be, and how to log in: as `given` says, or else as the AMQP URL implies. */
+export function managementsOf(url: string, given: string | undefined): Management[] {
+  const isValid = (text: string) =>
+    /^https?:\/\//.test(text) && URL.canParse(text) && !isMisread(new URL(text));
+  if (given !== undefined && !isValid(given))
     throw new UsageError("--management must be a URL such as http://127.0.0.1:15672");
-  const http = new URL(text);
-  const account = [http, amqp].find(({ username, password }) => username || password);
-  const login = account
-    ? querystring.unescape(`${account.username}:${account.password}`)
-    : "guest:guest";
-  return {
-    base: http.origin + http.pathname.replace(/(\/api)?\/?$/, ""),
-    authorization: `Basic ${Buffer.from(login).toString("base64")}`,
-  };
+  const usual = managementOf(url, given);
+  if (usual === undefined)
+    throw new UsageError("name RabbitMQ's management API with --management http://HOST:PORT");
+  const { protocol, hostname } = new URL(url);
+  // CloudAMQP serves it on port 443.
+  const isManaged = given === undefined && protocol === "amqps:";
+  const managed = isManaged ? managementOf(url, `https://${hostname}`) : undefined;
+  const isGuessed = given === undefined;
+  return [usual, ...(managed ? [managed] : [])].map((api) => ({ ...api, isGuessed }));
 }

@@ -1,7 +1,8 @@
 import { decodeJson } from "@sagascope/core";
 import type { Sample } from "@sagascope/core/internal";
 import { describe, expect, it } from "vitest";
-import { configure, eventOf, sample } from "./testing/configure.ts";
+import { eventOf } from "./read-event.ts";
+import { configure, sample } from "./testing/configure.ts";
 import { FORMAT_LINES } from "./testing/format-lines.ts";
 
 type Write = (id: number, name: string) => Sample;
@@ -113,6 +114,15 @@ const FORMATS: readonly (readonly [
         },
       ),
     "Paid",
+  ],
+  [
+    "Dapr",
+    (orderId, name) =>
+      sample(name === "Paid" ? "payment.captured" : name, {
+        ...{ specversion: "1.0", id: name + orderId, source: "checkout" },
+        ...{ type: "com.dapr.event.sent", data: { orderId } },
+      }),
+    "payment.captured",
   ],
   [
     "Debezium outbox",

@@ -5,7 +5,7 @@ import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak
 import { urlSettingOf } from "./broker-url.ts";
 import { evidenceText } from "./report-text.ts";
 import { configure, runConfig, sample } from "./testing/configure.ts";
-import { systems, trafficOf } from "./testing/made-up-systems.ts";
+import { CUSTOMERS_VALUES, systems, trafficOf } from "./testing/made-up-systems.ts";
 
 const numbers = (count: number, first = 1) => Array.from({ length: count }, (_, at) => first + at);
 const keyed = (routingKey: string, body: object) =>
@@ -14,11 +14,12 @@ const ordersAt = (address: string, count = 5) =>
   numbers(count).map((orderId) => sample(address, { orderId }));
 
 describe("the configuration for a sample", () => {
-  it("gives later messages their order, one type for each step, and a sender", () => {
+  it("gives later messages their order, one type for each step, and the recorded sender, and holds no customer's value", () => {
     const check = fc.property(systems, (system) => {
-      const { project, read } = configure(
+      const { project, read, text } = configure(
         trafficOf(system, 1, system.orders).map((one) => one.sample),
       );
+      expect(text).not.toMatch(CUSTOMERS_VALUES);
       const later = trafficOf(system, 500, 8).map((sent) => {
         const event = read(sent.sample);
         if (typeof event === "string") throw new Error(`${sent.step} is ${event}`);
@@ -28,6 +29,7 @@ describe("the configuration for a sample", () => {
           { ...event, topic: "bus" },
         );
         expect(project.observers?.find(({ name }) => name === sender)?.types).toContain(event.type);
+        expect({ sender, id: event.id, cause: event.causationid }).toMatchObject(sent.recorded);
         return [sent.step, event.type] as const;
       });
       const steps = new Map(later).size;
@@ -35,6 +37,104 @@ describe("the configuration for a sample", () => {
       expect(new Set(later.map(String)).size).toBe(steps);
     });
     fc.assert(check, { numRuns: sized(100, 5_000) });
+  });
+
+  it("proposes the customer's fields as searchable, and no other person's", () => {
+    const customer = { id: 7, email: "ada@example.com", phone: "555" };
+    const { project } = configure([
+      keyed("order.placed", { orderId: 1, customer, seller: { email: "s@example.com" } }),
+      keyed("payment.taken", { orderId: 1, userId: 7, supportEmail: "help@example.com" }),
+    ]);
+    expect(project.observers?.map(({ searchable }) => searchable)).toEqual([
+      ["customer.id", "customer.email"],
+      ["userId"],
+    ]);
+  });
+
+  it.each([
+    ["another step", "order.collected", 1, "delivery.method"],
+    ["a much longer wait", "order.shipped", 3_600_000, "delivery.method"],
+    ["nothing else", "order.shipped", 2, undefined],
+  ])("decides on compareBy for a kind of order that differs by %s", (_, key, tookMs, expected) => {
+    const { project } = configure(
+      numbers(20).flatMap((orderId) => {
+        const method = orderId % 2 === 0 ? "pickup" : "parcel";
+        const paymentMethod = orderId % 4 < 2 ? "card" : "invoice";
+        const [last, timeMs] = method === "pickup" ? [key, tookMs] : ["order.shipped", 1];
+        return [
+          keyed("order.placed", { orderId, paymentMethod, delivery: { method } }),
+          { ...keyed(last, { orderId }), timeMs },
+        ];
+      }),
+    );
+    expect(project.observers?.map(({ compareBy }) => compareBy)).toEqual([expected]);
+  });
+
+  it("keeps a customer out of the types and keys, and a version in", () => {
+    const sent = (step: string, orderId: number, customer: string) =>
+      keyed(`order.${step}.v2.${customer}`, { orderId, customer });
+    const temporaryKeys = ["order.*.*.ada", "order.*.*.grace", "order.4711.#", "order.cancelled"];
+    const { read, text, project } = configure(
+      numbers(3).flatMap((id) => [sent("placed", id, "ada"), sent("paid", id, "ada")]),
+      { addresses: [{ name: "shop", routingKeys: ["order.#", ...temporaryKeys], temporaryKeys }] },
+    );
+    expect(read(sent("paid", 9, "a.l@example.com"))).toMatchObject({ type: "order.paid.v2" });
+    expect(project.intakes?.[0]?.from).toMatchObject({
+      routingKeys: ["order.#", "order.cancelled"],
+    });
+    expect(text).not.toMatch(/\bada|grace|4711/);
+  });
+
+  it.each(["type", "kind", "source"])(
+    "keeps a topic that names its event, although `%s` varies within orders",
+    (field) => {
+      const { project } = configure(
+        numbers(9).flatMap((orderId) =>
+          ["Teapot", "Kettle"].map((value) =>
+            sample("stock.reserved", { orderId, [field]: value }),
+          ),
+        ),
+      );
+      expect(project.observers).toMatchObject([{ types: ["stock.reserved"] }]);
+    },
+  );
+
+  it("prefers a MassTransit saga's correlation id to its conversations", () => {
+    const sent = (name: string, id: number, conversation: number) =>
+      sample(name, {
+        ...{ correlationId: `k-${id}`, conversationId: `c-${id}-${conversation}` },
+        messageType: [`urn:message:Shop:${name}`],
+      });
+    const { read } = configure(
+      numbers(9).flatMap((id) => ["A", "B", "C", "D"].map((name, at) => sent(name, id, at >> 1))),
+    );
+    expect(read(sent("D", 20, 1))).toMatchObject({ subject: "order-k-20" });
+  });
+
+  it("reads the order id of a dead letter that Debezium has encoded", () => {
+    const json = { schema: { type: "string" }, payload: '{"orderId":1}' };
+    const { project } = configure([sample("a", json), sample("b", json)], {
+      deadLetterQueues: [{ name: "dlt", queue: "dlt", covers: () => true }],
+    });
+    const { subjectFrom } = project.deadLetterSources?.[0] ?? {};
+    expect(
+      typeof subjectFrom === "function" && subjectFrom(sample("dlt", json).message, json),
+    ).toBe(1);
+  });
+
+  it("warns of steps that it cannot distinguish, and takes the fields that the user names", () => {
+    const samples = numbers(5).flatMap((orderId) =>
+      ["New", "Paid"].map((etappe) => sample("orders", { orderId, etappe })),
+    );
+    const guessed = configure(samples);
+    expect(evidenceText(guessed.plan, guessed.ids, 10)).toContain("name their field with --type");
+    const { plan, ids } = configure(samples, { typeNames: ["topic", "etappe"] });
+    expect(evidenceText(plan, ids, 10).split("Event types:\n")[1]).toBe(
+      `  from topic and /etappe, in orders:
+    orders.New   5 messages, such as order 5
+    orders.Paid  5 messages, such as order 5
+`,
+    );
   });
 
   it("finds the id of a single order by its name", () => {
@@ -244,7 +344,9 @@ describe("the configuration for a sample", () => {
         });
         expect(project.intakes?.[0]?.from).toMatchObject(copy);
         expect(project.deadLetterSources).toMatchObject([{ queue, copy }]);
-        expect(project.receivers).toHaveLength(2);
+        // A project refuses a queue name with a control character.
+        const queues = /\p{Cc}/u.test(queue) ? [] : [queue, queue];
+        expect((project.receivers ?? []).map((one) => one.queue)).toEqual(queues);
         expect(samples.map(read)).toMatchObject([{ subject: "order-1" }, { subject: "order-1" }]);
         expect((text + evidenceText(plan, ids, 2)).replaceAll("\n", "")).not.toMatch(
           /[\p{Cc}\p{Cf}\u2028]/u,

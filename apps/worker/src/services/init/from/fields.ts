@@ -1,11 +1,14 @@
 import {
   bodyJson,
   escapePointerName,
+  isJsonObject,
   pointerNames,
   propertyText,
   readArrival,
   type Sample,
+  valueAt,
 } from "@sagascope/core/internal";
+import { type Framework, findFramework, GENERIC_TYPE, PATTERN } from "./frameworks.ts";
 
 /**
  * Where a value is in a message: a JSON Pointer into the body, `header:NAME`, `property:NAME`, or `key:POINTER` for a
@@ -31,7 +34,10 @@ export interface Row {
   readonly hasSchemaId: boolean;
   /** Whether the body is JSON inside a JSON string, as when a serialiser is given text that is JSON already. */
   readonly isQuoted?: boolean;
-  readonly cloudEvent?: { readonly type: string; readonly source: string } | undefined;
+  readonly hasObjectPattern?: boolean;
+  /** Its type is undefined if it is the {@link GENERIC_TYPE}. */
+  readonly cloudEvent?: { readonly type: string | undefined; readonly source: string } | undefined;
+  readonly framework?: Framework | undefined;
 }
 
 /** Undefined if the message is neither JSON nor a CloudEvent. */
@@ -39,8 +45,10 @@ export function rowOf(sample: Sample): Row | undefined {
   const { body, headers, properties } = sample.message;
   const hasSchemaId = body[0] === 0;
   const outer = bodyJson(hasSchemaId ? body.subarray(SCHEMA_ID_BYTES) : body);
+  // With Connect's schemas, Debezium's outbox router puts the string beside a schema.
+  const text = hasKeys(outer, "schema", "payload") ? valueAt(outer, "/payload") : outer;
   const inner =
-    typeof outer === "string" && outer.startsWith("{") ? bodyJson(Buffer.from(outer)) : undefined;
+    typeof text === "string" && text.startsWith("{") ? bodyJson(Buffer.from(text)) : undefined;
   const json = inner ?? outer;
   const arrival = readArrival({ body, headers }, {});
   const event = arrival.kind === "envelope" ? arrival.envelope : undefined;
@@ -67,10 +75,15 @@ export function rowOf(sample: Sample): Row | undefined {
   for (const [name, value] of Object.entries(headers)) add(`header:${name}`, value);
   add("", event === undefined ? json : event.data);
 
-  const cloudEvent = event && { type: event.type, source: event.source };
-  // An event's own subject is never replaced, so no other field of it can be the order id.
-  const own = event?.subject === undefined ? values : new Map([[SUBJECT, event.subject]]);
-  return { sample, values: own, hasSchemaId, isQuoted: inner !== undefined, cloudEvent };
+  const pattern = valueAt(json, PATTERN);
+  const hasObjectPattern = isJsonObject(pattern) && hasKeys(json, "data");
+  if (hasObjectPattern) values.set(PATTERN, Object.values(pattern).join("."));
+  if (event?.subject !== undefined) values.set(SUBJECT, event.subject);
+  const type = event?.type === GENERIC_TYPE ? undefined : event?.type;
+  const cloudEvent = event && { type, source: event.source };
+  const framework = event ? undefined : findFramework(values);
+  const isQuoted = inner !== undefined;
+  return { sample, values, hasSchemaId, isQuoted, hasObjectPattern, cloudEvent, framework };
 }
 
 function hasKeys(json: unknown, ...keys: readonly string[]): boolean {
@@ -85,7 +98,7 @@ export function formatOf({ message: { body } }: Sample): string {
 
 /** A field's kind, and its name or pointer. */
 export function partsOf(field: Field): readonly [kind: string, name: string] {
-  if (field.startsWith("/")) return ["body", field];
+  if (field === "" || field.startsWith("/")) return ["body", field];
   const colon = field.indexOf(":");
   return [field.slice(0, colon), field.slice(colon + 1)];
 }
@@ -101,4 +114,17 @@ export function leafOf(field: Field): string {
 /** A field as it is printed. `--order-id` accepts the same text. */
 export function fieldText(field: Field): string {
   return /^(key|property):/.test(field) ? leafOf(field) : field;
+}
+
+/** The outermost of the fields that has this text, or this last name. */
+export function findNamed(fields: readonly Field[], name: string): Field | undefined {
+  return fields
+    .filter((one) => fieldText(one) === name || leafOf(one) === name)
+    .sort((a, b) => a.length - b.length)[0];
+}
+
+/** The words of a field's names in lower case: `order`, `customer` and `id` for `/order/customerId`. */
+export function wordsOf(field: Field): string[] {
+  const spaced = partsOf(field)[1].replace(/([a-z])([A-Z])/g, "$1 $2");
+  return spaced.toLowerCase().match(/[a-z\d]+/g) ?? [];
 }

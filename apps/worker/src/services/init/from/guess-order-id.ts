@@ -1,5 +1,13 @@
 import { best, distinct, groupBy } from "./collections.ts";
-import { type Field, fieldText, leafOf, ROUTING_KEY, type Row, SUBJECT } from "./fields.ts";
+import {
+  type Field,
+  fieldText,
+  findNamed,
+  leafOf,
+  ROUTING_KEY,
+  type Row,
+  SUBJECT,
+} from "./fields.ts";
 
 /** The field that holds the order id, for each message that has one. */
 export type IdFields = ReadonlyMap<Row, Field>;
@@ -14,6 +22,8 @@ const BARE_NAME = /^(_?id|uuid|guid|key|subject|aggregate_?id)$/i;
 const NOT_AN_ID =
   /time|date\b|(At|_at|_ms)$|amount|price|total|quantity|cents|token|secret|password|authorization|card|iban|phone|__TypeId__|routingKey/;
 const TRACING = /^header|^property|conversation|correlation|trace|initiator|request/i;
+/** Ids of one chain of messages. An order has several if a webhook or a timer continues it. */
+const CONVERSATION = /conversation|trace|initiator|request|NServiceBus\./i;
 /** Ids that last longer than an order. */
 const PARTY = /customer|user|client|account|product|sku|tenant|merchant/i;
 /** Small serial numbers of unrelated things overlap by chance. */
@@ -70,19 +80,28 @@ export function guessOrderId(rows: readonly Row[]): IdFields {
     );
     const linked = [...ordersOf(fields).values()].filter((own) => own.length > 1);
     const evidence = linked.length * linked.flat().length + Number(ORDER_NAME.test(seed.field));
-    return { fields, score: evidence * seed.weight };
+    const isConversation =
+      CONVERSATION.test(seed.field) ||
+      (seed.field === "property:correlationId" &&
+        seed.kind.rows[0]?.framework?.name === "nServiceBus");
+    const count = linked.flat().length;
+    return { seed, fields, count, isConversation, score: evidence * seed.weight };
   });
-  const guess = best(guesses, ({ score }) => score);
+  // Splitting an order raises the score, so a conversation counts only if no other field links about as many messages.
+  const others = guesses.filter((one) => !one.isConversation && !PARTY.test(one.seed.field));
+  const guess = best(
+    guesses.filter(
+      (one) => !one.isConversation || others.every(({ count }) => count < 0.8 * one.count),
+    ),
+    ({ score }) => score,
+  );
   return guess === undefined || guess.score === 0 ? new Map() : guess.fields;
 }
 
 /** For each message, the first of the named fields that it has. A name is a field's text, or its last name. */
 export function namedOrderId(rows: readonly Row[], names: readonly string[]): IdFields {
   const entries = rows.flatMap((row) => {
-    const fields = [...row.values.keys()].sort((a, b) => a.length - b.length);
-    const [field] = names.flatMap((name) =>
-      fields.filter((one) => fieldText(one) === name || leafOf(one) === name),
-    );
+    const [field] = names.flatMap((name) => findNamed(idFieldsOf(row), name) ?? []);
     return field === undefined ? [] : [[row, field] as const];
   });
   return new Map(entries);
@@ -95,7 +114,7 @@ export function ordersOf(fields: IdFields): Map<string, Row[]> {
 
 /** The other fields that could be named as the order id, most promising first. */
 export function candidatesOf(rows: readonly Row[]): string[] {
-  const fields = distinct(rows.flatMap(({ values }) => [...values.keys()]));
+  const fields = distinct(rows.flatMap(idFieldsOf));
   const likely = fields.filter((field) => !NOT_AN_ID.test(field));
   return distinct(likely.sort((a, b) => weightOf(b) - weightOf(a)).map(fieldText));
 }
@@ -111,35 +130,50 @@ function idAt({ values }: Row, field: Field): string {
   return field === SUBJECT && id.startsWith(PREFIX) ? id.slice(PREFIX.length) : id;
 }
 
-function nameOf({ sample, values, cloudEvent }: Row): string {
-  const key = values.get(ROUTING_KEY)?.replace(/[\w-]*\d[\w-]*/g, "*");
-  const types = [...values].filter(([field]) =>
-    /(type|typeid__|event|source|service)$/i.test(leafOf(field)),
-  );
-  return [sample.address, key, cloudEvent?.type, ...types.map(([, type]) => type)].join(" ");
+/** A CloudEvent's own subject is never replaced, so no other field of it can be the order id. */
+function idFieldsOf({ values }: Row): Field[] {
+  return values.has(SUBJECT) ? [SUBJECT] : [...values.keys()];
 }
 
-function shapeOf({ values }: Row): string {
+function nameOf({ sample, values, cloudEvent, framework }: Row): string {
+  const keys = [ROUTING_KEY, framework?.typeField ?? ""].map((field) =>
+    values.get(field)?.replace(/[\w-]*\d[\w-]*/g, "*"),
+  );
+  const types = [...values].filter(
+    ([field]) =>
+      /(type|typeid__|event|source|service)$/i.test(leafOf(field)) &&
+      !field.includes("/0/") &&
+      !PARTY.test(field),
+  );
+  return [sample.address, ...keys, cloudEvent?.type, ...types.map(([, type]) => type)].join(" ");
+}
+
+function shapeOf(row: Row): string {
   const isOuter = (field: Field) => field.split("/").length <= 3;
-  return `${[...values.keys()].filter((field) => ID_NAME.test(field) && isOuter(field)).sort()}`;
+  return `${idFieldsOf(row)
+    .filter((field) => ID_NAME.test(field) && isOuter(field))
+    .sort()}`;
 }
 
 function columnsOf(kind: Kind, subjects: string): Column[] {
-  return [...(kind.rows[0]?.values.keys() ?? [])].flatMap((field) => {
-    if (NOT_AN_ID.test(field) || NOT_AN_ID.test(field.toLowerCase())) return [];
-    const rows = kind.rows.filter(({ values }) => values.has(field));
-    if (rows.length < 0.9 * kind.rows.length) return [];
-    const times = new Map<string, number>();
-    for (const row of rows.toReversed()) times.set(idAt(row, field), row.sample.timeMs);
-    const values = [...times.keys()];
-    const isNamed = ID_NAME.test(leafOf(field)) || field === SUBJECT || field.startsWith("key:");
-    const looksLikeId = (value: string) => ID_VALUE.test(value) && (isNamed || /\d/.test(value));
-    const isVaried = times.size * 10 >= kind.rows.length || ORDER_NAME.test(field);
-    if (!isVaried || !values.every(looksLikeId)) return [];
-    const isSerial = values.every((value) => SERIAL.test(value));
-    const startMs = Math.min(...times.values());
-    return [{ field, kind, times, startMs, isSerial, weight: weightOf(field, subjects) }];
-  });
+  return kind.rows
+    .slice(0, 1)
+    .flatMap(idFieldsOf)
+    .flatMap((field) => {
+      if (NOT_AN_ID.test(field) || NOT_AN_ID.test(field.toLowerCase())) return [];
+      const rows = kind.rows.filter(({ values }) => values.has(field));
+      if (rows.length < 0.9 * kind.rows.length) return [];
+      const times = new Map<string, number>();
+      for (const row of rows.toReversed()) times.set(idAt(row, field), row.sample.timeMs);
+      const values = [...times.keys()];
+      const isNamed = ID_NAME.test(leafOf(field)) || field === SUBJECT || field.startsWith("key:");
+      const looksLikeId = (value: string) => ID_VALUE.test(value) && (isNamed || /\d/.test(value));
+      const isVaried = times.size * 10 >= kind.rows.length || ORDER_NAME.test(field);
+      if (!isVaried || !values.every(looksLikeId)) return [];
+      const isSerial = values.every((value) => SERIAL.test(value));
+      const startMs = Math.min(...times.values());
+      return [{ field, kind, times, startMs, isSerial, weight: weightOf(field, subjects) }];
+    });
 }
 
 /** @param subjects - the names of all kinds of message */

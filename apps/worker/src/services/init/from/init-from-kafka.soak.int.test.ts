@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
 import { eventually, isKafkaMissing } from "@sagascope/core/testing";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -172,6 +174,50 @@ describe.skipIf(isKafkaMissing())(`init --from on Kafka${KAFKA_SKIP}`, { timeout
     await expectRows("SELECT count(*) FROM sagascope.event").toEqual([`${4 * ORDERS}`]);
     await expectRows("SELECT subject FROM sagascope.dead_letter").toEqual(["order-42"]);
   });
+
+  it.each(["OAuth", "a client certificate"])(
+    "logs in with %s from --connection, and reads only --topics",
+    async (login) => {
+      const { certificateFile, keyFile } = server.certificate;
+      const part = (json: object) => Buffer.from(JSON.stringify(json)).toString("base64url");
+      const nowS = Math.floor(Date.now() / 1_000);
+      const token = {
+        tokenValue: `${part({ alg: "none" })}.${part({ sub: KAFKA_USER.name, iat: nowS - 9, exp: nowS + 900 })}.`,
+        lifetime: (nowS + 900) * 1_000,
+        principal: KAFKA_USER.name,
+      };
+      const [port, settings] =
+        login === "OAuth"
+          ? [
+              kafka.ports.saslTls,
+              `oauthbearer_token_refresh_cb: async () => (${JSON.stringify(token)})`,
+            ]
+          : [
+              kafka.ports.mutualTls,
+              `"ssl.certificate.location": "${certificateFile}", "ssl.key.location": "${keyFile}"`,
+            ];
+      const folder = userFolder({ NODE_OPTIONS: kafkaClientOption(testKafkaFile()) });
+      const module = `export default { "ssl.ca.location": "${certificateFile}", ${settings} };`;
+      writeFileSync(path.join(folder.cwd, "kafka.ts"), module);
+      const flags = ["--connection", "kafka.ts", "--topics", "*orders*,!stock*"];
+      const { code, text } = await folder.start([
+        "init",
+        "--from",
+        `kafkas://localhost:${port}`,
+        ...flags,
+      ]).ended;
+      expect(code, text).toBe(0);
+      const config = folder.read("sagascope.config.ts");
+      expect(config).toContain('group: "payment"');
+      expect(config).not.toContain(certificateFile);
+      // Another project name gives other consumer groups, which start at the beginning.
+      const renamed = config.replace('name: "shop"', `name: "shop-${port}"`);
+      writeFileSync(path.join(folder.cwd, "sagascope.config.ts"), renamed);
+      const { expectRows } = await folder.startWorker(3, {});
+      await expectRows("SELECT count(*) FROM sagascope.event").toEqual([`${3 * ORDERS}`]);
+      await expectRows("SELECT subject FROM sagascope.dead_letter").toEqual(["order-42"]);
+    },
+  );
 
   it("uses the field that --order-id names, and refuses one that no message has", async () => {
     const named = await init(kafka.url, "--order-id", "productId", "--json");

@@ -66,7 +66,11 @@ describe.skipIf(isMissing)(
     beforeAll(async () => {
       const port = await freePort();
       management = `http://127.0.0.1:${port}`;
-      const settings = ["management.tcp.ip = 127.0.0.1", `management.tcp.port = ${port}`];
+      const settings = [
+        "management.tcp.ip = 127.0.0.1",
+        `management.tcp.port = ${port}`,
+        "management_agent.disable_metrics_collector = true", // as in Docker's plain image
+      ];
       rabbit = await startOwnRabbit(undefined, settings, ["rabbitmq_management"]);
       await eventually(
         "the management API",
@@ -84,17 +88,26 @@ describe.skipIf(isMissing)(
       for (const [user, tags] of [
         ["ada", "management"],
         ["untagged", ""],
+        ["reader", "management"],
       ]) {
         await api(`users/${user}`, { password: PASSWORD, tags });
-        await api(`permissions/${VHOST}/${user}`, least);
+        await api(
+          `permissions/${VHOST}/${user}`,
+          user === "reader" ? { ...least, configure: "^$" } : least,
+        );
       }
       connection = await rabbitTopology(urlOf("guest", "guest"));
       channel = connection.channel;
       for (const name of ["rest", "dlx", "Shop:Shipped", "mailer", "secret"])
         await channel.assertExchange(name, "fanout");
       await channel.assertExchange("shop", "direct", { alternateExchange: "rest" });
-      for (const queue of QUEUES)
-        await channel.assertQueue(queue, queue === "payment" ? { deadLetterExchange: "dlx" } : {});
+      for (const queue of QUEUES) await channel.assertQueue(queue);
+      const definition = { "dead-letter-exchange": "dlx" };
+      await api(`policies/${VHOST}/failures`, {
+        pattern: "^payment$",
+        definition,
+        "apply-to": "queues",
+      });
       for (const queue of ["payment", "stock"]) await channel.bindQueue(queue, "shop", queue);
       await channel.bindQueue("payment.dlq", "dlx", "");
       await channel.bindQueue("unrouted", "rest", "");
@@ -109,6 +122,7 @@ describe.skipIf(isMissing)(
     it.each([
       ["is quiet", () => [...init(), "--listen", "1"], "no message arrived in 1 s"],
       ["refuses the password", () => init(urlOf("ada", "wrong/word")), "denied"],
+      ["refuses the sampler's queue", () => init(urlOf("reader")), "queues named sagascope.init.*"],
       ["hides its topology", () => init(urlOf("untagged")), "Give it the tag 'management'"],
       [
         "has no management API",
@@ -163,6 +177,9 @@ describe.skipIf(isMissing)(
         ["n\n", "Which is the order id?"],
         ["nothing\n", "no sampled message has nothing"],
         ["customerId\n", "found in 1 of 4"],
+        ["y\n", "Are those the event types?"],
+        ["nothing\n", "Which is the event type?"],
+        ["exchange,routingKey\n", "shop.payment"],
         ["y\n", "add to .env: SAGASCOPE_KEEP_EVENTS=30d"],
       ] as const) {
         run.type(keys);
@@ -191,9 +208,12 @@ describe.skipIf(isMissing)(
       expect(folder.read(".env")).toBe("SAGASCOPE_KEEP_EVENTS=30d\n");
       expect(config + text).not.toContain("tr0ng");
       expect(await typeErrorsOf([config])).toEqual([]);
-      expect(await runHere({}, init(), folder.cwd)).toMatchObject({
-        code: 2,
-        stderr: expect.stringContaining("already exists"),
+      const again = folder.start([...init(), "--listen", "3"]);
+      await again.prints("Listening");
+      await placeOrder(4);
+      expect(await again.ended).toMatchObject({
+        code: 0,
+        text: expect.stringContaining("covers everything that was sampled"),
       });
       expect(folder.read("sagascope.config.ts")).toBe(config);
 

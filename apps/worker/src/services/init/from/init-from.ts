@@ -1,19 +1,25 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { env } from "node:process";
+import type { Project } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
-import type { Sampling } from "@sagascope/core/internal";
+import { openKafkaSampler, type Sampling } from "@sagascope/core/internal";
 import { CommandFailedError, UsageError } from "../../../cli/errors.ts";
 import { plural } from "../../plural.ts";
 import { PASSWORD_VARIABLE } from "../../up/broker-password.ts";
 import { findConfig } from "../../up/locate-project.ts";
+import { loadProject } from "../../worker/load-project.ts";
 import { createFile, libraryOf } from "../scaffold.ts";
+import { findAdditions, orderIdIn } from "./additions.ts";
 import { brokerOf, urlSettingOf } from "./broker-url.ts";
 import { best, byFrequency, distinct } from "./collections.ts";
-import { fieldText, type Row, rowOf } from "./fields.ts";
+import { fieldText, findNamed, type Row, rowOf } from "./fields.ts";
 import { candidatesOf, guessOrderId, namedOrderId, ordersOf } from "./guess-order-id.ts";
+import { isAddressName, typeCandidatesOf } from "./guess-types.ts";
+import { type ConnectionFile, loadConnectionFile } from "./kafka-connection-file.ts";
 import { type Plan, planProject } from "./plan.ts";
-import { renderConfig } from "./render-config.ts";
-import { evidenceText, namesText, shown, unobservedLines } from "./report-text.ts";
+import { renderAdditions, renderConfig } from "./render-config.ts";
+import { evidenceText, namesText, proposalLines, shown, unobservedLines } from "./report-text.ts";
 import type { Survey } from "./survey.ts";
 import { surveyKafka } from "./survey-kafka.ts";
 import { surveyRabbitMq } from "./survey-rabbitmq.ts";
@@ -27,6 +33,12 @@ export interface InitFromOptions {
   readonly management?: string | undefined;
   /** The fields that hold the order id. By default they are guessed. */
   readonly orderId?: readonly string[] | undefined;
+  /** The fields that make up an event's type. By default they are guessed. */
+  readonly type?: readonly string[] | undefined;
+  /** The patterns that select topics or exchanges. */
+  readonly scope?: readonly string[] | undefined;
+  /** The module with Kafka's connection settings. */
+  readonly connection?: string | undefined;
   readonly listenMs: number;
   readonly cwd: string;
   readonly variables: Readonly<Record<string, string | undefined>>;
@@ -39,9 +51,9 @@ export interface InitFromOptions {
 }
 
 /**
- * Write a configuration that observes the services on a broker.
+ * Write a configuration that observes the services on a broker. If the folder has one, print what it lacks instead.
  *
- * @throws {UsageError} if the URL is invalid, or the folder has a configuration
+ * @throws {UsageError} if the URL or an option is invalid
  * @throws {CommandFailedError} if it is interrupted, or the sample has no order id; nothing is written then
  */
 export async function initFrom(
@@ -49,11 +61,23 @@ export async function initFrom(
 ): Promise<{ readonly value: object; readonly text: string }> {
   const { cwd, signal, variables } = options;
   const broker = brokerOf(options.url);
+  if (broker === "kafka" && options.management !== undefined)
+    throw new UsageError("--management is only for RabbitMQ");
+  if (broker === "rabbitmq" && options.connection !== undefined)
+    throw new UsageError(
+      "--connection is only for Kafka; name RabbitMQ's CA in NODE_EXTRA_CA_CERTS",
+    );
+  const connection =
+    options.connection === undefined
+      ? undefined
+      : await loadConnectionFile(options.connection, cwd);
   const existing = findConfig(cwd);
-  if (existing !== undefined) throw alreadyExists(path.basename(existing));
-  const survey = await takeSurvey(broker, options).finally(() => throwIfStopped(signal));
+  const project = existing === undefined ? undefined : await loadExisting(existing);
+  const survey = await takeSurvey(broker, options, connection).finally(() =>
+    throwIfStopped(signal),
+  );
   const rows = distinct(survey.samples.map(rowOf));
-  const { plan, ids } = await agreeOnOrderId(survey, rows, options);
+  const { plan, ids } = await agreeOnFields(survey, rows, project, options);
 
   const url = urlSettingOf(options.url, variables);
   const linked = `${ids.size} of ${survey.samples.length}`;
@@ -62,8 +86,31 @@ export async function initFrom(
     !variables.DATABASE_URL &&
     !variables.SAGASCOPE_DATABASE_URL &&
     !existsSync(path.join(cwd, ".env"));
-  const config = renderConfig(plan, { url, library: libraryOf(cwd), linked, setsRetention });
-  if (!createFile(path.join(cwd, CONFIG), config)) throw alreadyExists(CONFIG);
+  const rendering = {
+    ...{ url, library: libraryOf(cwd), linked, setsRetention },
+    ...{ connection: connection?.specifier, management: survey.management, scope: options.scope },
+  };
+  const found = {
+    orderId: byFrequency([...ids.values()]).map(fieldText),
+    types: distinct(plan.observers.flatMap(({ types }) => types)),
+    unobserved: plan.unobserved,
+  };
+  if (existing !== undefined && project !== undefined) {
+    const file = path.basename(existing);
+    const additions = findAdditions(project, survey, plan, ids);
+    const lines = renderAdditions(additions, rendering, readFileSync(existing, "utf8"));
+    const result =
+      lines.length === 0
+        ? [`${file} covers everything that was sampled.`]
+        : [`No file was changed. Add these lines to ${file}, and restart:`, "", ...lines];
+    return {
+      value: { created: [], kept: [file], ...found, additions: lines.join("\n") },
+      text: [...unobservedLines(plan.unobserved), ...result].join("\n"),
+    };
+  }
+
+  if (!createFile(path.join(cwd, CONFIG), renderConfig(plan, rendering)))
+    throw new UsageError(`${CONFIG} was created meanwhile; run this again to compare with it`);
   const created = [CONFIG];
   if (setsRetention && createFile(path.join(cwd, ".env"), `${RETENTION}\n`)) created.push(".env");
 
@@ -74,7 +121,8 @@ export async function initFrom(
       : "Then open Choreography and search for a new order's id. RabbitMQ keeps no earlier messages.";
   const lines = [
     ...unobservedLines(plan.unobserved),
-    `created  ${CONFIG} (rename its observers after your services)`,
+    `created  ${CONFIG}`,
+    ...proposalLines(plan),
     created.includes(".env")
       ? "created  .env (events are stored unmasked, and deleted after 30 days)"
       : `Events are stored unmasked. To delete all of the database's events after 30 days, add to .env: ${RETENTION}`,
@@ -88,14 +136,32 @@ export async function initFrom(
     ...(url.kind === "variable" ? [`It reads the broker's URL from ${url.name}.`] : []),
     find,
   ];
-  const orderId = byFrequency([...ids.values()]).map(fieldText);
-  const value = { created, kept: [], orderId, unobserved: plan.unobserved };
-  return { value, text: lines.join("\n") };
+  return { value: { created, kept: [], ...found }, text: lines.join("\n") };
+}
+
+/** Load the project, whose file may read the broker's password. */
+async function loadExisting(file: string): Promise<Project> {
+  const given = env[PASSWORD_VARIABLE];
+  // The project's brokers never connect here, so any password will do.
+  env[PASSWORD_VARIABLE] = given || "unused";
+  try {
+    return await loadProject(file);
+  } catch (cause) {
+    const problem = `cannot load ${path.basename(file)} to compare with it: ${(cause as Error).message}`;
+    throw new CommandFailedError(problem, { cause });
+  } finally {
+    if (given === undefined) delete env[PASSWORD_VARIABLE];
+    else env[PASSWORD_VARIABLE] = given;
+  }
 }
 
 /** Sample until the time is up or, on RabbitMQ, the user presses Enter. */
-async function takeSurvey(broker: Survey["broker"], options: InitFromOptions): Promise<Survey> {
-  const { url, listenMs, signal, note, ask } = options;
+async function takeSurvey(
+  broker: Survey["broker"],
+  options: InitFromOptions,
+  connection: ConnectionFile | undefined,
+): Promise<Survey> {
+  const { url, scope, listenMs, signal, note, ask } = options;
   const done = new AbortController();
   const stop = AbortSignal.any([signal, done.signal]);
   const timers: NodeJS.Timeout[] = [];
@@ -122,9 +188,10 @@ async function takeSurvey(broker: Survey["broker"], options: InitFromOptions): P
     };
   };
   try {
+    const surveying = { url, scope, signal, start, note };
     return await (broker === "kafka"
-      ? surveyKafka(url, signal, start)
-      : surveyRabbitMq(url, options.management, signal, start));
+      ? surveyKafka(await openKafkaSampler(url, connection?.settings), surveying)
+      : surveyRabbitMq(surveying, options.management));
   } catch (cause) {
     if (!(cause instanceof SagascopeError) || cause.code !== "BROKER_UNAVAILABLE") throw cause;
     const advice = "check that it is running, and the URL's scheme, host and port";
@@ -137,52 +204,89 @@ async function takeSurvey(broker: Survey["broker"], options: InitFromOptions): P
   }
 }
 
-/** Show the guess, and let the user accept it or name other fields. */
-async function agreeOnOrderId(survey: Survey, rows: readonly Row[], options: InitFromOptions) {
+/** Show the order id and the types, and let the user accept them or name other fields. */
+async function agreeOnFields(
+  survey: Survey,
+  rows: readonly Row[],
+  project: Project | undefined,
+  options: InitFromOptions,
+) {
   const { note, signal } = options;
-  const ask = options.orderId === undefined ? options.ask : undefined;
+  const ask = async (question: string) => {
+    const answer = (await options.ask?.(question, signal))?.trim();
+    throwIfStopped(signal);
+    return answer;
+  };
   const fields = `The messages have these fields: ${namesText(candidatesOf(rows))}`;
-  let names = options.orderId;
+  const all = distinct(rows.flatMap(({ values }) => [...values.keys()]));
+  /** The fields that the user names instead; undefined if the guess is accepted. */
+  const correct = async (question: string | undefined, what: string, choices: string) => {
+    const answer = question && (await ask(`${question} [Y, n, or another field] `));
+    if (question && /^(y|yes|)$/i.test(answer ?? "n")) return undefined;
+    const named = /^(no?|)$/i.test(answer ?? "")
+      ? await ask(`${choices}\nWhich is the ${what}? `)
+      : answer;
+    if (!named) throw new CommandFailedError(`no ${what} was chosen; nothing was written`);
+    return named.split(",").map((name) => name.trim());
+  };
+  const guess = () => (project === undefined ? guessOrderId(rows) : orderIdIn(project, rows));
+  let { orderId: names, type: typeNames } = options;
+  let asksForId = options.ask !== undefined && names === undefined;
+  const asksForType = options.ask !== undefined && typeNames === undefined;
   for (;;) {
-    const ids = names === undefined ? guessOrderId(rows) : namedOrderId(rows, names);
-    const plan = planProject(survey, rows, ids, path.basename(path.resolve(options.cwd)));
+    const ids = names === undefined ? guess() : namedOrderId(rows, names);
+    const plan = planProject(
+      survey,
+      rows,
+      ids,
+      path.basename(path.resolve(options.cwd)),
+      typeNames,
+    );
     const isFound = plan.intakes.some((intake) => intake.rows.length > 0);
     const problem =
       names === undefined
         ? "no field links the sampled messages to orders"
         : `no sampled message has ${namesText(names)}`;
     if (!isFound && rows.length === 0) return refuse(plan, emptySampleText(survey, options), note);
-    if (!isFound && ask === undefined)
+    if (!isFound && !asksForId)
       return refuse(plan, `${problem}; name the order id with --order-id. ${fields}`, note);
-    note(
-      isFound
-        ? evidenceText(plan, ids, survey.samples.length)
-        : `\nsagascope: ${problem}. ${fields}`,
-    );
-    if (ask === undefined) {
-      if (names === undefined)
-        note(`If that is wrong, delete ${CONFIG} and name the field with --order-id.\n`);
+    const unknown =
+      typeNames?.filter((name) => !isAddressName(name) && !findNamed(all, name)) ?? [];
+    const typeProblem = `no sampled message has ${namesText(unknown)}`;
+    if (unknown.length > 0 && !asksForType) return refuse(plan, `--type: ${typeProblem}`, note);
+    if (isFound && unknown.length === 0) note(evidenceText(plan, ids, survey.samples.length));
+    else note(`\nsagascope: ${isFound ? typeProblem : problem}.`);
+    if (asksForId) {
+      const other = await correct(
+        isFound ? "Is that the order id?" : undefined,
+        "order id",
+        fields,
+      );
+      names = other ?? names;
+      if (other !== undefined) continue;
+      asksForId = false;
+    }
+    if (!asksForType) {
+      if (options.ask === undefined && project === undefined && (names && typeNames) === undefined)
+        note(`If that is wrong, delete ${CONFIG} and name the field with --order-id or --type.\n`);
       return { plan, ids };
     }
-    const question = isFound
-      ? "Is that the order id? [Y, n, or another field] "
-      : "Which field is the order id? ";
-    const answer = (await ask(question, signal))?.trim();
-    throwIfStopped(signal);
-    if (isFound && /^(y|yes|)$/i.test(answer ?? "n")) return { plan, ids };
-    const isNo = isFound && /^no?$/i.test(answer ?? "");
-    const named = isNo ? await ask(`${fields}\nWhich is the order id? `, signal) : answer;
-    throwIfStopped(signal);
-    if (!named?.trim()) throw new CommandFailedError("no order id was chosen; nothing was written");
-    names = named.split(",").map((name) => name.trim());
+    const question = unknown.length === 0 ? "Are those the event types?" : undefined;
+    const choices = `These fields could name a step: ${namesText(typeCandidatesOf(rows))}`;
+    typeNames = await correct(question, "event type", choices);
+    if (typeNames === undefined) return { plan, ids };
   }
 }
 
 function emptySampleText(
-  { broker, addresses, samples }: Survey,
-  { listenMs }: InitFromOptions,
+  { broker, addresses, samples, consumers }: Survey,
+  { listenMs, scope }: InitFromOptions,
 ): string {
   if (samples.length > 0) return "no sampled message is JSON or a CloudEvent";
+  if (addresses.length === 0 && scope !== undefined)
+    return "--topics matches nothing that can be observed";
+  if (addresses.length === 0 && consumers.length > 0)
+    return "the services' queues are bound to no exchange that can be observed. NestJS uses one only with 'wildcards: true' or a fanout exchange";
   if (addresses.length === 0)
     return broker === "kafka"
       ? "found no topic to observe; start your services, and check the account's ACLs"
@@ -195,10 +299,6 @@ function emptySampleText(
 function refuse({ unobserved }: Plan, problem: string, note: (text: string) => void): never {
   for (const line of unobservedLines(unobserved)) note(line);
   throw new CommandFailedError(`nothing was written: ${problem}`);
-}
-
-function alreadyExists(file: string): UsageError {
-  return new UsageError(`${file} already exists: rename it, or run this in another folder`);
 }
 
 function throwIfStopped(signal: AbortSignal): void {

@@ -1,28 +1,29 @@
 import { expect, it } from "vitest";
-import { readTopology, topologySchema } from "./rabbitmq-topology.ts";
+import { topologySchema } from "./rabbitmq-listing.ts";
+import { readTopology } from "./rabbitmq-topology.ts";
 import { sample } from "./testing/configure.ts";
 
 /** Each binding is "source key destination". A destination that ends in ! is an exchange. */
-function survey(
+function listing(
   exchanges: Record<string, string | object>,
   queues: Record<string, object>,
   ...bindings: string[]
 ) {
-  return readTopology(
-    topologySchema.parse({
-      exchanges: Object.entries(exchanges).map(([name, type]) => ({
-        name,
-        ...(typeof type === "string" ? { type } : type),
-      })),
-      queues: Object.entries(queues).map(([name, more]) => ({ name, consumers: 1, ...more })),
-      bindings: bindings.map((line) => {
-        const [source, routing_key, to = ""] = line.split(" ");
-        const destination_type = to.endsWith("!") ? "exchange" : "queue";
-        return { source, routing_key, destination: to.replace("!", ""), destination_type };
-      }),
+  return {
+    exchanges: Object.entries(exchanges).map(([name, type]) => ({
+      name,
+      ...(typeof type === "string" ? { type } : type),
+    })),
+    queues: Object.entries(queues).map(([name, more]) => ({ name, consumers: 1, ...more })),
+    bindings: bindings.map((line) => {
+      const [source, routing_key, to = ""] = line.split(" ");
+      const destination_type = to.endsWith("!") ? "exchange" : "queue";
+      return { source, routing_key, destination: to.replace("!", ""), destination_type };
     }),
-  );
+  };
 }
+const survey = (...parts: Parameters<typeof listing>) =>
+  readTopology(topologySchema.parse(listing(...parts)));
 const failsTo = (exchange: string, key?: string) => ({
   arguments: { "x-dead-letter-exchange": exchange, "x-dead-letter-routing-key": key },
 });
@@ -68,7 +69,7 @@ it.each([
   expect(consumer?.receives(sample("shop", {}, { properties: { routingKey } }))).toBe(expected);
 });
 
-it("copies a queue's own dead letters, also from the main exchange or by policy, and lists shared ones", () => {
+it("copies a queue's own dead letters, also from the main exchange or by policy, and shared ones", () => {
   const byPolicy = { effective_policy_definition: { "dead-letter-exchange": "parked" } };
   const found = survey(
     { shop: "direct", parked: "direct", common: "fanout" },
@@ -92,10 +93,9 @@ it("copies a queue's own dead letters, also from the main exchange or by policy,
       queue: "stock-failures",
       copy: { exchange: "parked", routingKeys: ["stock"] },
     },
+    { name: "failures", queue: "failures", copy: { exchange: "common" } },
   ]);
-  expect(found.unobserved).toMatchObject([
-    { name: "failures", reason: expect.stringContaining("share") },
-  ]);
+  expect(found.unobserved).toEqual([]);
 });
 
 it("takes a retry loop for neither events nor dead letters", () => {
@@ -137,7 +137,7 @@ it("follows MassTransit's exchanges to their queues", () => {
     { pay: {}, pay_error: {} },
     ...["Shop:Placed  pay!", "pay  pay", "pay_error  pay_error"],
   );
-  expect(found.addresses).toEqual([
+  expect(found.addresses).toMatchObject([
     { name: "Shop:Placed", routingKeys: [""], getsForwarded: false },
     { name: "pay", routingKeys: [""], getsForwarded: true },
   ]);
@@ -146,4 +146,132 @@ it("follows MassTransit's exchanges to their queues", () => {
     ["pay", true],
   ]);
   expect(found.deadLetterQueues).toMatchObject([{ name: "pay", copy: { exchange: "pay_error" } }]);
+});
+
+it("expects MassTransit's error queue before the first fault, and leaves its request client's exchange alone", () => {
+  const bus = `web1_Shop_bus_${"y".repeat(26)}`;
+  const temporary = { type: "fanout", durable: false, auto_delete: true };
+  const found = survey(
+    { "Shop:Placed": "fanout", pay: "fanout", [bus]: temporary, replies: temporary },
+    { pay: {}, [bus]: {}, replies: { arguments: { "x-expires": 60_000 } } },
+    ...["Shop:Placed  pay!", "pay  pay", `${bus}  ${bus}`, "replies  replies"],
+  );
+  expect(Object.keys(keysOf(found))).toEqual(["Shop:Placed", "pay"]);
+  expect(found.consumers.map(({ name }) => name)).toEqual(["pay"]);
+  expect(found.unobserved).toMatchObject([{ name: "replies" }]);
+  expect(found.deadLetterQueues).toMatchObject([
+    { name: "pay", queue: "pay_error", optional: true, copy: { exchange: "pay_error" } },
+  ]);
+});
+
+it("observes Dapr's auto-delete exchange only while a queue keeps it alive", () => {
+  const dapr = { type: "fanout", auto_delete: true };
+  const found = survey(
+    { placed: dapr, "Shop:Shipped": dapr },
+    { "pay-placed": { auto_delete: true } },
+    "placed  pay-placed",
+  );
+  expect([keysOf(found), found.consumers]).toMatchObject([
+    { placed: [""] },
+    [{ name: "pay-placed" }],
+  ]);
+  expect(found.unobserved).toMatchObject([{ name: "Shop:Shipped" }]);
+});
+
+it("copies NServiceBus's error queue, and observes an event without a subscriber", () => {
+  const names = ["Shop:Placed", "Shop:Shipped", "System:Object", "Billing", "error", "audit", "x"];
+  const found = survey(
+    Object.fromEntries(names.map((name) => [name, "fanout"])),
+    { Billing: {}, error: {}, audit: {} },
+    ...["Shop:Placed  Billing!", "Shop:Placed  System:Object!", "Shop:Shipped  System:Object!"],
+    ...["Billing  Billing", "error  error", "audit  audit", "x  System:Object!"],
+  );
+  expect(Object.keys(keysOf(found))).toEqual(["Shop:Placed", "Shop:Shipped", "Billing"]);
+  expect(found.unobserved).toMatchObject([{ name: "x" }]);
+  expect(found.deadLetterQueues.filter(({ optional }) => !optional)).toMatchObject([
+    { name: "error", queue: "error", copy: { exchange: "error", routingKeys: [""] } },
+  ]);
+});
+
+it("takes Spring's republished failures for dead letters, but not a service that handles errors", () => {
+  const found = survey(
+    { shop: "topic", errors: "direct" },
+    { payments: {}, "payments.error": { consumers: 0 }, "logs.error": {}, "payment.failed": {} },
+    ...["shop a payments", "errors payments payments.error"],
+    ...["shop b logs.error", "shop c payment.failed"],
+  );
+  expect(keysOf(found)).toEqual({ shop: ["a", "b", "c"] });
+  expect(found.deadLetterQueues).toMatchObject([
+    { name: "payments", queue: "payments.error", copy: { exchange: "errors" } },
+  ]);
+});
+
+it("reads policies itself if the queues are listed without statistics", () => {
+  const bare = { consumers: undefined };
+  const policy = (pattern: string, priority: number, exchange: string) => ({
+    ...{ pattern, priority, "apply-to": "queues" },
+    definition: { "dead-letter-exchange": exchange, "message-ttl": 1_000 },
+  });
+  const found = readTopology(
+    topologySchema.parse({
+      ...listing(
+        { shop: "topic", parked: "fanout" },
+        { payments: bare, "payments.failed": bare },
+        ...["shop a payments", "parked  payments.failed"],
+      ),
+      policies: [
+        policy("ments$", 0, "other"),
+        policy("^payments$", 1, "parked"),
+        policy("(?P<", 2, ""),
+      ],
+    }),
+  );
+  expect([keysOf(found), found.consumers, found.deadLetterQueues]).toMatchObject([
+    { shop: ["a"] },
+    [{ name: "payments" }],
+    [{ name: "payments", queue: "payments.failed" }],
+  ]);
+  expect(found.addresses).toHaveLength(1);
+});
+
+it("observes what only temporary queues read, unless an alternate exchange would lose messages", () => {
+  const found = survey(
+    {
+      mail: "fanout",
+      shop: "topic",
+      tapped: "topic",
+      kept: { type: "topic", arguments: { "alternate-exchange": "rest" } },
+    },
+    { "amq.gen-1": {} },
+    ...["mail  amq.gen-1", "shop order.sent amq.gen-1", "tapped # amq.gen-1", "kept a amq.gen-1"],
+  );
+  expect([keysOf(found), found.consumers]).toEqual([{ mail: [""], shop: ["order.sent"] }, []]);
+  expect(found.unobserved.map(({ name }) => name)).toEqual(["tapped", "kept"]);
+});
+
+it("finds the receivers behind a consistent-hash exchange", () => {
+  const found = survey(
+    { shop: "topic", hash: "x-consistent-hash" },
+    { "pay-0": {}, "pay-1": {} },
+    ...["shop order.* hash!", "hash 1 pay-0", "hash 1 pay-1"],
+  );
+  const received = (routingKey: string) =>
+    found.consumers.map(({ receives }) =>
+      receives(sample("shop", {}, { properties: { routingKey } })),
+    );
+  expect([received("order.placed"), received("other")]).toEqual([
+    [true, true],
+    [false, false],
+  ]);
+});
+
+it("leaves out the exchanges, and their queues' dead letters, that --topics does not select", () => {
+  const all = listing(
+    { shop: "topic", hr: "topic", dlx: "direct" },
+    { pay: failsTo("dlx"), hire: failsTo("dlx"), "pay.dlq": {}, "hire.dlq": {}, plain: {} },
+    ...["shop a pay", "hr b hire", "dlx pay pay.dlq", "dlx hire hire.dlq"],
+  );
+  const found = readTopology(topologySchema.parse(all), ["shop*"]);
+  expect([keysOf(found), found.unobserved]).toEqual([{ shop: ["a"] }, []]);
+  expect(found.deadLetterQueues).toMatchObject([{ name: "pay" }]);
 });

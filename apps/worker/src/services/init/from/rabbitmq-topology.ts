@@ -1,42 +1,23 @@
-import type { Sample } from "@sagascope/core/internal";
-import { z } from "zod";
+import {
+  isCatchAllKey,
+  isDeadLetterName,
+  isGeneratedName,
+  isIgnoredOnRabbit,
+  isSelectedName,
+  matchesAddress,
+  type Sample,
+} from "@sagascope/core/internal";
 import { distinct, groupBy } from "./collections.ts";
-import type { DeadLetterQueue, Survey, Unobserved } from "./survey.ts";
-
-/** Some versions write an empty table as `[]`. */
-const table = z.record(z.string(), z.unknown()).catch({});
-const exchangeSchema = z.object({
-  name: z.string(),
-  type: z.string(),
-  internal: z.boolean().catch(false),
-  arguments: table,
-  policy: z.string().optional().catch(undefined),
-});
-const queueSchema = z.object({
-  name: z.string(),
-  consumers: z.number().catch(0),
-  arguments: table,
-  effective_policy_definition: table,
-});
-const bindingSchema = z.object({
-  source: z.string(),
-  destination: z.string(),
-  destination_type: z.string(),
-  routing_key: z.string(),
-});
-
-/** One virtual host, as the management API lists it. */
-export const topologySchema = z.object({
-  exchanges: z.array(exchangeSchema),
-  queues: z.array(queueSchema),
-  bindings: z.array(bindingSchema),
-  /** Empty unless the account may read policies. */
-  policies: z.array(z.object({ name: z.string(), definition: table })).catch([]),
-});
-
-export type Topology = z.infer<typeof topologySchema>;
-type Queue = z.infer<typeof queueSchema>;
-type Binding = z.infer<typeof bindingSchema>;
+import { isClassExchange } from "./frameworks.ts";
+import {
+  alternateOf,
+  type Binding,
+  type Exchange,
+  type Queue,
+  queueSetting,
+  type Topology,
+} from "./rabbitmq-listing.ts";
+import type { Address, DeadLetterQueue, Survey, Unobserved } from "./survey.ts";
 
 /** The way of a queue's failed messages to another queue. The default exchange has no binding. */
 interface Failure {
@@ -45,31 +26,47 @@ interface Failure {
   readonly binding: Binding | undefined;
 }
 
-/** Temporary queues, our own, and NServiceBus's delays and audit copies. */
-const IGNORED = /^(amq\.gen-|sagascope\.|nsb\.|audit$)/;
-/** Spring's queues for a consumer without a group. Their bindings are a service's, but their names change. */
-const ANONYMOUS = /^spring\.gen-|\.anonymous\./;
-const DEAD_LETTER_NAME = /(^|[._-])(dl[qx]|dead[._-]?letters?)([._-]|$)|(^|_)(error|skipped)$/i;
+/** Spring's queues for a consumer without a group. Unlike a debugging tap, they are always a service's. */
+const SPRING_ANONYMOUS = /^spring\.gen-|\.anonymous\./;
+/** Such a queue holds what Spring's `RepublishMessageRecoverer` sends, unless a service consumes it. */
+const ERROR_NAME = /^errors?[._-]|[._-](errors?|parking[._-]?lot)$/i;
+const DELAY_NAME = /retry|delay|wait/i;
+const TEMPORARY_EXPIRY_MAX_MS = 600_000;
 /** Other types, such as consistent hash, may give a message to our queue instead of the service's. */
 const COPYING_TYPES = ["direct", "topic", "fanout"];
+/** These give each message to one of their queues, so each queue receives every type. */
+const SHARING_TYPES = ["x-consistent-hash", "x-modulus-hash", "x-random", "x-local-random"];
 
-/** Decide which bindings to copy, and who receives what. */
-export function readTopology(topology: Topology): Omit<Survey, "samples"> {
-  const queues = topology.queues.filter(({ name }) => !IGNORED.test(name));
+/**
+ * Decide which bindings to copy, and who receives what.
+ *
+ * @param scope - the patterns that select exchanges
+ */
+export function readTopology(
+  topology: Topology,
+  scope?: readonly string[],
+): Omit<Survey, "samples"> {
+  const isForeign = (name: string) => !isIgnoredOnRabbit(name) || isGeneratedName(name);
+  const queues = topology.queues.filter(({ name }) => isForeign(name));
   const bindings = topology.bindings.filter(
-    ({ source, destination }) =>
-      source !== "" && !IGNORED.test(source) && !IGNORED.test(destination),
+    ({ source, destination }) => source !== "" && isForeign(source) && isForeign(destination),
   );
   const bySource = groupBy(bindings, ({ source }) => source);
+  const byQueue = groupBy(bindings.filter(isToQueue), ({ destination }) => destination);
+  const forwardedTo = new Set(bindings.flatMap((one) => (isToQueue(one) ? [] : one.destination)));
   const types = new Map(
     topology.exchanges.map(({ name, type, arguments: own }) => [
       name,
       type === "x-delayed-message" ? String(own["x-delayed-type"]) : type,
     ]),
   );
+  const settingOf = (queue: Queue, name: string) => queueSetting(topology, queue, name);
+  const isDelay = (queue: Queue) =>
+    (queue.consumers === undefined ? DELAY_NAME.test(queue.name) : queue.consumers === 0) &&
+    ["message-ttl", "dead-letter-exchange"].every((name) => settingOf(queue, name) !== undefined);
   const matching = (exchange: string, key: string) =>
     (bySource.get(exchange) ?? []).filter(({ routing_key: pattern }) =>
-      isMatch(types.get(exchange), pattern, key),
+      isMatch(types.get(exchange) ?? "", pattern, key),
     );
   /** The queues that a message reaches, also through other exchanges. Without a key, those that any message may reach. */
   const route = (exchange: string, key?: string, seen = new Set<string>()): string[] => {
@@ -80,15 +77,16 @@ export function readTopology(topology: Topology): Omit<Survey, "samples"> {
       isToQueue(one) ? one.destination : route(one.destination, key, seen),
     );
   };
-  const receiverOf = (queue: string) => {
-    const known = new Map<string, boolean>();
-    return ({ address, message }: Sample): boolean => {
+  const routes = new Map<string, ReadonlySet<string>>();
+  const receiverOf =
+    (...wanted: readonly string[]) =>
+    ({ address, message }: Sample): boolean => {
       const key = String(message.properties.routingKey);
-      const id = JSON.stringify([address, key]);
-      if (!known.has(id)) known.set(id, route(address, key).includes(queue));
-      return known.get(id) === true;
+      const id = `${address.length} ${address}${key}`;
+      const reached = routes.get(id) ?? new Set(route(address, key));
+      routes.set(id, reached);
+      return wanted.some((queue) => reached.has(queue));
     };
-  };
 
   // A delay queue's dead-letter exchange is usually the main one.
   const failures = queues.flatMap((queue): Failure[] => {
@@ -97,7 +95,7 @@ export function readTopology(topology: Topology): Omit<Survey, "samples"> {
     const key = settingOf(queue, "dead-letter-routing-key");
     if (exchange === "")
       return key === undefined ? [] : [{ from: queue.name, to: key, binding: undefined }];
-    const inbound = bindings.filter((one) => isToQueue(one) && one.destination === queue.name);
+    const inbound = byQueue.get(queue.name) ?? [];
     const keys = key === undefined ? [queue.name, ...inbound.map((one) => one.routing_key)] : [key];
     return distinct(keys.flatMap((one) => matching(exchange, one)))
       .filter((binding) => isToQueue(binding) && binding.destination !== queue.name)
@@ -107,70 +105,107 @@ export function readTopology(topology: Topology): Omit<Survey, "samples"> {
   const isForFailures = (exchange = "") => bySource.get(exchange)?.every((one) => failing.has(one));
   // Where one exchange routes both events and failures, a queue with a consumer is a service's.
   const holdsFailures = ({ name, consumers }: Queue) =>
-    DEAD_LETTER_NAME.test(name) ||
+    isDeadLetterName(name) ||
+    (ERROR_NAME.test(name) && !consumers) ||
     failures.some(
       ({ to, binding }) => to === name && (consumers === 0 || isForFailures(binding?.source)),
     );
-  const failureQueues = queues.filter(holdsFailures);
-  const serviceQueues = queues.filter((queue) => !holdsFailures(queue));
-  const services = new Set(serviceQueues.map(({ name }) => name));
+  const namesOf = (own: readonly Queue[]) => new Set(own.map(({ name }) => name));
+  const lasting = queues.filter((queue) => !isTemporary(queue));
+  const temporary = namesOf(queues.filter(isTemporary));
+  const serviceQueues = lasting.filter((queue) => !holdsFailures(queue));
+  const services = namesOf(serviceQueues);
 
   const unobserved: Unobserved[] = [];
-  const deadLetterQueues: DeadLetterQueue[] = [];
-  for (const { name: queue } of failureQueues.filter((one) => !isDelay(one))) {
-    // MassTransit publishes a queue's failures to an exchange that is named like its error queue.
-    const published = bindings.filter((one) => one.source === queue && one.destination === queue);
-    const own = [
-      ...failures.filter(({ to }) => to === queue),
-      ...published.flatMap((binding) =>
-        queue.endsWith("_error") ? [{ from: queue.slice(0, -"_error".length), binding }] : [],
-      ),
-    ];
-    const [name, ...sharers] = distinct(own.map(({ from }) => from));
-    const [exchange] = distinct(own.map(({ binding }) => binding?.source));
-    if (name === undefined || exchange === undefined || sharers.length > 0) {
-      const problem = sharers.length > 0 ? "several queues share" : "no exchange is known to feed";
-      const reason = `${problem} this dead-letter queue; add its source yourself`;
-      unobserved.push({ kind: "queue", name: queue, reason });
-    } else if (!deadLetterQueues.some((other) => other.name === name)) {
-      const routingKeys = distinct(own.map(({ binding }) => binding?.routing_key));
-      deadLetterQueues.push({
-        name,
-        queue,
-        copy: { exchange, routingKeys },
-        covers: receiverOf(name),
-      });
-    }
-  }
-
-  const alternates = topology.exchanges.map(
-    ({ arguments: own, policy }) =>
-      own["alternate-exchange"] ??
-      topology.policies.find(({ name }) => name === policy)?.definition["alternate-exchange"],
-  );
-  const addresses = topology.exchanges.flatMap(({ name, internal }) => {
-    const used = (bySource.get(name) ?? []).filter((one) =>
-      (isToQueue(one) ? [one.destination] : route(one.destination)).some((to) => services.has(to)),
+  const alternates = topology.exchanges.map((exchange) => alternateOf(topology, exchange));
+  const keysTo = (exchange: string, wanted: (queue: string) => boolean) =>
+    (bySource.get(exchange) ?? [])
+      .filter((one) => (isToQueue(one) ? [one.destination] : route(one.destination)).some(wanted))
+      .map((one) => one.routing_key);
+  const addressOf = (exchange: Exchange): Address | string | undefined => {
+    const { name, auto_delete: isAutoDelete } = exchange;
+    const type = types.get(name) ?? "";
+    const getsForwarded = forwardedTo.has(name);
+    const keys = distinct(keysTo(name, (queue) => services.has(queue)));
+    // Our binding would keep such an exchange alive, and removing the last one would delete it.
+    if (keys.length === 0 && isAutoDelete) return "it exists only while a temporary queue reads it";
+    // A lasting binding would take from the alternate exchange what a stopped service leaves to it.
+    const mayExtend = alternateOf(topology, exchange) === undefined;
+    const spring = keysTo(name, (queue) => SPRING_ANONYMOUS.test(queue));
+    const others = keysTo(name, (queue) => mayExtend && temporary.has(queue)).filter(
+      (key) => type === "fanout" || !isCatchAllKey(key),
     );
-    if (!bySource.has(name) && !/^(amq\.|$)/.test(name) && !IGNORED.test(name))
-      unobserved.push({ kind: "exchange", name, reason: "no service's queue is bound to it" });
-    if (used.length === 0 || internal || alternates.includes(name)) return [];
-    if (!COPYING_TYPES.includes(types.get(name) ?? "")) {
-      const reason = `an intake cannot bind to a ${types.get(name)} exchange`;
-      unobserved.push({ kind: "exchange", name, reason });
-      return [];
+    const temporaryKeys = distinct([...spring, ...others]).filter((key) => !keys.includes(key));
+    const routingKeys = [...keys, ...temporaryKeys];
+    const isFanout = type === "fanout";
+    const fanout = { name, routingKeys: [""], isFanout, getsForwarded };
+    if (routingKeys.length === 0) {
+      // MassTransit and NServiceBus publish an event without `mandatory`, so a binding changes nothing for them.
+      if (isFanout && mayExtend && !getsForwarded && isClassExchange(name)) return fanout;
+      const reached = route(name);
+      const isPlumbing = /^(amq\.|$|(System|NServiceBus|MassTransit)[.:])/.test(name);
+      return isPlumbing || reached.some((queue) => !temporary.has(queue))
+        ? undefined
+        : "no service's queue is bound to it";
     }
-    const getsForwarded = bindings.some((one) => !isToQueue(one) && one.destination === name);
-    return [{ name, routingKeys: distinct(used.map((one) => one.routing_key)), getsForwarded }];
+    if (!COPYING_TYPES.includes(type)) return `an intake cannot bind to a ${type} exchange`;
+    return isFanout ? fanout : { name, routingKeys, temporaryKeys, getsForwarded };
+  };
+  const addresses = topology.exchanges.flatMap((exchange) => {
+    const { name, internal } = exchange;
+    if (isIgnoredOnRabbit(name) || !isSelectedName(scope, name)) return [];
+    const found = internal || alternates.includes(name) ? undefined : addressOf(exchange);
+    if (typeof found === "string") unobserved.push({ kind: "exchange", name, reason: found });
+    return typeof found === "object" ? [found] : [];
   });
-  for (const name of services) {
-    if (bindings.some((one) => isToQueue(one) && one.destination === name)) continue;
-    if (ANONYMOUS.test(name)) continue;
-    const reason = "only the default exchange reaches it, and that cannot be bound";
-    unobserved.push({ kind: "queue", name, reason });
+  const reached = new Set(addresses.flatMap(({ name }) => route(name)));
+  const isInScope = (queue: string) => reached.has(queue) || isSelectedName(scope, queue);
+
+  const deadLetterQueues: DeadLetterQueue[] = [];
+  for (const { name: queue } of lasting.filter((one) => holdsFailures(one) && !isDelay(one))) {
+    // MassTransit, NServiceBus and Spring publish failures themselves, so only the name says whose they are.
+    const routed = failures.filter(({ to }) => to === queue);
+    const stem = queue.replace(/^errors?[._-]|[._-](errors?|skipped|dl[qx])$/i, "");
+    const named = services.has(stem) ? [stem] : [];
+    const owners = routed.length > 0 ? distinct(routed.map(({ from }) => from)) : named;
+    if (owners.length > 0 && !owners.some(isInScope)) continue;
+    const inbound =
+      routed.length > 0 ? distinct(routed.map(({ binding }) => binding)) : byQueue.get(queue);
+    const [first, ...more] = groupBy(inbound ?? [], ({ source }) => source);
+    if (
+      first === undefined ||
+      more.length > 0 ||
+      !COPYING_TYPES.includes(types.get(first[0]) ?? "")
+    ) {
+      const reason =
+        "no single exchange can give copies of its dead letters; add its source yourself";
+      unobserved.push({ kind: "queue", name: queue, reason });
+      continue;
+    }
+    const [exchange, own] = first;
+    const [owner = queue] = owners;
+    const isOwn = owners.length === 1 && !deadLetterQueues.some(({ name }) => name === owner);
+    deadLetterQueues.push({
+      name: isOwn ? owner : queue,
+      queue,
+      copy: { exchange, routingKeys: distinct(own.map((one) => one.routing_key)) },
+      covers: receiverOf(...owners),
+    });
+  }
+  const existing = namesOf(queues);
+  for (const name of [...services].filter(isInScope)) {
+    const inbound = byQueue.get(name) ?? [];
+    const queue = `${name}_error`;
+    if (inbound.length === 0) {
+      const reason = "only the default exchange reaches it, and that cannot be bound";
+      unobserved.push({ kind: "queue", name, reason });
+    } else if (inbound.some(({ source }) => source === name) && !existing.has(queue)) {
+      const copy = { exchange: queue, routingKeys: [""] };
+      deadLetterQueues.push({ name, queue, copy, optional: true, covers: receiverOf(name) });
+    }
   }
   const consumers = serviceQueues
-    .filter((queue) => !isDelay(queue) && !ANONYMOUS.test(queue.name))
+    .filter((queue) => !isDelay(queue))
     .map(({ name }) => ({ name, receives: receiverOf(name) }));
   return { broker: "rabbitmq", addresses, consumers, deadLetterQueues, unobserved };
 }
@@ -179,30 +214,19 @@ function isToQueue({ destination_type }: Binding): boolean {
   return destination_type === "queue";
 }
 
-function settingOf(queue: Queue, name: string): string | undefined {
-  const value = queue.arguments[`x-${name}`] ?? queue.effective_policy_definition[name];
-  return value === undefined ? undefined : String(value);
+/** Dapr's queues are deleted with their last consumer too, but are durable, and keep their names. */
+function isTemporary(queue: Queue): boolean {
+  return (
+    queue.exclusive ||
+    isGeneratedName(queue.name) ||
+    (queue.auto_delete && !queue.durable) ||
+    Number(queue.arguments["x-expires"]) <= TEMPORARY_EXPIRY_MAX_MS
+  );
 }
 
-function isDelay(queue: Queue): boolean {
-  const has = (name: string) => settingOf(queue, name) !== undefined;
-  return queue.consumers === 0 && has("message-ttl") && has("dead-letter-exchange");
-}
-
-function isMatch(type: string | undefined, pattern: string, key: string): boolean {
-  if (type !== "topic") return type === "fanout" || (type === "direct" && pattern === key);
-  const words = key === "" ? [] : key.split(".");
-  // The numbers of words that the pattern so far can have matched.
-  let ends = [0];
-  for (const part of pattern === "" ? [] : pattern.split(".")) {
-    const [first] = ends;
-    if (first === undefined) return false;
-    ends =
-      part === "#"
-        ? Array.from({ length: words.length - first + 1 }, (_, more) => first + more)
-        : ends.flatMap((at) =>
-            at < words.length && [words[at], "*"].includes(part) ? at + 1 : [],
-          );
-  }
-  return ends.includes(words.length);
+function isMatch(type: string, pattern: string, key: string): boolean {
+  if (type === "direct") return pattern === key;
+  if (type !== "topic") return type === "fanout" || SHARING_TYPES.includes(type);
+  // An empty key has no word, and so matches no `*`.
+  return key === "" ? /^(#(\.#)*)?$/.test(pattern) : matchesAddress("amqp", pattern, key);
 }

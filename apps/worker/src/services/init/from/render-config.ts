@@ -1,18 +1,46 @@
 import { isCatchAllKey, pointerNames } from "@sagascope/core/internal";
 import { PASSWORD_VARIABLE } from "../../up/broker-password.ts";
+import type { Additions } from "./additions.ts";
 import type { UrlSetting } from "./broker-url.ts";
 import { distinct, groupBy } from "./collections.ts";
 import { type Field, partsOf, ROUTING_KEY, SUBJECT } from "./fields.ts";
+import { GENERIC_TYPE, PATTERN, SERVICE_PREFIX } from "./frameworks.ts";
 import { isBareName } from "./guess-order-id.ts";
-import type { Intake, Plan } from "./plan.ts";
+import { KEYS } from "./guess-types.ts";
+import type { Intake, Observer, Plan, Source } from "./plan.ts";
 
 /** Functions that the configuration defines only if an intake needs them. */
 const HELPERS = {
   dotted: `const dotted = (...parts: unknown[]) => parts.filter((part) => (part ?? "") !== "").join(".");`,
-  unquoted: `// These messages hold their JSON in a JSON string.
-const unquoted = (decode: Decode): Decode => (message) => {
-  const text = Buffer.from(message.body).toString();
-  return decode(text.startsWith('"{') ? { ...message, body: Buffer.from(JSON.parse(text)) } : message);
+  withoutIds: `// These keys contain ids, which are no part of the type.
+const withoutIds = (key: unknown, ...values: unknown[]) =>
+  values
+    .reduce<string>((rest, value) => rest.replace(\`.\${value}.\`, "."), \`.\${key ?? ""}.\`)
+    .split(".")
+    .filter((word) => !/^\\d*$|\\d.*\\d.*\\d/.test(word))
+    .join(".");`,
+  patternOf: `// A NestJS pattern is text, or an object such as { cmd: "charge" }.
+const patternOf = ({ pattern }: any) => (typeof pattern === "object" ? Object.values(pattern).join(".") : pattern);`,
+  massTransit: `// A MassTransit consumer sends from its queue's address, and any other code from a temporary one.
+const massTransit = {
+  sourceFrom(_: unknown, json: any) {
+    const address = json.sourceAddress ?? "_bus_";
+    const sender = address.includes("_bus_") ? json.host?.assembly : address.split("?")[0].split("/").pop();
+    return sender && \`${SERVICE_PREFIX}\${sender}\`;
+  },
+};`,
+  nServiceBus: `const nServiceBus = {
+  sourceFrom: ({ headers }: RawMessage) => headers["NServiceBus.OriginatingEndpoint"]?.replace(/^/, "${SERVICE_PREFIX}"),
+  causationIdFrom: { header: "NServiceBus.RelatedTo" },
+};`,
+  quotedJson: `// These messages hold their JSON in a JSON string, alone or beside Kafka Connect's schema.
+const quotedJson = (json: any): string | undefined => {
+  const text = json?.schema === undefined ? json : json.payload;
+  return typeof text === "string" && text.startsWith("{") ? text : undefined;
+};`,
+  withoutQuotes: `const withoutQuotes = (decode: Decode): Decode => (message) => {
+  const text = quotedJson(JSON.parse(Buffer.from(message.body).toString()));
+  return decode(text === undefined ? message : { ...message, body: Buffer.from(text) });
 };`,
   withoutSchemaId: `// Schema Registry puts five bytes before the JSON.
 const withoutSchemaId = (decode: Decode): Decode => (message) =>
@@ -24,6 +52,15 @@ const publishedTo = (exchange: string, decode: Decode): Decode => (message) =>
   message.properties.exchange === exchange ? decode(message) : "skip";`,
 };
 
+const IMPORTS = [
+  "type DecodeMessage",
+  "decodeJson",
+  "type RawMessage",
+  "kafkaBroker",
+  "kafkaDeadLetters",
+  "rabbitMqBroker",
+];
+
 export interface RenderOptions {
   readonly url: UrlSetting;
   /** The package to import. */
@@ -32,95 +69,165 @@ export interface RenderOptions {
   readonly linked: string;
   /** Whether a .env that limits retention is written beside it. */
   readonly setsRetention: boolean;
+  /** The module with Kafka's connection settings. */
+  readonly connection?: string | undefined;
+  readonly management?: string | undefined;
+  readonly scope?: readonly string[] | undefined;
 }
 
 /** The text of sagascope.config.ts. Whatever came from the broker appears only in string literals. */
 export function renderConfig(plan: Plan, options: RenderOptions): string {
-  const { url, library, linked, setsRetention } = options;
-  const isKafka = plan.broker === "kafka";
-  const brokerFunction = isKafka ? "kafkaBroker" : "rabbitMqBroker";
-  const { idField, prefix, intakes } = plan;
-  const fields = [idField, ...[...intakes, ...plan.deadLetterSources].map((one) => one.idField)];
-  const needs = {
-    dotted: intakes.some(isComposite),
-    unquoted: intakes.some(hasQuoted),
-    withoutSchemaId: intakes.some(hasSchemaIds),
-    withoutTombstones: intakes.some(({ hasTombstones }) => hasTombstones),
-    publishedTo: intakes.some(({ getsForwarded }) => getsForwarded),
-  };
-  const helpers = Object.entries(HELPERS).filter(([name]) => needs[name as keyof typeof needs]);
-  const wraps = idField !== undefined && helpers.some(([name]) => name !== "dotted");
-  const imports = [
-    ...(wraps ? ["type DecodeMessage"] : []),
-    ...(idField === undefined ? [] : ["decodeJson"]),
-    ...(fields.some((field) => field?.startsWith("key:")) ? ["type RawMessage"] : []),
-    brokerFunction,
+  const sections = sectionsOf(plan, options, "bus", plan.idField);
+  return [
+    "// Written by `sagascope init --from`; edit it freely.",
+    `// Events are stored unmasked, so ${options.setsRetention ? ".env keeps them for 30 days with" : "keep them for only 30 days: set"} SAGASCOPE_KEEP_EVENTS=30d.`,
+    `import { defineProject } from ${literal(options.library)};`,
+    ...preambleOf(plan, options, sections.join("\n"), ""),
+    "",
+    "export default defineProject({",
+    `  name: ${literal(plan.name)},`,
+    ...sections,
+    "});",
+    "",
+  ].join("\n");
+}
+
+/**
+ * The lines that an existing configuration lacks; none if it is complete.
+ *
+ * @param existing - its text
+ */
+export function renderAdditions(
+  { plan, topic, extensions }: Additions,
+  options: RenderOptions,
+  existing: string,
+): string[] {
+  // The file's own `order` may name any field, so each entry names its own.
+  const sections = sectionsOf(plan, options, topic, undefined);
+  const preamble = preambleOf(plan, options, sections.join("\n"), existing).filter(Boolean);
+  return [
+    ...(preamble.length === 0 ? [] : ["// Above defineProject:", ...preamble]),
+    ...(sections.length === 0 ? [] : ["// In these lists of defineProject:", ...sections]),
+    ...extensions.flatMap(({ entry, name, list: setting, items }) => [
+      `// In the ${setting} of the ${entry} ${literal(name)}:`,
+      `  ${items.map(literal).join(", ")},`,
+      ...(setting === "routingKeys" && items.some(isCatchAllKey)
+        ? ["// And beside them:", "  catchAll: true,"]
+        : []),
+    ]),
   ];
-  const subjectOf = (field: Field) =>
-    field === SUBJECT ? [] : ["...order", ...subjectSetting(field, plan)];
-  const service = ({ name, types }: Plan["receivers"][number], source?: string) =>
+}
+
+/** The imports and definitions that `code` needs, directly or not, and that `existing` lacks. */
+function preambleOf(plan: Plan, options: RenderOptions, code: string, existing: string): string[] {
+  const { url, library, linked, connection, management, scope } = options;
+  const { idField, prefix } = plan;
+  const brokerSettings = [
+    "url",
+    ...(connection === undefined ? [] : ["connection"]),
+    ...(management === undefined ? [] : [`management: ${literal(management)}`]),
+    ...(scope === undefined ? [] : [`scope: ${list(scope)}`]),
+  ];
+  const definitions = {
+    url: urlLines(url).join("\n"),
+    broker: `const broker = ${plan.broker === "kafka" ? "kafkaBroker" : "rabbitMqBroker"}(${object(brokerSettings)});\n`,
+    order: `// Check this: it is the order id of ${linked} sampled messages.
+const order = { subjectFrom: ${setting(idField ?? SUBJECT)}${prefix && `, subjectPrefix: ${literal(prefix)}`} };`,
+    Decode: `type Decode = DecodeMessage<"skip">;`,
+    ...HELPERS,
+  };
+  const namesIn = (text: string): string[] =>
+    text.replace(/"(\\.|[^"\\\n])*"|^\s*\/\/.*|\?\.\w+/gm, "").match(/\w+/g) ?? [];
+  const used = new Set(namesIn(code));
+  const lines: string[] = [];
+  // A definition uses only earlier ones.
+  for (const [name, text] of Object.entries(definitions).reverse()) {
+    if (!used.has(name) || RegExp(`(const|type) ${name}\\b`).test(existing)) continue;
+    lines.unshift(text);
+    for (const one of namesIn(text)) used.add(one);
+  }
+  const known = namesIn(existing);
+  const isMissing = (name: string) => used.has(name) && !known.includes(name);
+  const imports = IMPORTS.filter((one) => isMissing(one.replace("type ", "")));
+  const from = library === "sagascope" ? "sagascope/brokers" : library;
+  return [
+    ...(imports.length === 0 ? [] : [`import { ${imports.join(", ")} } from ${literal(from)};`]),
+    ...(connection && isMissing("connection")
+      ? [`import connection from ${literal(connection)};`]
+      : []),
+    "",
+    ...lines,
+  ];
+}
+
+/** @param shared - the field that `order` names, and that an entry therefore need not */
+function sectionsOf(
+  plan: Plan,
+  { connection }: RenderOptions,
+  topic: string,
+  shared: Field | undefined,
+): string[] {
+  const isKafka = plan.broker === "kafka";
+  const topicSetting = `topic: ${literal(topic)}`;
+  const observer = ({ name, source, types, searchable = [], compareBy }: Observer) =>
     object([
       `name: ${literal(name)}`,
-      `topic: "bus"`,
+      topicSetting,
       ...(source === undefined ? [] : [`source: ${literal(source)}`]),
       ...(types.length === 0 ? [] : [`types: ${list(types)}`]),
+      ...(searchable.length === 0 ? [] : [`searchable: ${list(searchable)}`]),
+      ...(compareBy === undefined ? [] : [`compareBy: ${literal(compareBy)}`]),
     ]);
-  const source = ({ name, queue, copy, idField: field }: Plan["deadLetterSources"][number]) =>
+  const receiver = ({ name, address, types }: Plan["receivers"][number]) =>
     object([
       `name: ${literal(name)}`,
-      "url",
-      `queue: ${literal(queue)}`,
+      `${isKafka ? "group" : "queue"}: ${literal(address)}`,
+      topicSetting,
+      `types: ${list(types)}`,
+    ]);
+  const source = ({ name, queue, copy, optional, idField, isQuoted }: Source) =>
+    object([
+      `name: ${literal(name)}`,
+      connection === undefined
+        ? `url, queue: ${literal(queue)}`
+        : `adapter: kafkaDeadLetters({ url, connection, topic: ${literal(queue)} })`,
       ...(copy === undefined
         ? []
         : [`copy: { exchange: ${literal(copy.exchange)}, ${keysSetting(copy.routingKeys)} }`]),
-      ...subjectOf(field),
+      ...(optional ? ["optional: true"] : []),
+      ...(idField === SUBJECT ? [] : ["...order"]),
+      ...(isQuoted && idField.startsWith("/")
+        ? [
+            `subjectFrom: (_, json) => ${expression(idField, 'JSON.parse(quotedJson(json) ?? "{}")')}`,
+          ]
+        : idField === SUBJECT
+          ? []
+          : subjectSetting(idField, shared)),
     ]);
-  const [sender, receiver] = isKafka ? ["Kafka", "consumer group"] : ["RabbitMQ", "queue"];
   return [
-    "// Written by `sagascope init --from`; edit it freely.",
-    `// Events are stored unmasked, so ${setsRetention ? ".env keeps them for 30 days with" : "keep them for only 30 days: set"} SAGASCOPE_KEEP_EVENTS=30d.`,
-    `import { defineProject } from ${literal(library)};`,
-    `import { ${imports.join(", ")} } from ${literal(library === "sagascope" ? "sagascope/brokers" : library)};`,
-    "",
-    ...urlLines(url),
-    `const broker = ${brokerFunction}({ url });`,
-    "",
-    ...(idField === undefined
-      ? []
-      : [
-          `// Check this: it is the order id of ${linked} sampled messages.`,
-          `const order = { subjectFrom: ${setting(idField)}${prefix && `, subjectPrefix: ${literal(prefix)}`} };`,
-          ...(wraps ? [`type Decode = DecodeMessage<"skip">;`] : []),
-          ...helpers.map(([, code]) => code),
-          "",
-        ]),
-    "export default defineProject({",
-    `  name: ${literal(plan.name)},`,
     ...section(
       "intakes",
       isKafka
         ? "Each intake reads through its own consumer group."
         : "Each intake gets copies through its own queue. Its keys are those of your queues' bindings.",
-      intakes.map((intake) => intakeCode(intake, plan)),
+      plan.intakes.map((intake) => intakeCode(intake, topicSetting, shared)),
     ),
     ...section(
       "observers",
-      `${sender} does not record who sends a message. Rename or split these, so that each is one service.`,
-      plan.observers.map((observer) => service(observer, observer.source)),
+      "Who sends which types. Unless the messages name their sender, these are named after where they appear.",
+      plan.observers.map(observer),
     ),
     ...section(
       "receivers",
-      `One for each ${receiver}, with the known types that reach it. Give each its service's name.`,
-      plan.receivers.map((one) => service(one)),
+      `One for each ${isKafka ? "consumer group" : "queue"}, with the known types that reach it. Give each its service's name.`,
+      plan.receivers.map(receiver),
     ),
     ...section(
       "deadLetterSources",
       "Importing these removes no message.",
       plan.deadLetterSources.map(source),
     ),
-    "});",
-    "",
-  ].join("\n");
+  ];
 }
 
 function urlLines(url: UrlSetting): string[] {
@@ -144,7 +251,7 @@ function section(name: string, comment: string, entries: readonly string[]): str
   return [`  // ${comment}`, `  ${name}: [`, ...lines.map((line) => `    ${line}`), "  ],"];
 }
 
-function intakeCode(intake: Intake, plan: Plan): string {
+function intakeCode(intake: Intake, topicSetting: string, shared: Field | undefined): string {
   const { name, routingKeys, rows } = intake;
   const from =
     routingKeys === undefined
@@ -152,8 +259,10 @@ function intakeCode(intake: Intake, plan: Plan): string {
       : `{ exchange: ${literal(name)}, ${keysSetting(routingKeys)} }`;
   const lines = [
     ...(rows.length === 0 ? ["// No message was sampled here, so check these settings."] : []),
-    `broker, from: ${from}, topic: "bus",`,
-    ...(intake.idField === undefined ? [] : `decode: ${decodeCode(intake, plan)},`.split("\n")),
+    `broker, from: ${from}, ${topicSetting},`,
+    ...(intake.idField === undefined && !intake.hasGenericType
+      ? []
+      : `decode: ${decodeCode(intake, shared)},`.split("\n")),
   ];
   return ["{", ...lines.map((line) => `  ${line}`), "}"].join("\n");
 }
@@ -163,32 +272,45 @@ function keysSetting(keys: readonly string[]): string {
   return `routingKeys: ${list(keys)}${keys.some(isCatchAllKey) ? ", catchAll: true" : ""}`;
 }
 
-function decodeCode(intake: Intake, plan: Plan): string {
-  const { name, idField = "", exceptions, type } = intake;
+function decodeCode(intake: Intake, shared: Field | undefined): string {
+  const { name, idField = SUBJECT, exceptions, type, rows, framework } = intake;
   const subjectFrom =
-    exceptions.size === 0 ? subjectSetting(idField, plan) : [subjectByType(intake, idField)];
+    exceptions.size === 0 ? subjectSetting(idField, shared) : [subjectByType(intake, idField)];
   const [field] = type.fields;
-  const typeSettings = isComposite(intake)
-    ? [`typeFrom: (message, json: any) => ${typeExpression(intake)}`]
-    : field === undefined
-      ? []
-      : [`typeFrom: ${setting(field)}`];
+  const typeSettings =
+    isComposite(intake) || type.variables || hasObjectPatterns(intake)
+      ? [`typeFrom: (message, json: any) => ${typeExpression(intake)}`]
+      : field === undefined
+        ? []
+        : [`typeFrom: ${setting(field)}`];
   const isAlwaysFound =
     field === ROUTING_KEY &&
-    intake.rows.length > 0 &&
-    intake.rows.every(({ values }) => values.has(field));
+    type.variables === undefined &&
+    rows.length > 0 &&
+    rows.every(({ values }) => values.has(field));
   const fallback =
     isAlwaysFound || (type.isQualified && field !== undefined) ? [] : [`type: ${literal(name)}`];
-  const settings = [`source: ${literal(name)}`, ...typeSettings, ...fallback, ...subjectFrom];
-  let code = `decodeJson(${object(["...order", ...settings])})`;
-  if (hasQuoted(intake)) code = `unquoted(${code})`;
-  if (hasSchemaIds(intake)) code = `withoutSchemaId(${code})`;
+  const settings = [
+    "...order",
+    ...(framework === "massTransit" || framework === "nServiceBus" ? [`...${framework}`] : []),
+    `source: ${literal(name)}`,
+    ...(intake.hasGenericType ? [`genericType: ${literal(GENERIC_TYPE)}`] : []),
+    ...typeSettings,
+    ...fallback,
+    ...(intake.hasIdHeader ? [`idFrom: { header: "id" }`] : []),
+    ...subjectFrom,
+  ];
+  let code = `decodeJson(${object(settings)})`;
+  if (intake.isQuoted) code = `withoutQuotes(${code})`;
+  if (rows.some(({ hasSchemaId }) => hasSchemaId)) code = `withoutSchemaId(${code})`;
+  // A CloudEvent gets its subject and type only from a `decodeJson` that is not wrapped.
+  if (rows.length > 0 && rows.every(({ cloudEvent }) => cloudEvent)) return code;
   if (intake.hasTombstones) code = `withoutTombstones(${code})`;
   return intake.getsForwarded ? `publishedTo(${literal(name)}, ${code})` : code;
 }
 
-function subjectSetting(field: Field, { idField }: Plan): string[] {
-  return field === idField ? [] : [`subjectFrom: ${setting(field)}`];
+function subjectSetting(field: Field, shared: Field | undefined): string[] {
+  return field === shared ? [] : [`subjectFrom: ${setting(field)}`];
 }
 
 function subjectByType(intake: Intake, usual: Field): string {
@@ -198,7 +320,7 @@ function subjectByType(intake: Intake, usual: Field): string {
     const fields = distinct([usual, ...exceptions.values()]).sort(
       (a, b) => Number(isBareName(a)) - Number(isBareName(b)),
     );
-    return `subjectFrom: (message, json: any) => ${fields.map(expression).join(" ?? ")}`;
+    return `subjectFrom: (message, json: any) => ${fields.map((one) => expression(one)).join(" ?? ")}`;
   }
   const cases = [...groupBy([...exceptions], ([, field]) => field)].flatMap(([field, entries]) => [
     ...entries.map(([type]) => `    case ${literal(type)}:`),
@@ -219,17 +341,19 @@ function isComposite({ type: { isQualified, fields } }: Intake): boolean {
   return fields.length + Number(isQualified) > 1;
 }
 
-function hasQuoted({ rows }: Intake): boolean {
-  return rows.some(({ isQuoted }) => isQuoted);
-}
-
-function hasSchemaIds({ rows }: Intake): boolean {
-  return rows.some(({ hasSchemaId }) => hasSchemaId);
+function hasObjectPatterns({ rows, routingKeys = [] }: Intake): boolean {
+  return rows.some((row) => row.hasObjectPattern) || routingKeys.some((key) => key.startsWith("{"));
 }
 
 function typeExpression(intake: Intake): string {
   const { name, type } = intake;
-  const parts = [...(type.isQualified ? [literal(name)] : []), ...type.fields.map(expression)];
+  const partOf = (field: Field) => {
+    const text =
+      field === PATTERN && hasObjectPatterns(intake) ? "patternOf(json)" : expression(field);
+    if (type.variables === undefined || !KEYS.includes(field)) return text;
+    return `withoutIds(${[text, ...type.variables.map((one) => expression(one))].join(", ")})`;
+  };
+  const parts = [...(type.isQualified ? [literal(name)] : []), ...type.fields.map(partOf)];
   return isComposite(intake) ? `dotted(${parts.join(", ")})` : (parts[0] ?? literal(name));
 }
 
@@ -241,11 +365,11 @@ function setting(field: Field): string {
 }
 
 /** Code that reads a field from `message` and `json`. */
-function expression(field: Field): string {
+function expression(field: Field, json = "json"): string {
   const [kind, name] = partsOf(field);
   if (kind === "header") return `message.headers[${literal(name)}]`;
   if (kind === "property") return `String(message.properties.${name} ?? "")`;
-  const root = kind === "key" ? "JSON.parse(String(message.properties.key ?? null))" : "json";
+  const root = kind === "key" ? "JSON.parse(String(message.properties.key ?? null))" : json;
   const steps = pointerNames(name).map((step) =>
     /^[A-Za-z_]\w*$/.test(step) ? `?.${step}` : `?.[${literal(step)}]`,
   );

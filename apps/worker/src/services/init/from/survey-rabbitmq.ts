@@ -1,44 +1,80 @@
-import { openRabbitSampler, type Sampling, vhostOf } from "@sagascope/core/internal";
+import {
+  asksForRabbitLogin,
+  isIgnoredOnRabbit,
+  openRabbitSampler,
+  vhostOf,
+} from "@sagascope/core/internal";
 import { CommandFailedError } from "../../../cli/errors.ts";
-import { managementOf } from "./broker-url.ts";
-import { readTopology, type Topology, topologySchema } from "./rabbitmq-topology.ts";
-import type { Address, Survey } from "./survey.ts";
+import { type Management, managementsOf } from "./broker-url.ts";
+import { groupBy } from "./collections.ts";
+import { type Topology, topologySchema } from "./rabbitmq-listing.ts";
+import { readTopology } from "./rabbitmq-topology.ts";
+import type { Address, Survey, SurveyOptions } from "./survey.ts";
 
 const TIMEOUT_MS = 20_000;
 const BY_HAND = "or write the configuration by hand: docs/how-to/follow-existing-services.md";
 
-/**
- * Read the virtual host's topology, and copy what its exchanges route until the sampling stops.
- *
- * @param start - called once the bindings exist, unless there are none
- */
+/** Read the virtual host's topology, and copy what its exchanges route until the sampling stops. */
 export async function surveyRabbitMq(
-  url: string,
+  { url, scope, signal, start }: SurveyOptions,
   management: string | undefined,
-  signal: AbortSignal,
-  start: (addresses: number) => Sampling,
 ): Promise<Survey> {
-  const api = managementOf(url, management);
+  const apis = managementsOf(url, management);
   const sampler = await openRabbitSampler(url);
   try {
-    const layout = readTopology(await fetchTopology(api, vhostOf(url), signal));
-    const addresses: Address[] = [];
+    const { api, topology } = await findTopology(apis, vhostOf(url), signal);
+    // Without management statistics, only AMQP counts a queue's consumers.
+    for (const queue of topology.queues) {
+      signal.throwIfAborted();
+      if (!queue.exclusive && !isIgnoredOnRabbit(queue.name))
+        queue.consumers ??= await sampler.countConsumers(queue.name);
+    }
+    const layout = readTopology(topology, scope);
+    const bound: Address[] = [];
     const unobserved = [...layout.unobserved];
     for (const address of layout.addresses) {
       signal.throwIfAborted();
       const { name, routingKeys = [] } = address;
-      if (await sampler.bind(name, routingKeys)) addresses.push(address);
+      if (await sampler.bind(name, routingKeys)) bound.push(address);
       else unobserved.push({ kind: "exchange", name, reason: "the account may not read it" });
     }
-    const samples = addresses.length === 0 ? [] : await sampler.listen(start(addresses.length));
-    return { ...layout, addresses, samples, unobserved };
+    const all = bound.length === 0 ? [] : await sampler.listen(start(bound.length));
+    const failing = [...groupBy(all, ({ address }) => address)].flatMap(([name, own]) =>
+      own.every(({ failure }) => failure !== undefined) ? name : [],
+    );
+    for (const name of failing)
+      unobserved.push({ kind: "exchange", name, reason: "it carries only failed messages" });
+    return {
+      ...layout,
+      addresses: bound.filter(({ name }) => !failing.includes(name)),
+      samples: all.filter(({ address }) => !failing.includes(address)),
+      unobserved,
+      management: management !== undefined || api !== apis[0] ? api.base : undefined,
+    };
   } finally {
     await sampler.close();
   }
 }
 
+/** The answer of the first API that gives one, or else the first one's error. */
+async function findTopology(
+  apis: readonly Management[],
+  vhost: string,
+  signal: AbortSignal,
+): Promise<{ readonly api: Management; readonly topology: Topology }> {
+  const errors: unknown[] = [];
+  for (const api of apis) {
+    try {
+      return { api, topology: await fetchTopology(api, vhost, signal) };
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  throw errors[0];
+}
+
 async function fetchTopology(
-  { base, authorization }: ReturnType<typeof managementOf>,
+  { base, authorization, isGuessed }: Management,
   vhost: string,
   signal: AbortSignal,
 ): Promise<Topology> {
@@ -47,15 +83,20 @@ async function fetchTopology(
       cause,
     });
   };
-  const elsewhere = "Run 'rabbitmq-plugins enable rabbitmq_management', name it with --management";
-  const get = async (list: string): Promise<unknown> => {
-    const response = await fetch(`${base}/api/${list}/${encodeURIComponent(vhost)}`, {
-      headers: { authorization },
+  const elsewhere =
+    "Name its URL with --management, run 'rabbitmq-plugins enable rabbitmq_management' if it has none";
+  const request = (path: string, headers: Record<string, string>): Promise<Response> =>
+    fetch(`${base}/api/${path}`, {
+      headers,
       redirect: "manual",
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
     }).catch((error) =>
       fail(`cannot be reached (${error.cause?.code ?? error.name}). ${elsewhere}`, error),
     );
+  if (isGuessed && !(await asksForRabbitLogin(await request("whoami", {}))))
+    fail(`did not answer like RabbitMQ. ${elsewhere}`);
+  const get = async (list: string): Promise<unknown> => {
+    const response = await request(`${list}/${encodeURIComponent(vhost)}`, { authorization });
     if (response.status === 401 || response.status === 403)
       fail("refused the account. Give it the tag 'management' and permissions on the virtual host");
     if (!response.ok) fail(`answered with status ${response.status}. ${elsewhere}`);

@@ -1,5 +1,5 @@
 import * as core from "@sagascope/core";
-import { findMappedSubject, readArrival, type Sample } from "@sagascope/core/internal";
+import type { Sample } from "@sagascope/core/internal";
 import { transformSync } from "esbuild";
 
 import type { UrlSetting } from "../broker-url.ts";
@@ -7,6 +7,7 @@ import { distinct } from "../collections.ts";
 import { rowOf } from "../fields.ts";
 import { guessOrderId, namedOrderId } from "../guess-order-id.ts";
 import { planProject } from "../plan.ts";
+import { eventOf } from "../read-event.ts";
 import { renderConfig } from "../render-config.ts";
 import type { Survey } from "../survey.ts";
 
@@ -40,20 +41,14 @@ export function runConfig(text: string, env: object = {}): core.Project {
   return module.exports.default;
 }
 
-/** The event that an intake with this `decode` stores. */
-export function eventOf({ message }: Sample, decode: core.DecodeMessage<"skip"> | undefined) {
-  const arrival = readArrival({ ...message, details: () => message }, { decode });
-  if (arrival.kind !== "envelope") return arrival.kind;
-  const { type, source, subject, data, id } = arrival.envelope;
-  const body = Buffer.from(JSON.stringify(data ?? null));
-  const filled = subject ?? (decode && findMappedSubject({ ...message, body }, decode));
-  return { type, source, subject: filled, id };
-}
-
 /** Write and run the configuration for a sample. */
 export function configure(
   samples: readonly Sample[],
-  more: Partial<Survey> & { readonly names?: readonly string[]; readonly url?: UrlSetting } = {},
+  more: Partial<Survey> & {
+    readonly names?: readonly string[];
+    readonly typeNames?: readonly string[];
+    readonly url?: UrlSetting;
+  } = {},
 ) {
   const isRabbit = samples.some(({ message }) => "routingKey" in message.properties);
   const addresses = distinct(samples.map(({ address }) => address)).map((name) =>
@@ -65,7 +60,7 @@ export function configure(
   };
   const rows = distinct(samples.map(rowOf));
   const ids = more.names === undefined ? guessOrderId(rows) : namedOrderId(rows, more.names);
-  const plan = planProject(survey, rows, ids, "shop");
+  const plan = planProject(survey, rows, ids, "shop", more.typeNames);
   const local = `${isRabbit ? "amqp" : "kafka"}://127.0.0.1`;
   const url = more.url ?? { kind: "plain", text: local };
   const text = renderConfig(plan, { url, library: "sagascope", linked: "", setsRetention: true });
@@ -76,5 +71,5 @@ export function configure(
     );
     return intake === undefined ? "unobserved" : eventOf(one, intake.decode);
   };
-  return { plan, ids, text, project, read };
+  return { survey, rows, plan, ids, text, project, read };
 }
