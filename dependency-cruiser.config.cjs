@@ -13,6 +13,7 @@ const SLICES = [
   "instances",
   "inbox",
   "projects",
+  "receivers",
   "schedules",
   "choreography",
   "dead-letters",

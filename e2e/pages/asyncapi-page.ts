@@ -46,6 +46,7 @@ export function asyncapiPage(page: Page) {
       await page.getByRole("button", { name: "Import a document" }).click();
       await dialog.getByLabel(/^Document/).fill(text);
       await dialog.getByLabel(/^Name of the service/).fill(name);
+      await dialog.getByLabel(/^If this name is taken/).check({ force: true });
       await dialog.getByRole("button", { name: "Import", exact: true }).click();
     },
     /** Delete the open document and confirm the dialog. */

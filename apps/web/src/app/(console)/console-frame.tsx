@@ -1,5 +1,6 @@
 "use client";
 
+import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { bannersOf } from "@/features/live/banners.tsx";
 import { useIncidentCount } from "@/features/overview/use-situation.ts";
@@ -16,6 +17,8 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { Button } from "@/ui/button.tsx";
+import { Note } from "@/ui/note.tsx";
 import { navSections } from "./nav.ts";
 
 const REFRESH_MS = 1_000; // the banners need not update faster
@@ -37,13 +40,15 @@ export function ConsoleFrame(props: {
     { intervalMs: REFRESH_MS },
   );
   const incidentCount = useIncidentCount();
+  // Without "always", a browser that is offline would postpone the request and show nothing.
+  const leaving = useMutation({ mutationFn: signOut, networkMode: "always" });
   const banners = bannersOf(state, counts?.workersAlive, error ? messageOf(error) : undefined);
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
       nav={navSections(counts ?? {}, incidentCount)}
       user={props.user}
-      onSignOut={signOut}
+      onSignOut={() => leaving.mutate()}
       live={error && state !== "paused" ? "unavailable" : state}
       waiting={waiting}
       onToggleLive={state === "paused" ? resume : pause}
@@ -55,6 +60,19 @@ export function ConsoleFrame(props: {
       }}
       banner={
         <>
+          {leaving.isError && (
+            <Note
+              kind="bad"
+              title="You are still signed in."
+              action={
+                <Button size="sm" onClick={() => leaving.mutate()}>
+                  Sign out
+                </Button>
+              }
+            >
+              {leaving.error.message}
+            </Note>
+          )}
           {banners}
           {props.needsReview && <ReviewBanner />}
         </>

@@ -2,6 +2,7 @@ import type { DiagnosedCause, Diagnosis } from "@sagascope/core/internal";
 import {
   causesText,
   hiddenText,
+  isHeldUp,
   stepText,
   withoutLateCauses,
 } from "@sagascope/core/internal/words";
@@ -217,14 +218,11 @@ function appearanceOf(
     causes.every(({ problem }) =>
       ["stopped", "stuck", "held", "awaits-child"].includes(problem.kind),
     );
-  // Without a chart, the last event may well be the end, so it is a warning only if similar orders went on.
+  // Without a chart, the last event may well be the end, so it is a warning only if the order is held up.
   if (
     causes.every(
       ({ problem, silent, otherFailures }) =>
-        problem.kind === "last-seen" &&
-        problem.usually?.verdict !== "quiet" &&
-        !silent &&
-        !otherFailures,
+        problem.kind === "last-seen" && !isHeldUp(problem) && !silent && !otherFailures,
     )
   )
     return LAST_SEEN;
@@ -331,7 +329,7 @@ function CauseRow(
           ),
       )}
       {isFailedSaga && status === "finished" && !hasForm && (
-        <ButtonLink href={paths.failedSagas({ machine: machineId })}>Compensated sagas</ButtonLink>
+        <ButtonLink href={paths.failedSagas({ machine: machineId })}>Similar failures</ButtonLink>
       )}
     </div>
   );

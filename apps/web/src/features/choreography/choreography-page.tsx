@@ -2,7 +2,7 @@
 
 import { EXPIRED_STORY_TEXT, shownCausesOf, unrecordedHint } from "@sagascope/core/internal/words";
 import { skipToken } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { useEffect, useMemo } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import { prepareElk } from "@/lib/elk/elk-engine.ts";
 import { formatCount } from "@/lib/format-number.ts";
@@ -21,16 +21,20 @@ import { MapContent } from "./components/map-content.tsx";
 import { MapTitle } from "./components/map-title.tsx";
 import { MeantSubjects } from "./components/meant-subjects.tsx";
 import { PathChoices } from "./components/path-choices.tsx";
+import { ProcessContent } from "./components/process-content.tsx";
 import { countQuiet, QuietCard } from "./components/quiet-card.tsx";
+import { StuckReceivers } from "./components/stuck-receivers.tsx";
 import { isOverdue } from "./path/path-marks.ts";
+import { chooseDrawing } from "./process/choose-drawing.ts";
+import { eventsOf, processGraphOf } from "./process/process-graph.ts";
 import { useMapUrl } from "./use-map-url.ts";
 
 const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 
-/** A map of event producers and consumers, derived from the running charts and routes, and one subject's path on it. */
+/** The map of machines and named services, or the process of observed orders, and one subject's path on it. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
-  const { subject, machineId, showsQuiet, setShowsQuiet } = useMapUrl();
+  const { subject, machineId, drawing, focus, showsQuiet, setShowsQuiet } = useMapUrl();
   useEffect(prepareElk, []);
   const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
@@ -50,13 +54,38 @@ export function ChoreographyPage() {
     { workers: true },
     { intervalMs: REFRESH_MS, pollWhile: () => true },
   );
+  const shownPath = path.data && !isEmpty(path.data) && !path.data.choices ? path.data : undefined;
+  const drawings = map.data && chooseDrawing(map.data, shownPath, drawing, focus);
+  const isProcess = drawings?.shown === "process";
+  const process = useLiveQuery(
+    trpc.choreography.process.queryOptions(isProcess ? undefined : skipToken),
+    { workers: true, deadLetters: true },
+    { intervalMs: REFRESH_MS, pollWhile: () => true },
+  );
+  const topics = map.data?.process.topics;
+  const graph = useMemo(
+    () =>
+      process.data && processGraphOf(process.data, quiet.data, eventsOf(shownPath, topics ?? [])),
+    [process.data, quiet.data, shownPath, topics],
+  );
   const quietCount = quiet.data ? countQuiet(quiet.data) : 0;
   const isQuietOpen = showsQuiet ?? (quietCount > 0 && subject === undefined);
-  const hasOrders = quiet.isError || quiet.data?.judged || quiet.data?.intakeBehind;
+  const hasOrders =
+    quiet.isError || quiet.data?.hasOrders || quiet.data?.intakeBehind || quiet.data?.isIndexing;
+  const panel = isQuietOpen && (
+    <QueryView
+      query={quiet}
+      what="the quiet orders"
+      consequence="Orders may still have stalled."
+      rows={3}
+    >
+      {(found) => <QuietCard quiet={found} onClose={() => setShowsQuiet(false)} />}
+    </QueryView>
+  );
   return (
     // As high as the window, so that a path's steps and their lines are in sight together.
     <div className="flex flex-col gap-3.5 drawer:h-[calc(100dvh-84px)] drawer:min-h-140">
-      <MapTitle data={map.data}>
+      <MapTitle data={map.data} drawings={drawings} process={graph}>
         {Boolean(hasOrders) && (
           <Button aria-expanded={isQuietOpen} onClick={() => setShowsQuiet(!isQuietOpen)}>
             Quiet orders {quietCount > 0 && <Chip tone="amber">{formatCount(quietCount)}</Chip>}
@@ -70,7 +99,7 @@ export function ChoreographyPage() {
         rows={10}
       >
         {(data) =>
-          data.nodes.length === 0 ? (
+          data.nodes.length === 0 && !isProcess ? (
             <Card label="Map" className="flex flex-1 flex-col">
               <EmptyState title="No machine is registered." because="filtered">
                 They appear when a worker starts with a project.
@@ -79,6 +108,7 @@ export function ChoreographyPage() {
           ) : (
             <>
               <SharedTopicNote data={data} />
+              {isProcess && graph && <StuckReceivers graph={graph} />}
               {subject !== undefined && (
                 <QueryView
                   query={path}
@@ -89,24 +119,18 @@ export function ChoreographyPage() {
                   {(found) => <PathSummary path={found} machineId={machineId} />}
                 </QueryView>
               )}
-              <MapContent
-                data={data}
-                panel={
-                  isQuietOpen && (
-                    <QueryView
-                      query={quiet}
-                      what="the quiet orders"
-                      consequence="Orders may still have stalled."
-                      rows={3}
-                    >
-                      {(found) => <QuietCard quiet={found} onClose={() => setShowsQuiet(false)} />}
-                    </QueryView>
-                  )
-                }
-                path={
-                  path.data && !isEmpty(path.data) && !path.data.choices ? path.data : undefined
-                }
-              />
+              {isProcess ? (
+                <QueryView
+                  query={process}
+                  what="the process"
+                  consequence="Orders may still be advancing."
+                  rows={10}
+                >
+                  {() => graph && <ProcessContent graph={graph} path={shownPath} panel={panel} />}
+                </QueryView>
+              ) : (
+                <MapContent data={data} path={shownPath} panel={panel} />
+              )}
             </>
           )
         }
@@ -162,20 +186,7 @@ function PathSummary(props: {
       </Note>
     );
   }
-  return (
-    <Note
-      kind="info"
-      title="Nothing is recorded for this subject."
-      action={
-        <ButtonLink size="sm" href={paths.search(path.subject)}>
-          Search
-        </ButtonLink>
-      }
-    >
-      Its path appears here when its first event arrives. {unrecordedHint(path.unrecorded)}
-      <MeantSubjects text={path.subject} />
-    </Note>
-  );
+  return <MeantSubjects text={path.subject} hint={unrecordedHint(path.unrecorded)} />;
 }
 
 /** This finding dead-letters healthy traffic, so it does not wait for the user to open the findings. */

@@ -3,8 +3,10 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 
 export type ChoreographyView = RouterOutputs["choreography"]["get"];
 export type SubjectPath = RouterOutputs["choreography"]["path"];
+export type ProcessView = RouterOutputs["choreography"]["process"];
 export type MapNode = ChoreographyView["nodes"][number];
 export type MapLink = ChoreographyView["links"][number];
+export type NodeKind = MapNode["kind"] | "project" | "event";
 
 /** The icon and label of each kind of node. */
 export const NODE_KINDS = {
@@ -14,7 +16,8 @@ export const NODE_KINDS = {
   relay: { glyph: "pipes", words: "relay" },
   feed: { glyph: "pipes", words: "feed" },
   project: { glyph: "overview", words: "project" },
-} as const satisfies Record<MapNode["kind"] | "project", { glyph: string; words: string }>;
+  event: { glyph: "send", words: "event type" },
+} as const satisfies Record<NodeKind, { glyph: string; words: string }>;
 
 /** The name in a node's id, which is `<kind>:<name>`. */
 export function mapNodeName(id: string): string {

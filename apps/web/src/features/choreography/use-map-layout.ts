@@ -36,10 +36,9 @@ export function useMapLayout(scene: MapScene, run: RunElk = runElk): MapLayoutSt
 
 async function layOut(scene: MapScene, run: RunElk): Promise<MapLayoutState> {
   try {
-    const layouts = await Promise.all([
-      layoutMap(layoutInput(scene, "RIGHT"), run),
-      layoutMap(layoutInput(scene, "DOWN"), run),
-    ]);
+    const right = scene.isProcess ? undefined : layoutMap(layoutInput(scene, "RIGHT"), run);
+    const down = layoutMap(layoutInput(scene, "DOWN"), run);
+    const layouts = await Promise.all([right ?? down, down]);
     return { kind: "ready", scene, layouts };
   } catch (error) {
     return { kind: "failed", reason: error instanceof Error ? error.message : String(error) };

@@ -5,8 +5,15 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { eventTypesOf, type MapMatch } from "./scene/find-on-map.ts";
 import { type MapFocus, type MapGraph, projectsOf } from "./scene/map-scene.ts";
 
+export type Drawing = "process" | "services";
+
 interface MapUrl {
   readonly view: "map" | "table";
+  /** The drawing that the user has chosen. */
+  readonly drawing: Drawing | undefined;
+  readonly setDrawing: (drawing: Drawing) => void;
+  readonly showsRare: boolean;
+  readonly toggleRare: () => void;
   readonly focus: MapFocus;
   readonly subject: string | undefined;
   /** Says which `subject` is meant, if several things have the same number. */
@@ -33,7 +40,13 @@ export function useMapUrl(): MapUrl {
   ].map((name) => url.get(name) || undefined);
   const showsFindings = url.get("findings") !== undefined;
   const quiet = url.get("quiet");
+  const showsRare = url.get("rare") !== undefined;
   return {
+    drawing: (["process", "services"] as const).find((one) => one === url.get("drawing")),
+    setDrawing: (drawing) =>
+      url.set({ drawing, at: undefined, type: undefined, project: undefined }, "push"),
+    showsRare,
+    toggleRare: () => url.set({ rare: showsRare ? undefined : 1 }),
     view: url.get("view") === "table" ? "table" : "map",
     focus: useMemo(() => ({ at, type, project }), [at, type, project]),
     subject,

@@ -19,7 +19,7 @@ import { QuietNote, useQuietCount } from "./incidents/quiet-note.tsx";
 import { SiblingList } from "./incidents/sibling-list.tsx";
 import { useLinkedRow } from "./incidents/use-linked-row.ts";
 import { listRows, type Row } from "./list-rows.ts";
-import type { Situation } from "./overview.ts";
+import type { Part, Situation } from "./overview.ts";
 import { ExampleTour } from "./start/example-tour.tsx";
 import { GetStartedCard } from "./start/get-started-card.tsx";
 import { useOverview } from "./use-overview.tsx";
@@ -28,6 +28,15 @@ import { useSituation } from "./use-situation.ts";
 const REFRESH_MS = 1_000;
 const ROWS_SHOWN = 12;
 const QUIET_SHOWN = 2;
+
+/** A failure that needs nobody can still have left an effect, for which its uncompensated step is an incident. */
+const QUIET_SECTIONS = [
+  { title: "Failed with a remaining effect", hasEffects: true },
+  { title: "No action needed", hasEffects: false },
+] as const;
+
+const hasLeftEffects = (part: Part): boolean =>
+  part.kind === "compensated" && part.filter.is === "effect_remains";
 
 /**
  * What needs a person, then what needs nobody, then the totals.
@@ -44,11 +53,13 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
   const linkedId = linked?.id;
   const siblings = useQuery(useTRPC().search.siblings.queryOptions()).data ?? [];
   const visible = query.data?.isLimitedRole ? ", as far as your role can see" : "";
+  const hasStall = query.data?.problems.some(({ kind }) => kind === "stalled-orders");
   const quietCount = useQuietCount();
   const emptyTitle = `${quietCount > 0 ? "No incident is open" : "Nothing needs a person"}${siblings.length > 0 ? " in this database" : ""}${visible}.`;
   const unfinished = query.data?.jobs.length ?? 0;
-  const quietRows = ({ quiet }: Situation): readonly Row[] =>
+  const quietRows = ({ quiet }: Situation, hasEffects: boolean): readonly Row[] =>
     quiet
+      .filter(({ parts }) => parts.some(hasLeftEffects) === hasEffects)
       .filter(({ parts }) =>
         parts.some(({ filter }) => (machine ?? filter.machine) === filter.machine),
       )
@@ -98,31 +109,37 @@ export function OverviewPage({ unfolds }: { readonly unfolds?: "recent" | "histo
                 </Card>
               )}
             </IncidentList>
-            <QuietNote count={quietCount} />
+            {!hasStall && <QuietNote count={quietCount} />}
             <CoverageNote coverage={alertCoverage} />
             {siblings.length > 0 && <SiblingList names={siblings} />}
-            <IncidentList
-              query={query}
-              linkedId={linkedId}
-              rowsOf={quietRows}
-              shownMax={unfolds ? Number.POSITIVE_INFINITY : QUIET_SHOWN}
-            >
-              {(rows) =>
-                rows && (
-                  <section aria-label="No action needed">
-                    <div className="mb-1.5 flex justify-between px-1 text-12 text-ink-2">
-                      <h2 className="font-strong">No action needed{machine && ` in ${machine}`}</h2>
-                      {ended !== "all" && (
-                        <Link href={paths.failedSagas({ machine })} className="link">
-                          Older
-                        </Link>
-                      )}
-                    </div>
-                    <div className="overflow-clip rounded-3 border border-line">{rows}</div>
-                  </section>
-                )
-              }
-            </IncidentList>
+            {QUIET_SECTIONS.map(({ title, hasEffects }) => (
+              <IncidentList
+                key={title}
+                query={query}
+                linkedId={linkedId}
+                rowsOf={(situation) => quietRows(situation, hasEffects)}
+                shownMax={unfolds ? Number.POSITIVE_INFINITY : QUIET_SHOWN}
+              >
+                {(rows) =>
+                  rows && (
+                    <section aria-label={title}>
+                      <div className="mb-1.5 flex justify-between px-1 text-12 text-ink-2">
+                        <h2 className="font-strong">
+                          {title}
+                          {machine && ` in ${machine}`}
+                        </h2>
+                        {ended !== "all" && (
+                          <Link href={paths.failedSagas({ machine })} className="link">
+                            Older
+                          </Link>
+                        )}
+                      </div>
+                      <div className="overflow-clip rounded-3 border border-line">{rows}</div>
+                    </section>
+                  )
+                }
+              </IncidentList>
+            ))}
           </>
         )}
       </QueryView>

@@ -20,6 +20,7 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
   return lines.flatMap((line) => {
     const [first] = line;
     if (first === undefined) return [];
+    if (first.kind === "stalled-orders") return stallItem(first, at);
     const { key, kind, label, detail, link } = first;
     const names = line.slice(0, LINES_MAX).map(({ name }) => name);
     const more = line.length > LINES_MAX ? ` and ${formatCount(line.length - LINES_MAX)} more` : "";
@@ -44,6 +45,23 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
           : { label: link.label, href: link.path },
     };
   });
+}
+
+function stallItem(problem: Extract<Problem, { kind: "stalled-orders" }>, at: Date): AttentionItem {
+  const { key, label, detail, link, stall } = problem;
+  return {
+    key,
+    state: stall.isInQueue ? "stuck" : "overdue",
+    isBlocking: stall.isInQueue,
+    what: label,
+    detail: stall.subjects.length > 0 ? `${detail} Waiting longest` : detail,
+    orders: stall.subjects.map((subject) => ({
+      subject,
+      href: paths.choreography({ subject }),
+    })),
+    since: new Date(at.getTime() - stall.ageMs),
+    action: { label: link.label, href: link.path },
+  };
 }
 
 function ordersOf(problem: Problem): AttentionItem["orders"] {

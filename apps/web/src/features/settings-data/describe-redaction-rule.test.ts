@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { describeRedactionRule } from "./describe-redaction-rule.ts";
 
-const BUILT_IN = { names: "the built-in ones", exempt: "", values: "by format" };
+const BUILT_IN = {
+  names: "the built-in ones",
+  exempt: "",
+  values: "by format, including email addresses",
+};
 
 describe("describeRedactionRule", () => {
   it.each([
@@ -13,7 +17,7 @@ describe("describeRedactionRule", () => {
     ],
     [{ keys: [] }, { ...BUILT_IN, names: "none" }],
     [{ allowedKeys: ["tokenCount"] }, { ...BUILT_IN, exempt: "tokenCount" }],
-    [{ emails: true }, { ...BUILT_IN, values: "by format, including email addresses" }],
+    [{ emails: false }, { ...BUILT_IN, values: "by format" }],
     [
       { values: false, emails: true },
       { ...BUILT_IN, values: "not scanned" },

@@ -11,7 +11,7 @@ export interface RedactionRuleDescription {
 
 /** Describe redaction settings. Omitted settings take the built-in defaults. */
 export function describeRedactionRule(settings: Settings): RedactionRuleDescription {
-  const { mode, keys, extraKeys = [], allowedKeys = [], values = true, emails = false } = settings;
+  const { mode, keys, extraKeys = [], allowedKeys = [], values = true, emails = true } = settings;
   const base = keys ?? ["the built-in ones"];
   const names = [...base, ...extraKeys].join(", ") || "none";
   if (mode === "substrings") {

@@ -13,7 +13,7 @@ export function CodeForm(props: { readonly onDone: () => void; readonly onBack: 
   const attempt = useMutation({ mutationFn: signInWithCode, onSuccess: props.onDone });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    attempt.mutate(String(new FormData(event.currentTarget).get("code")).trim());
+    attempt.mutate(String(new FormData(event.currentTarget).get("code")));
   };
   return (
     <AccountCard

@@ -1,7 +1,6 @@
+import { callAuth } from "@/lib/auth-call.ts";
 import { fetchWithin } from "@/lib/fetch-within.ts";
-import { UNREADABLE_FACTOR } from "@/lib/unreadable-factor.ts";
 
-const FORBIDDEN = 403;
 const TOO_MANY_REQUESTS = 429;
 
 /** A failed sign-in, with a message suitable for the form. */
@@ -10,51 +9,28 @@ export class SignInError extends Error {}
 /**
  * Sign in with a password. Returns `needsCode` if a second factor is still required.
  *
- * @throws {SignInError} if the credentials are wrong, or after too many attempts
+ * @throws {AuthCallError} if the credentials are wrong, or after too many attempts
  */
 export async function signIn(
   email: string,
   password: string,
 ): Promise<{ readonly needsCode: boolean }> {
-  const response = await post("/api/auth/sign-in/email", { email, password }).catch(
-    () => undefined,
-  );
-  if (response?.ok) {
-    const answer = (await response.json()) as { readonly twoFactorRedirect?: boolean };
-    return { needsCode: answer.twoFactorRedirect === true };
-  }
-  if (!response || response.status >= 500)
-    throw new SignInError("The console did not answer. Try again.");
-  if (response.status === TOO_MANY_REQUESTS) {
-    throw new SignInError("Too many attempts. Wait a minute, then try again.");
-  }
-  if (response.status === FORBIDDEN) throw new SignInError("This account is disabled.");
-  throw new SignInError("E-mail or password is incorrect.");
+  const answer = await callAuth<{ readonly twoFactorRedirect?: boolean }>("/sign-in/email", {
+    email,
+    password,
+  });
+  return { needsCode: answer.twoFactorRedirect === true };
 }
 
 /**
  * Complete a sign-in with a TOTP code or a recovery code.
  *
- * @throws {SignInError} if the code is wrong, after too many attempts, or if the sign-in has expired
+ * @throws {AuthCallError} if the code is wrong, after too many attempts, or if the sign-in has expired
  */
-export async function signInWithCode(code: string): Promise<void> {
+export async function signInWithCode(typed: string): Promise<void> {
+  const code = typed.replaceAll(/\s/g, ""); // authenticators show "123 456"
   const isTotp = /^\d{6}$/.test(code);
-  const path = isTotp
-    ? "/api/auth/two-factor/verify-totp"
-    : "/api/auth/two-factor/verify-backup-code";
-  const response = await post(path, { code }).catch(() => undefined);
-  if (response?.ok) return;
-  if (!response || response.status >= 500)
-    throw new SignInError("The console did not answer. Try again.");
-  if (response.status === TOO_MANY_REQUESTS) {
-    throw new SignInError("Too many attempts. Wait a minute, then try again.");
-  }
-  const { code: reason } = (await response.json()) as { readonly code?: string };
-  if (reason === UNREADABLE_FACTOR.code) throw new SignInError(UNREADABLE_FACTOR.message);
-  if (reason === "INVALID_TWO_FACTOR_COOKIE") {
-    throw new SignInError("That took too long. Enter the password again.");
-  }
-  throw new SignInError("The code is incorrect.");
+  await callAuth(isTotp ? "/two-factor/verify-totp" : "/two-factor/verify-backup-code", { code });
 }
 
 /**
@@ -107,9 +83,13 @@ export async function register(person: {
   );
 }
 
-/** End this browser's session and go to the sign-in page. */
+/**
+ * End this browser's session and go to the sign-in page.
+ *
+ * @throws {AuthCallError} if the session may still be open
+ */
 export async function signOut(): Promise<void> {
-  await post("/api/auth/sign-out", {});
+  await callAuth("/sign-out", {});
   window.location.assign("/sign-in");
 }
 

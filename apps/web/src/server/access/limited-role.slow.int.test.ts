@@ -231,9 +231,11 @@ describe("a role that is limited to one machine", () => {
     for (const path of [
       "audit.list",
       "choreography.get",
+      "choreography.process",
       "choreography.quiet",
       "pipes.get",
       "alerts.list",
+      "alerts.limits",
     ]) {
       expect(
         await outcomeOf(

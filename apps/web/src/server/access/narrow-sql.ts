@@ -70,6 +70,13 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   observer: "topic IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   topic: "name IN (SELECT topic FROM sagascope.subscription WHERE sink = ANY($M))",
   project_revision: "false", // its receivers and subject prefixes may be those of other teams
+  receiver_reading: "false",
+  broker_survey: "false",
+  // Observed orders belong to no machine.
+  observed_index: "false",
+  observed_order: "false",
+  observed_step: "false",
+  observed_visit: "false",
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
   redaction_rule: "true", // all rows, because other machines' rules also mask shared data
   remembered_place: "true", // all rows, because the queries already filter by user

@@ -18,8 +18,13 @@ export interface AuthRoute {
   readonly perEmail?: true;
   /** The audit action to record when the request succeeds for a signed-in user. */
   readonly audit?: string;
+  /** Whether the change ends the user's other sessions, and the sign-ins that wait for a code. */
+  readonly endsOthers?: true;
+  /** Whether the route ends the caller's session. */
+  readonly signsOut?: true;
   /**
-   * Audit only if the user has no second factor yet. The first code completes enrolment; later codes change nothing.
+   * The account changes only if the user has no second factor yet. The first code completes enrolment; later codes
+   * change nothing.
    */
   readonly isFirst?: true;
   /** The sign-in method to audit, if the route signs a user in. */
@@ -67,7 +72,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     signsIn: "registration",
     takes: ["name", "email", "password"],
   },
-  "/sign-out": { method: "POST", who: "anybody", isPasswordless: true },
+  "/sign-out": { method: "POST", who: "anybody", isPasswordless: true, signsOut: true },
   "/callback/oidc": {
     method: "GET",
     who: "anybody",
@@ -82,6 +87,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     takes: ["currentPassword", "newPassword"],
     sets: { revokeOtherSessions: true },
     audit: "user.change_password",
+    endsOthers: true,
   },
   "/two-factor/enable": {
     method: "POST",
@@ -96,6 +102,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     rateLimit: CHANGES,
     takes: ["password"],
     audit: "user.remove_second_factor",
+    endsOthers: true,
   },
   "/two-factor/generate-backup-codes": {
     method: "POST",
@@ -111,6 +118,7 @@ export const AUTH_ROUTES: Readonly<Record<string, AuthRoute>> = {
     rateLimit: CODES,
     takes: ["code"], // no `trustDevice`: a trusted device would keep skipping the second factor even after the factor is replaced
     audit: "user.add_second_factor",
+    endsOthers: true,
     isFirst: true,
     signsIn: "authenticator code",
   },

@@ -10,10 +10,7 @@ import { type Env, env } from "../env.ts";
 import { ownOrigins } from "../http/same-origin.ts";
 import { OIDC_PROVIDER } from "../people/unverified-access.ts";
 import { authAttempt } from "./auth-attempt.ts";
-
-const SESSION_SECONDS = 7 * 86_400;
-/** How often the use of a session is recorded. */
-export const SESSION_REFRESH_SECONDS = 86_400;
+import { fixedLengthMsOf, SESSION_IDLE_MS } from "./session-length.ts";
 
 export type Auth = ReturnType<typeof makeAuth>;
 
@@ -31,7 +28,6 @@ export function auth(): Auth {
 /** Create a better-auth instance. All instances share their users and sessions. */
 export function makeAuth(settings: Env, plugins: readonly ReturnType<typeof genericOAuth>[] = []) {
   const { BETTER_AUTH_SECRET, PORT, SAGASCOPE_PUBLIC_URL, SAGASCOPE_SIGN_UP_ROLE } = settings;
-  const lengthMs = settings.SAGASCOPE_SESSION_LENGTH;
   return betterAuth({
     appName: "Sagascope",
     secret: BETTER_AUTH_SECRET,
@@ -47,9 +43,8 @@ export function makeAuth(settings: Env, plugins: readonly ReturnType<typeof gene
       maxPasswordLength: PASSWORD_LENGTH_MAX,
     },
     session: {
-      expiresIn: lengthMs === undefined ? SESSION_SECONDS : lengthMs / 1_000,
-      updateAge: SESSION_REFRESH_SECONDS,
-      disableSessionRefresh: lengthMs !== undefined,
+      expiresIn: (settings.SAGASCOPE_SESSION_LENGTH ?? SESSION_IDLE_MS) / 1_000,
+      disableSessionRefresh: true, // `findSession` extends the sessions that have no fixed end
       additionalFields: { method: { type: "string", required: false, input: false } },
     },
     user: {
@@ -94,7 +89,11 @@ export function makeAuth(settings: Env, plugins: readonly ReturnType<typeof gene
               createdAt: session.createdAt,
               method: admission ? "sso" : "password",
             };
-            return { data: { ...session, createdAt, method } };
+            const lengthMs = fixedLengthMsOf(settings, method);
+            const expiresAt = lengthMs
+              ? new Date(createdAt.getTime() + lengthMs)
+              : session.expiresAt;
+            return { data: { ...session, createdAt, expiresAt, method } };
           },
           after: async ({ id, userId }) => {
             const attempt = authAttempt.getStore();

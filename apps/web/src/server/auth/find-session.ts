@@ -1,7 +1,8 @@
 import { database } from "../database/database.ts";
 import { env } from "../env.ts";
-import { type Auth, auth, SESSION_REFRESH_SECONDS } from "./auth.ts";
+import { type Auth, auth } from "./auth.ts";
 import { secureStoredAccess } from "./secure-stored-access.ts";
+import { fixedLengthMsOf, SESSION_IDLE_MS, SESSION_REFRESH_MS } from "./session-length.ts";
 
 export type FoundSession = NonNullable<Awaited<ReturnType<Auth["api"]["getSession"]>>>;
 
@@ -14,19 +15,27 @@ export async function findSession(headers: Headers): Promise<FoundSession | unde
   await secureStoredAccess();
   const found = await auth().api.getSession({ headers });
   if (!found) return undefined;
-  const { SAGASCOPE_OIDC_ONLY: isSsoOnly, SAGASCOPE_SESSION_LENGTH: lengthMs } = env();
   const { id, method, createdAt, updatedAt, expiresAt } = found.session;
+  const lengthMs = fixedLengthMsOf(env(), method);
   const { session } = database().prisma;
   const now = Date.now();
   const endsAt = Math.min(expiresAt.getTime(), createdAt.getTime() + (lengthMs ?? Infinity));
-  if (endsAt <= now || (isSsoOnly && method !== "sso")) {
+  if (endsAt <= now || (env().SAGASCOPE_OIDC_ONLY && method !== "sso")) {
     await session.deleteMany({ where: { id } });
     return undefined;
   }
   // Keep the stored session up to date: live streams rely on its `expiresAt`, and the "last seen" time on its
   // `updatedAt`.
-  if (endsAt < expiresAt.getTime() || now - updatedAt.getTime() > SESSION_REFRESH_SECONDS * 1_000) {
-    const data = { expiresAt: new Date(endsAt), updatedAt: new Date(now) };
+  const isExtended = lengthMs === undefined && now + SESSION_IDLE_MS - endsAt >= SESSION_REFRESH_MS;
+  if (
+    isExtended ||
+    endsAt < expiresAt.getTime() ||
+    now - updatedAt.getTime() > SESSION_REFRESH_MS
+  ) {
+    const data = {
+      expiresAt: new Date(isExtended ? now + SESSION_IDLE_MS : endsAt),
+      updatedAt: new Date(now),
+    };
     await session.updateMany({ where: { id }, data });
   }
   return found;

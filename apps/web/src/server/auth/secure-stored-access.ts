@@ -4,6 +4,7 @@ import { env } from "../env.ts";
 import { reviewIdentities } from "../people/review-identities.ts";
 import { authLog } from "./auth-log.ts";
 import { reencryptSecondFactors } from "./second-factor-secrets.ts";
+import { fixedLengthMsOf } from "./session-length.ts";
 
 let secured: Promise<void> | undefined;
 
@@ -38,11 +39,12 @@ async function secure(): Promise<void> {
   if (settings.SAGASCOPE_OIDC_ONLY) {
     await prisma.$executeRaw`DELETE FROM sagascope.session WHERE method IS DISTINCT FROM 'sso'`;
   }
-  const lengthMs = settings.SAGASCOPE_SESSION_LENGTH;
-  if (lengthMs !== undefined) {
+  for (const method of ["password", "sso"]) {
+    const lengthMs = fixedLengthMsOf(settings, method);
+    if (lengthMs === undefined) continue;
     await prisma.$executeRaw`
       UPDATE sagascope.session SET expires_at = created_at + ${lengthMs}::float8 * interval '1 ms'
-      WHERE expires_at > created_at + ${lengthMs}::float8 * interval '1 ms'`;
+      WHERE coalesce(method, 'password') = ${method} AND expires_at > created_at + ${lengthMs}::float8 * interval '1 ms'`;
   }
   for (const { group, role } of settings.SAGASCOPE_OIDC_GROUP_ROLES ?? []) {
     if ((await findRole(prisma, role)) !== undefined) continue;

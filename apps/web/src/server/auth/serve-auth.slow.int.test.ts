@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { countedEmail } from "../limits/limits.ts";
+import { changeUser } from "../people/change-user.ts";
 import { resetPassword } from "../people/invitations.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { actorAs } from "../trpc/testing/caller-as.ts";
@@ -213,6 +214,54 @@ describe("the better-auth endpoint", () => {
     const large = await browser().post("/sign-in/email", { ...body, pad: "x".repeat(20_000) });
     expect(large.status).toBe(413);
   });
+});
+
+describe("signing out", () => {
+  it("fails and keeps the cookie if the session cannot be deleted", async () => {
+    const { email, id } = await addPerson("viewer");
+    const tab = browser();
+    await tab.post("/sign-in/email", { email, password: PASSWORD });
+    await database.pool.query(`
+      CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'down' USING errcode = '57P01'; END $$;
+      CREATE TRIGGER refuse BEFORE DELETE ON sagascope.session FOR EACH ROW EXECUTE FUNCTION refuse()`);
+    const failed = await tab
+      .post("/sign-out", {})
+      .finally(() => database.pool.query("DROP FUNCTION refuse CASCADE"));
+
+    expect(failed.status).toBe(503);
+    expect(await tab.actor()).toMatchObject({ id });
+    expect((await tab.post("/sign-out", {})).status).toBe(200);
+    expect(await database.prisma.session.count({ where: { userId: id } })).toBe(0);
+  });
+});
+
+describe("a change of the second factor", () => {
+  it.each(["the user", "an admin"])(
+    "ends the other sessions, also if %s removes it",
+    async (who) => {
+      const { email, id } = await addPerson("viewer");
+      const [here, there, waiting] = [browser(), browser(), browser()];
+      const signIn = (tab: typeof here) =>
+        tab.post("/sign-in/email", { email, password: PASSWORD });
+      await signIn(here);
+      await signIn(there);
+      const enabled = await here.post("/two-factor/enable", { password: PASSWORD });
+      const { totpURI, backupCodes } = Object(await enabled.json());
+      await here.post("/two-factor/verify-totp", { code: totp(secretIn(totpURI)) });
+      expect(await there.actor()).toBeUndefined();
+      await signIn(there);
+      await there.post("/two-factor/verify-backup-code", { code: backupCodes[0] });
+      await signIn(waiting);
+      expect([await here.actor(), await there.actor()]).toMatchObject([{ id }, { id }]);
+
+      if (who === "the user") await here.post("/two-factor/disable", { password: PASSWORD });
+      else await changeUser(database.prisma, actorAs("admin"), id, { kind: "removeSecondFactor" });
+
+      expect(await there.actor()).toBeUndefined();
+      expect((await here.actor())?.id).toBe(who === "the user" ? id : undefined);
+      expect(await database.prisma.verification.count({ where: { value: id } })).toBe(0);
+    },
+  );
 });
 
 describe("a user's own account", () => {

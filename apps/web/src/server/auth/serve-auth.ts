@@ -8,7 +8,8 @@ import { clientAddress, countedAddress } from "../http/client-address.ts";
 import { BodyTooLargeError, BodyTooSlowError, readBody } from "../http/read-body.ts";
 import { isSameOrigin } from "../http/same-origin.ts";
 import { countedEmail, countRateLimitedAttempt } from "../limits/limits.ts";
-import { authAttempt } from "./auth-attempt.ts";
+import { signOutEverywhere } from "../people/sign-out-everywhere.ts";
+import { type AuthAttempt, authAttempt } from "./auth-attempt.ts";
 import { AUTH_ROUTES, type AuthRoute } from "./auth-routes.ts";
 import { findSession } from "./find-session.ts";
 import { handleAuth } from "./handle-auth.ts";
@@ -34,7 +35,7 @@ export async function serveAuth(request: Request): Promise<Response> {
     return Response.json({ code: "PASSWORDS_OFF", message: PASSWORDS_OFF }, { status: 403 });
   }
   try {
-    const { pool } = database();
+    const { pool, prisma } = database();
     const address = clientAddress(request.headers, env().SAGASCOPE_PROXIES);
     if (route.rateLimit)
       await countRateLimitedAttempt(pool, { ...route.rateLimit, who: countedAddress(address) });
@@ -48,18 +49,28 @@ export async function serveAuth(request: Request): Promise<Response> {
       });
     }
     await secureStoredAccess();
+    if (route.signsOut) await deleteSession(request.headers);
     const before = route.who === "anybody" ? undefined : await findSession(request.headers);
+    const attempt: AuthAttempt = { replaces: before?.session };
     const answer =
       route.signsIn && !before
         ? await runSignIn(route.signsIn, passed, address)
-        : await authAttempt.run({ replaces: before?.session }, () => handleAuth(passed.forwarded));
+        : await authAttempt.run(attempt, () => handleAuth(passed.forwarded));
     if (route.audit && answer.ok && before && !(route.isFirst && before.user.twoFactorEnabled)) {
+      if (route.endsOthers)
+        await signOutEverywhere(prisma, before.user.id, (attempt.opened ?? before.session).id);
       await auditAccountChange(before.user, route.audit);
     }
     return route.method === "GET" ? answer : trimmed(answer, route.answers ?? []);
   } catch (error) {
     return failure(error);
   }
+}
+
+/** better-auth reports a sign-out as done even if it could not delete the session, so it is deleted here first. */
+async function deleteSession(headers: Headers): Promise<void> {
+  const found = await findSession(headers);
+  if (found) await database().prisma.session.deleteMany({ where: { id: found.session.id } });
 }
 
 /**

@@ -320,6 +320,31 @@ describe("single-sign-on-only mode", () => {
 });
 
 describe("the maximum session length", () => {
+  it("is a day for single sign-on by default, while use extends a password's session", async () => {
+    await start({ SAGASCOPE_SIGN_UP_ROLE: "viewer", ...OPEN });
+    const [byPassword, bySso] = [await register("pat@example.com"), await signIn(OLGA)];
+    const { session } = database.prisma;
+    const hoursLeft = async (): Promise<number[]> =>
+      (await session.findMany({ orderBy: { method: "asc" } })).map(({ expiresAt }) =>
+        Math.round((expiresAt.getTime() - Date.now()) / HOUR_MS),
+      );
+    expect(await hoursLeft()).toEqual([168, 24]);
+
+    // As a console of 0.10 leaves them.
+    const age = (hours: number) => {
+      const createdAt = new Date(Date.now() - hours * HOUR_MS);
+      const expiresAt = new Date(createdAt.getTime() + 168 * HOUR_MS);
+      return session.updateMany({ data: { createdAt, updatedAt: createdAt, expiresAt } });
+    };
+    await age(23);
+    expect(await bySso.actor()).toBeDefined();
+    expect(await hoursLeft()).toEqual([145, 1]);
+    await age(25);
+    expect(await bySso.actor()).toBeUndefined();
+    expect(await byPassword.actor()).toBeDefined();
+    expect(await hoursLeft()).toEqual([168]);
+  });
+
   it("is measured from sign-in, including for existing sessions, for live streams and after a password change", async () => {
     await start({ SAGASCOPE_SIGN_UP_ROLE: "viewer", ...OPEN });
     const [recent, old] = [await register("pat@example.com"), await signIn(OLGA)];

@@ -5,7 +5,7 @@ import { AccessRefusedError } from "../access/errors.ts";
 import { ownersMayUnseal } from "../access/unmasked-access.ts";
 import { database } from "../database/database.ts";
 import { readRedaction, shown } from "../reads/redacted.ts";
-import { maskFailure, maskStep, type SagaFailure } from "./mask-outcomes.ts";
+import { maskFailure, maskStep, type SagaFailure, withoutMasked } from "./mask-outcomes.ts";
 import { processClients } from "./process-client.ts";
 
 /** How a token reads the instances of a machine. */
@@ -15,16 +15,17 @@ export interface InstanceReader {
   data(fields: Readonly<Record<string, unknown>>): Promise<object>;
   ledger(state: InstanceState): Promise<InstanceState["ledger"]>;
   errorText(message: string): Promise<string>;
+  /** Prepare the response fields that hold a saga's failure. */
   failure(failure: SagaFailure): Promise<object>;
   /** Prepare the response fields that hold a step's outcome. */
   step(name: string, outcome: StepOutcome): Promise<object>;
 }
 
 /**
- * Create the instance reader for a token. Data is masked as in the console, unless the token has the scope `unmasked`.
+ * Create the instance reader for a token. Masked data is left out, unless the token has the scope `unmasked`.
  *
- * @throws {AccessRefusedError} if the creator of an `unmasked` token has lost the `unseal` permission. Masking the data
- *   instead would make the caller mistake masked values for real ones.
+ * @throws {AccessRefusedError} if the creator of an `unmasked` token has lost the `unseal` permission. Leaving the data
+ *   out instead would hide the cause from the caller.
  */
 export async function readerFor(token: TokenGrant, machine: string): Promise<InstanceReader> {
   const { pool, prisma } = database();
@@ -40,28 +41,37 @@ export async function readerFor(token: TokenGrant, machine: string): Promise<Ins
       data: async (fields) => answerJson(fields),
       ledger: async ({ ledger }) => ledger,
       errorText: async (message) => message,
-      failure: async (failure) => failure,
+      failure: async (failure) => ({ failure }),
       step: async (_name, step) => answerJson({ step }),
     };
   }
+  // A token that can only read sees what a viewer does.
+  const isViewer = !token.scopes.includes("client") && !token.scopes.includes("operate");
+  const readRules = async (): ReturnType<typeof readRedaction> => {
+    const rules = await readRedaction(prisma);
+    return isViewer ? { of: rules.of, shared: rules.shared, stored: rules } : rules;
+  };
   const readRedactor = async () => (await readRedaction(prisma)).of(machine);
   return {
     client: display,
     async data(fields) {
-      const redactor = await readRedactor();
+      const redactor = (await readRules()).stored.of(machine);
       const present = Object.entries(fields).filter(([, value]) => value !== undefined);
-      return Object.fromEntries(
-        present.map(([name, value]) => [name, shown(value, redactor).value]),
-      );
+      const masked = present.map(([name, value]) => [name, shown(value, redactor).value]);
+      return withoutMasked(fields, Object.fromEntries(masked));
     },
     async ledger({ ledger, context }) {
       if (ledger === undefined) return undefined;
       return maskLedger(ledger, await readRedactor(), context);
     },
     errorText: async (message) => (await readRedactor()).redactErrorText(message, undefined),
-    failure: async (failure) => maskFailure(failure, machine, await readRedaction(prisma)),
-    step: async (name, outcome) => ({
-      step: maskStep(name, outcome, machine, await readRedaction(prisma)),
-    }),
+    async failure(failure) {
+      const masked = maskFailure(failure, machine, await readRules());
+      return withoutMasked({ failure }, { failure: masked });
+    },
+    async step(name, step) {
+      const masked = maskStep(name, step, machine, await readRules());
+      return withoutMasked({ step }, { step: masked });
+    },
   };
 }

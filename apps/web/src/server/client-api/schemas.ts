@@ -76,6 +76,16 @@ export const started = accepted.extend({
 
 const MASKED = "Masked as in the console, unless the token has the scope unmasked.";
 
+const OMITTED =
+  "Masked fields are left out and listed in omitted, unless the token has the scope unmasked.";
+
+const omitted = z
+  .array(z.string())
+  .optional()
+  .describe(
+    "A JSON Pointer into this response for each masked field that was left out. A masked list element is null. Error messages keep their masks; any other *** is data.",
+  );
+
 const revive = z
   .array(z.array(z.unknown()))
   .optional()
@@ -139,7 +149,7 @@ const stepFailure = z.object({
   type: z.string().describe("The error's name."),
   message: z.string().describe(MASKED),
   code: z.string().optional(),
-  data: z.unknown().optional().describe(`The data of a rejection. ${MASKED}`),
+  data: z.unknown().optional().describe(`The data of a rejection. ${OMITTED}`),
 });
 
 const sagaFailure = stepFailure.extend({
@@ -161,9 +171,10 @@ export const instanceState = z.object({
     .optional()
     .describe("The step that a saga is at. Absent while it compensates, and after its end."),
   value: z.unknown().describe("XState's state value."),
-  context: z.unknown().describe(MASKED),
-  output: z.unknown().optional().describe(`Present once the instance is done. ${MASKED}`),
+  context: z.unknown().optional().describe(OMITTED),
+  output: z.unknown().optional().describe(`Present once the instance is done. ${OMITTED}`),
   ledger: z.array(ledgerEntry).optional().describe("For a saga: what each of its steps did."),
+  omitted,
   revive,
 });
 
@@ -179,18 +190,24 @@ const noResult = z.object({
     .array(z.string())
     .optional()
     .describe("The steps that give it the status Effect remains."),
+  omitted,
 });
 
 export const instanceResult = z.union([
-  z.object({ outcome: z.literal("done"), output: z.unknown().optional(), revive }),
+  z.object({
+    outcome: z.literal("done"),
+    output: z.unknown().optional().describe(OMITTED),
+    omitted,
+    revive,
+  }),
   noResult,
 ]);
 
 const stepOutcome = z.union([
-  z.object({ status: z.literal("succeeded"), result: z.unknown().optional().describe(MASKED) }),
+  z.object({ status: z.literal("succeeded"), result: z.unknown().optional().describe(OMITTED) }),
   pendingTimes.extend({
     status: z.literal("pending"),
-    data: z.unknown().optional().describe(`The data of its PendingError or lookup. ${MASKED}`),
+    data: z.unknown().optional().describe(`The data of its PendingError or lookup. ${OMITTED}`),
     isStopping: z
       .literal(true)
       .optional()
@@ -206,7 +223,7 @@ const stepOutcome = z.union([
 ]);
 
 export const stepResult = z.union([
-  z.object({ outcome: z.literal("done"), step: stepOutcome, revive }),
+  z.object({ outcome: z.literal("done"), step: stepOutcome, omitted, revive }),
   noResult,
 ]);
 

@@ -217,7 +217,7 @@ it("the HTTP client starts an instance, reads it, sends it an event and awaits i
     shownStatus: "active",
     value: "waiting",
     output: undefined,
-    context: { input: { password: "***", nights: 2 } },
+    context: { input: { nights: 2 } },
   });
   await expect(client.result(booking, subject, { timeoutMs: 0 })).rejects.toMatchObject({
     reason: "timeout",
@@ -225,8 +225,13 @@ it("the HTTP client starts an instance, reads it, sends it an event and awaits i
   });
 
   const result = client.result(booking, subject);
-  await client.send(booking, subject, { type: "APPROVE", token: "t-secret" });
-  expect(await result).toEqual({ type: "APPROVE", token: "***" });
+  const data = { stars: "***", to: "ada@example.com", street: "1 Elm Road" };
+  await client.send(booking, subject, { type: "APPROVE", token: "t-secret", ...data });
+  const output = Object(await result);
+  expect(JSON.parse(JSON.stringify(output))).toEqual({ type: "APPROVE", ...data });
+  expect(() => output.token).toThrow(
+    "/output/token is masked; to read it, use a token with the scope 'unmasked'",
+  );
 });
 
 it("the HTTP client throws for a second start with another input", async () => {
@@ -247,9 +252,12 @@ it("the HTTP client cancels an instance and passes the reason to it", async () =
 
 it("the HTTP client awaits a pending step and wakes it, with secrets masked by the rules of a child saga too", async () => {
   await client.start("stay", "s-1");
-  expect(await client.step("stay", "s-1", "pay")).toEqual({
+  const pending = await client.step("stay", "s-1", "pay");
+  for (const field of ["url", "iban", "voucher"])
+    expect(() => Object(pending).data[field]).toThrow(`/step/data/${field} is masked`);
+  expect(pending).toEqual({
     status: "pending",
-    data: { url: "https://bank.example/confirm?client_secret=***", iban: "***", voucher: "***" },
+    data: {},
     since: expect.any(String),
     until: expect.any(String),
   });
@@ -265,7 +273,7 @@ it("the HTTP client awaits a pending step and wakes it, with secrets masked by t
   await client.result("stay", "s-1");
   expect(await client.step("stay", "s-1", "pay")).toEqual({
     status: "succeeded",
-    result: { charge: { password: "***" } },
+    result: { charge: {} },
   });
 });
 
@@ -275,9 +283,13 @@ it("the HTTP client reports a step's timeout and its failure, with secrets maske
     reason: "timeout",
   });
   await client.send(review, "v-1", { type: "NO", password: "hunter2" });
-  const failure = { reason: "rejected", data: { password: "***" } };
-  expect(await client.step(review, "v-1", "verdict")).toMatchObject({ status: "failed", failure });
-  await expect(client.result(review, "v-1")).rejects.toMatchObject({ failure });
+  const step = await client.step(review, "v-1", "verdict");
+  const error = await client.result(review, "v-1").catch((thrown: unknown) => thrown);
+  expect(step.status).toBe("failed");
+  for (const { failure } of [Object(step), Object(error)]) {
+    expect(failure.reason).toBe("rejected");
+    expect(() => failure.data.password).toThrow("/failure/data/password is masked");
+  }
 
   await client.start(payment, "p-2", { password: "correct-horse" });
   expect(await client.step(payment, "p-2", "charge")).toMatchObject({
@@ -421,6 +433,15 @@ describe("an API token with the unmasked scope", () => {
     await client.start(receipt, "r-1");
   });
 
+  it("is not needed for addresses, which only a token that equals a viewer lacks", async () => {
+    await client.start(booking, "addressed", { to: "ada@example.com" } as never);
+    const created = await createToken(database.pool, admin, { name: "view", scopes: ["read"] });
+    const contextFor = async (reader: typeof client) =>
+      JSON.stringify((await reader.get(booking, "addressed"))?.context);
+    expect(await contextFor(client)).toContain("ada@example.com");
+    expect(await contextFor(clientOf(created))).not.toMatch(/ada|\*/);
+  });
+
   it("reads the same unmasked values as a database client, but only for its own machines", async () => {
     const created = await createToken(database.pool, admin, { ...UNMASKED, machines: ["receipt"] });
     const unmasked = clientOf(created);
@@ -429,7 +450,8 @@ describe("an API token with the unmasked scope", () => {
 
     expect(await unmasked.result(receipt, "r-1")).toEqual(OUTPUT);
     expect(await unmasked.get(receipt, "r-1")).toEqual(await direct.get(receipt, "r-1"));
-    expect(await client.result(receipt, "r-1")).toMatchObject({ password: "***" });
+    const masked = Object(await client.result(receipt, "r-1"));
+    expect(() => masked.password).toThrow("the scope 'unmasked'");
     await expect(unmasked.get(booking, "long")).rejects.toMatchObject({ status: 403 });
     expect(
       await database.prisma.auditEntry.findMany({ where: { target: `token ${created.id}` } }),

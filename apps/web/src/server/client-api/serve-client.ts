@@ -170,7 +170,7 @@ async function answerWait(
     const { reason: outcome, states, deadLetterId, failure, remainingSteps } = error;
     const message = await reader.errorText(error.message);
     const shown = failure && (await reader.failure(failure));
-    return ok({ outcome, message, states, deadLetterId, failure: shown, remainingSteps });
+    return ok({ outcome, message, states, deadLetterId, ...shown, remainingSteps });
   }
 }
 

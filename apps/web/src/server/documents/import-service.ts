@@ -17,12 +17,17 @@ export interface ImportAnswer {
 export async function importService(
   pool: pg.Pool,
   actor: Actor,
-  input: { readonly text: string; readonly name?: string | undefined },
+  input: {
+    readonly text: string;
+    readonly name?: string | undefined;
+    readonly isNew?: boolean | undefined;
+  },
 ): Promise<ImportAnswer> {
   const { document, notFetched } = await readForeignDocument(input.text);
   const { name } = await importDocument(fromPgPool(pool), {
     document,
     actor: actor.email,
+    isNew: input.isNew,
     ...(input.name === undefined || input.name === "" ? {} : { name: input.name }),
   });
   return { name, notFetched: notFetched.map(({ ref }) => ref) };

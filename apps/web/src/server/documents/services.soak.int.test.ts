@@ -54,6 +54,12 @@ describe("AsyncAPI documents of external services", () => {
     expect(await named("m-2")).toBeNull();
   });
 
+  it("do not replace a service's document when they are meant to be new", async () => {
+    await expect(admin().asyncapi.import({ text: MAIL, isNew: true })).rejects.toThrow(
+      "'Mail' is taken",
+    );
+  });
+
   it("are refused if invalid, with an error that names the invalid field", async () => {
     const importing = admin().asyncapi.import({ text: MAIL.replace('version: "7"', "x-no: 1") });
     await expect(importing).rejects.toMatchObject({

@@ -65,6 +65,7 @@ function gaugesOf(facts: MetricFacts): readonly GaugeValues[] {
     statusGauge(facts),
     ...healthGauges(facts, ageOf),
     ...inputGauges(facts.inputs, ageOf),
+    ...receiverGauges(facts),
     {
       name: "sagascope_deliveries_waiting",
       help: "Pending deliveries, and due calls and timers, each counted up to 100,000",
@@ -331,6 +332,39 @@ function inputGauges(inputs: MetricFacts["inputs"], ageOf: (at: Date) => number)
       help: "Messages that the broker deleted before they were read, as found by live and recently stopped workers",
       labels,
       values: values(({ expired }) => expired ?? null),
+    },
+  ];
+}
+
+/** The gauges for existing services. A receiver that cannot be read is omitted. */
+function receiverGauges({ stalls, receivers }: MetricFacts): GaugeValues[] {
+  const labels = ["project", "receiver", "topic"];
+  const readings = receivers.flatMap(({ project, name, topic, reading }) =>
+    reading ? [[{ project, receiver: name, topic }, reading] as const] : [],
+  );
+  return [
+    {
+      name: "sagascope_stalled_orders",
+      help: "Observed orders in a stall, by its receiver or else its last event; absent while there is none",
+      labels: [...labels, "sender", "after", "level"],
+      values: stalls.map(({ projects: [project = ""], receiver, after, level, count }) => {
+        const place: Record<string, string> = receiver
+          ? { project: receiver.project, receiver: receiver.name }
+          : { project, topic: after.topic, sender: after.service ?? "", after: after.event };
+        return [{ ...place, level }, count];
+      }),
+    },
+    {
+      name: "sagascope_receiver_backlog",
+      help: "Messages that wait for a receiver, as the broker reports them",
+      labels,
+      values: readings.map(([of, { backlog }]) => [of, backlog]),
+    },
+    {
+      name: "sagascope_receiver_stuck_seconds",
+      help: "How long a receiver has had no consumer or a growing backlog; 0 if it has neither",
+      labels,
+      values: readings.map(([of, { stuckMs }]) => [of, stuckMs / 1_000]),
     },
   ];
 }

@@ -13,12 +13,14 @@ import {
   listInputs,
   listLimits,
   listStalledWork,
+  listStalls,
   listWorkers,
   measureBacklog,
   measureWaitingWork,
   openTalliesSql,
   PENDING_COUNTS,
   postgresAlertStore,
+  readReceiverStates,
   readTotals,
   SKIP_REASONS,
   type StalledWork,
@@ -47,6 +49,8 @@ export interface MetricFacts {
   readonly inputs: readonly InputStatus[];
   readonly limits: readonly LimitView[];
   readonly stalled: readonly StalledWork[];
+  readonly stalls: Awaited<ReturnType<typeof listStalls>>;
+  readonly receivers: Awaited<ReturnType<typeof readReceiverStates>>;
   readonly due: readonly DueWork[];
   readonly skippedRuns: readonly {
     readonly project: string;
@@ -131,6 +135,8 @@ export async function readMetricFacts(sql: SqlPool): Promise<MetricFacts> {
     pendingCalls: await sql.query("count pending calls", PENDING_COUNTS),
     stopped: await sql.query("count unknown outcomes and pauses", STOPPED),
     limits: await listLimits(sql),
+    stalls: await listStalls(sql),
+    receivers: await readReceiverStates(sql),
     inputs,
     stalled,
     totals,

@@ -23,11 +23,14 @@ const audit = () =>
   });
 
 describe("saved views", () => {
-  it("are private unless shared, and are replaced by saving the same name", async () => {
+  it("are private unless shared, and are replaced by saving the same name, unless the view is meant to be new", async () => {
     const ada = as("viewer", "ada");
     const bob = as("responder", "bob");
     await ada.views.save({ page: "instances", name: "mine", query: "q=1" });
     await ada.views.save({ page: "instances", name: "mine", query: "q=2" });
+    await expect(
+      ada.views.save({ page: "instances", name: "mine", query: "q=4", isNew: true }),
+    ).rejects.toThrow("already exists");
     await bob.views.save({ page: "instances", name: "mine", query: "q=3" });
     expect((await ada.views.list({ page: "instances" })).views).toMatchObject([
       { name: "mine", query: "q=2", own: true, shared: false },

@@ -23,23 +23,25 @@ export class SavedViewRefusedError extends SagascopeError {
   readonly fault = "caller";
 }
 
-/** A view to save. Saving under an existing name replaces that view. */
+/** A view to save. Saving under an existing name replaces that view, unless `isNew` is set. */
 export interface ViewInput {
   readonly page: ViewPage;
   readonly name: string;
   readonly query: string;
   readonly shared: boolean;
+  readonly isNew?: boolean | undefined;
 }
 
 /**
  * Save a private or shared view. Saving a shared view is audited.
  *
- * @throws {SavedViewRefusedError} if another user shares a view with that name, or the user has too many views
+ * @throws {SavedViewRefusedError} if a new view's name is taken, another user shares a view with that name, or the
+ *   user has too many views
  */
 export async function saveView(
   prisma: PrismaClient,
   actor: Actor,
-  { page, name, query, shared }: ViewInput,
+  { page, name, query, shared, isNew }: ViewInput,
 ): Promise<{ readonly id: string }> {
   return prisma.$transaction(async (tx) => {
     const existing = await tx.savedView.findFirst({
@@ -51,6 +53,10 @@ export async function saveView(
         `another user shares a view called '${name}': choose another name`,
       );
     }
+    if (existing && isNew)
+      throw new SavedViewRefusedError(
+        `a view called '${name}' already exists: choose another name`,
+      );
     if (!existing && !shared) await refuseTooMany(tx, actor, page);
     const owner = { ownerId: actor.id, ownerName: actor.name };
     const { id } = existing

@@ -9,13 +9,13 @@ import {
   type MachineStart,
   START_EVENT,
 } from "@sagascope/core/internal";
+import { mismatchWords } from "@sagascope/core/internal/examples";
 import { parseExact } from "@sagascope/core/internal/json-text";
 import { describeMask, findMasks } from "@sagascope/core/internal/masks";
 import { fromPgPool } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
-import { mismatchWords } from "../reads/asyncapi/schema-example.ts";
 import { getStarts } from "../reads/machines/list-starts.ts";
 import { WAIT_MS } from "./command-answer.ts";
 

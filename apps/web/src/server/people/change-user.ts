@@ -25,9 +25,9 @@ const ACTIONS = {
 } as const satisfies Record<UserChange["kind"], string>;
 
 /**
- * Change a user's role, disable or enable the user, end their sessions or remove their second factor. Disabling ends
- * all sessions in the same transaction. A user who is not an admin afterwards also loses the personal API tokens that
- * they created, because they know those tokens' secrets.
+ * Change a user's role, disable or enable the user, end their sessions or remove their second factor. Disabling, and
+ * removing the second factor, end their sessions in the same transaction, except the actor's own. A user who is not an
+ * admin afterwards also loses the personal API tokens that they created, because they know those tokens' secrets.
  *
  * @throws {AccessNotFoundError} if there is no such user
  * @throws {AccessRefusedError} if the actor would change their own role or disable themselves, or no admin would remain
@@ -91,6 +91,7 @@ async function applyChange(
     case "removeSecondFactor":
       await tx.twoFactor.deleteMany({ where: { userId: id } });
       await tx.user.update({ where: { id }, data: { twoFactorEnabled: false } });
+      await signOutEverywhere(tx, id, actor.sessionId);
       return;
   }
 }

@@ -225,6 +225,19 @@ describe("a custom role", () => {
     machines: ["parcel"],
   };
 
+  it("is not replaced by a new role with its name, nor created again by a late change", async () => {
+    const { prisma } = database;
+    const role = { ...clerk, name: "packer", permissions: ["view" as const], isNew: true };
+    await saveRole(prisma, ADA, role);
+    await expect(saveRole(prisma, ADA, { ...role, machines: [] })).rejects.toThrow(
+      "already exists",
+    );
+    expect(await findRole(prisma, "packer")).toMatchObject({ machines: ["parcel"] });
+
+    await removeRole(prisma, ADA, "packer");
+    await expect(saveRole(prisma, ADA, { ...role, isNew: false })).rejects.toThrow("role 'packer'");
+  });
+
   it("grants its permissions plus view, on its machines only", async () => {
     const { prisma } = database;
     await saveRole(prisma, ADA, { ...clerk, permissions: ["dryRun"] });

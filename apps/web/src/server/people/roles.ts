@@ -32,6 +32,8 @@ export const roleInput = z.object({
    * The machines that the role is limited to, and dead-letter sources as `source:<name>`. An empty list means no limit.
    */
   machines: z.array(z.string().min(1).max(200)).max(MACHINES_MAX).default([]),
+  /** True only creates, and false only changes. If it is omitted, the role is created or replaced. */
+  isNew: z.boolean().optional(),
 });
 
 export type RoleInput = z.infer<typeof roleInput>;
@@ -81,7 +83,9 @@ export async function listRoles(prisma: PrismaClient): Promise<readonly RoleView
 /**
  * Create or update a role. The change applies from its users' next request.
  *
- * @throws {AccessRefusedError} if a machine-limited role would have `administer`, or no admin would remain
+ * @throws {AccessRefusedError} if a new role's name is taken, a machine-limited role would have `administer`, or no
+ *   admin would remain
+ * @throws {AccessNotFoundError} if the role to change has been removed
  */
 export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInput): Promise<void> {
   if (role.machines.length > 0 && role.permissions.includes("administer")) {
@@ -94,6 +98,10 @@ export async function saveRole(prisma: PrismaClient, actor: Actor, role: RoleInp
   if (!permissions.includes("view")) permissions.unshift("view"); // every other permission depends on `view`
   await audited(prisma, actor, async (tx) => {
     await tx.$executeRaw`LOCK TABLE sagascope.role IN SHARE ROW EXCLUSIVE MODE`;
+    const exists = (await tx.role.count({ where: { name } })) > 0;
+    if (role.isNew === true && exists)
+      throw new AccessRefusedError(`a role called '${name}' already exists: choose another name`);
+    if (role.isNew === false && !exists) throw new AccessNotFoundError(`role '${name}'`);
     const data = { description, permissions, machines: [...new Set(machines)] };
     await tx.role.upsert({
       where: { name },

@@ -1,11 +1,11 @@
 import type { JsonValue, Redactor } from "@sagascope/core";
 import {
   createDisplayRedaction,
-  type DisplayRedaction,
   isAfterSuccess,
   maskKeptErrors,
   readDeclaredNames,
   redactWhatFits,
+  type ShownAndStored,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -17,13 +17,13 @@ export interface Shown {
   readonly masked: number;
 }
 
-const inFlightReads = new WeakMap<PrismaClient, Promise<DisplayRedaction>>();
+const inFlightReads = new WeakMap<PrismaClient, Promise<ShownAndStored>>();
 
 /**
  * Read the redaction rules that the projects registered. Call it before returning any data for display. Concurrent
  * callers share one query.
  */
-export function readRedaction(prisma: PrismaClient): Promise<DisplayRedaction> {
+export function readRedaction(prisma: PrismaClient): Promise<ShownAndStored> {
   const joined = inFlightReads.get(prisma);
   if (joined !== undefined) return joined;
   const reading = Promise.all([listRedactionRules(prisma), readDeclaredNames(fromPrisma(prisma))])
@@ -43,9 +43,23 @@ export function shown(value: unknown, redactor: Redactor): Shown {
   }
 }
 
-/** Mask text entered by a user. */
-export function shownText(text: string, redactor: Redactor): string {
-  return String(shown(text, redactor).value);
+/** Mask a call's result as it is masked in a saga's context, because the name of its step or service may be a secret key. */
+export function shownResult(name: string, result: unknown, redactor: Redactor): Shown {
+  const { value, masked } = shown({ results: { [name]: result } }, redactor);
+  return { value: innerOf(value, 2), masked };
+}
+
+/** Mask a value from the search index as it is masked in its place, which is a dotted path. */
+export function shownFieldValue(field: string, value: string, redactor: Redactor): string {
+  const names = field.split(".");
+  const placed = names.reduceRight<unknown>((inner, name) => ({ [name]: inner }), value);
+  return String(innerOf(shown(placed, redactor).value, names.length));
+}
+
+/** The value inside objects that have one property each, or the mask that has replaced one of them. */
+function innerOf(outer: JsonValue, depth: number): JsonValue {
+  if (depth === 0 || typeof outer === "string") return outer;
+  return innerOf(Object.values<JsonValue>(Object(outer))[0] ?? null, depth - 1);
 }
 
 /** The context of a stored snapshot, masked. */

@@ -1,4 +1,4 @@
-import { listInputs, listStalledWork } from "@sagascope/core/internal";
+import { listInputs, listStalledWork, listStalls } from "@sagascope/core/internal";
 import type { Sibling, SiblingFailure } from "@sagascope/core/internal/siblings";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
@@ -32,8 +32,10 @@ export async function summarizeIncidents(
   const sql = fromPg(db.pool);
   const { incidents, unlisted } = await listIncidents(db, "7d", new Date());
   const inputs = await listInputs(sql, { declaredOnly: machines !== undefined });
+  const hidden = await listHiddenProblems(db.prisma, machines);
+  const stalls = machines === undefined ? await listStalls(sql) : [];
   return {
-    incidents: incidents.length + unlisted + (await listHiddenProblems(db.prisma, machines)).length,
+    incidents: incidents.length + unlisted + hidden.length + stalls.length,
     failingInputs: inputs.filter(({ failingMs }) => failingMs !== null).length,
     isStalled: (await listStalledWork(sql)).length > 0,
     hasWorker: (await countWorkersAlive(db.prisma)) > 0,

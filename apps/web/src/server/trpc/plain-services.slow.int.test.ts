@@ -1,6 +1,6 @@
 // Services that know nothing of Sagascope, with their own documents, as the console and the CLI describe their orders.
 import { defineProject } from "@sagascope/core";
-import { importDocument } from "@sagascope/core/internal";
+import { importDocument, indexOrders } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeJson } from "../../../../../packages/core/src/brokers/json-mapping.ts";
@@ -119,6 +119,7 @@ beforeAll(async () => {
       });
     }
   }
+  await indexOrders(fromPgPool(database.pool), { renewsAll: true });
 });
 afterAll(() => database.drop());
 

@@ -1,5 +1,6 @@
 // Observed orders without documents or a chart, as the console and the CLI compare them.
 import { createEnvelope, defineProject } from "@sagascope/core";
+import { indexOrders } from "@sagascope/core/internal";
 import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { postgresIntakeStore } from "../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
@@ -60,12 +61,14 @@ beforeAll(async () => {
   // As from Kafka's history: topic by topic, and here with the newest orders first.
   for (const name of ["stock", "payments", "sales"])
     await postgresIntakeStore(sql).receive(events.filter(({ topic }) => topic === name).reverse());
+  await indexOrders(sql);
 });
 afterEach(() => database.prisma.worker.deleteMany());
 afterAll(() => database.drop());
 
+const SEEN = "Seen: order.placed from shop, and payment.captured from cashier.";
 const QUIET =
-  "order-42 has been quiet for 3 h, since payment.captured. stock.picked usually follows: 40 of 41 similar orders went on within 37 s.";
+  "order-42 has been quiet for 3 h, since payment.captured, but opening hours are not known yet. stock.picked (40) or order.cancelled (1) usually follows within 37 s. This counts only as possibly quiet: the step has been observed for less than a week, so its service may just be closed.";
 
 const reportIntake = (report: object) =>
   seedWorker(database.prisma, {
@@ -83,22 +86,22 @@ describe("the diagnosis", () => {
   it("says what usually follows, with the status and exit code of any observed order", async () => {
     expect(await diagnosisOf(42)).toMatchObject({
       status: "unknown",
-      summary: `Seen: order.placed from shop, and payment.captured from cashier. ${QUIET}`,
+      summary: `${SEEN} ${QUIET}`,
       causes: [{ problem: { kind: "last-seen", usually: { verdict: "quiet" } } }],
     });
     const path = await viewer().choreography.path({ subject: "order-42" });
     expect(path.diagnosis?.summary).toContain(QUIET);
     expect(await runHere({ DATABASE_URL: database.url }, ["diagnose", "order-42"])).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining(QUIET),
+      stdout: expect.stringContaining(QUIET.replace("yet. ", `yet.\n${SEEN} `)),
     });
   });
 
   it.each([
-    [40, "Usually nothing follows: none of 39 similar orders went on in up to 3 h."],
+    [40, "Usually nothing follows: none of 40 orders with these events went on in up to 3 h."],
     [
       0,
-      "Counting later ones, 41 of 43 similar orders went on, to stock.picked (40) or order.cancelled (1).",
+      "In the last four weeks, 41 of 44 orders with these events went on, to stock.picked (40) or order.cancelled (1).",
     ],
     [44, "No further event is expected, because order.cancelled is listed in finalTypes."],
   ])("does not call order %i quiet", async (order, text) => {
@@ -141,15 +144,12 @@ describe("the list of quiet orders", () => {
       ...orders.map(({ subject }) => subject),
     ]);
 
-  it("has a group for each last event, and counts the orders that it cannot judge", async () => {
+  it("has a group for each last event, and lists apart the order that it cannot judge", async () => {
     expect(await listed()).toEqual([
       ["payment.captured, then stock.picked", 2, "order-42", "order-43"],
       ["order.placed, then payment.captured", 1, "order-41"],
     ]);
-    // Order 0, and the first 20 that were shipped.
     expect(await viewer().choreography.quiet()).toMatchObject({
-      judged: 45,
-      tooFew: 21,
       possible: [{ count: 1, orders: [{ subject: "order-0" }] }],
     });
   });
@@ -181,6 +181,7 @@ describe("the list of quiet orders", () => {
     const chartId = await seedChart(database.prisma, { machineId: "order", chart });
     await seedInstance(database.prisma, { machineId: "order", subject: "order-43", chartId });
     onTestFinished(async () => void (await database.prisma.instance.deleteMany()));
+    await indexOrders(fromPgPool(database.pool), { renewsAll: true });
     expect((await listed()).flat()).not.toContain("order-43");
   });
 

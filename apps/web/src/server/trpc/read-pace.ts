@@ -18,6 +18,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "audit.verification": 5_000,
   "choreography.get": 2_000,
   "choreography.path": 1_000,
+  "choreography.process": 2_000,
   "choreography.quiet": 2_000,
   "conversations.get": 1_000,
   "conversations.list": 1_000,

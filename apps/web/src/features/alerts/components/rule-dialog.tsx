@@ -1,5 +1,5 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useId, useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -20,6 +20,8 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
   const trpc = useTRPC();
   const onSuccess = useAfterChange(onClose);
   const channels = useQuery(trpc.alerts.channels.queryOptions());
+  const limits = useQuery(trpc.alerts.limits.queryOptions());
+  const limitsId = useId();
   const first = rule !== undefined && isSignal(rule.signal) ? rule.signal : "new-letter";
   const [name, setName] = useState(rule?.name ?? "");
   const [signal, setSignal] = useState<Signal>(first);
@@ -44,7 +46,8 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
       signal,
       threshold: Number(threshold),
       machineId: machineId || undefined,
-      channels: chosen,
+      // A channel that was deleted meanwhile has no checkbox to clear.
+      channels: chosen.filter((id) => channels.data?.some((one) => one.id === id) ?? true),
       quiet: isQuiet ? quiet : undefined,
       enabled,
     });
@@ -96,9 +99,16 @@ function RuleForm(props: { readonly rule: Rule | undefined; readonly onClose: ()
         <TextField
           label="Limit to"
           hint="project, consumer, or machine with its children; empty for all"
+          list={limitsId}
+          autoComplete="off"
           value={machineId}
           onChange={(event) => setMachineId(event.target.value)}
         />
+        <datalist id={limitsId}>
+          {limits.data?.[signal].map((limit) => (
+            <option key={limit} value={limit} />
+          ))}
+        </datalist>
       </div>
       <fieldset className="flex flex-col gap-1.5">
         <legend className="mb-1 text-12 font-strong">Notifies</legend>

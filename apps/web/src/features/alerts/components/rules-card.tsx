@@ -1,9 +1,11 @@
+import { useQuery } from "@tanstack/react-query";
+import { useTRPC } from "@/trpc/react.tsx";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
-import { formatRuleCondition, type Rule, signalLabel } from "../alert-format.ts";
+import { formatRuleCondition, isSignal, type Rule, signalLabel } from "../alert-format.ts";
 
 export function RulesCard(props: {
   readonly rules: readonly Rule[];
@@ -48,14 +50,26 @@ function RuleRow(props: {
   readonly onEdit: ((rule: Rule) => void) | undefined;
 }) {
   const { rule, onEdit } = props;
-  const { quiet } = rule;
+  const { quiet, signal, machineId } = rule;
+  const { data: limits } = useQuery(
+    useTRPC().alerts.limits.queryOptions(undefined, { enabled: machineId !== undefined }),
+  );
+  const isLimitUnknown =
+    machineId !== undefined && isSignal(signal) && limits?.[signal].includes(machineId) === false;
   return (
     <Tr>
       <Td className="w-full max-w-0 truncate font-strong" title={rule.name}>
         {rule.name} {!rule.enabled && <Chip>off</Chip>}
       </Td>
       <Td>{signalLabel(rule.signal)}</Td>
-      <Td className="text-ink-2">{formatRuleCondition(rule)}</Td>
+      <Td className="text-ink-2">
+        {formatRuleCondition(rule)}{" "}
+        {isLimitUnknown && (
+          <Chip tone="amber" glyph="alert">
+            unknown name
+          </Chip>
+        )}
+      </Td>
       <Td>
         {rule.channels.length === 0 ? (
           <span className="text-ink-3">none</span>

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
-import { TextArea, TextField } from "@/ui/field.tsx";
+import { Checkbox, TextArea, TextField } from "@/ui/field.tsx";
 
 /** Imports an external service's AsyncAPI document from a file or pasted text. */
 export function ImportDialog(props: { readonly open: boolean; readonly onClose: () => void }) {
@@ -17,6 +17,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
   const router = useRouter();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
+  const [isNew, setNew] = useState(true);
   const importDocument = useMutation(
     trpc.asyncapi.import.mutationOptions({
       onSuccess: (answer) => {
@@ -34,7 +35,7 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
       verb={isImporting ? "Importing…" : "Import"}
       mutations={[importDocument]}
       isDisabled={text.trim() === "" || isImporting}
-      onSubmit={() => importDocument.mutate({ text, name })}
+      onSubmit={() => importDocument.mutate({ text, name, isNew })}
       onClose={onClose}
     >
       <TextField
@@ -57,6 +58,11 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
         hint="defaults to the document's title"
         value={name}
         onChange={(event) => setName(event.target.value)}
+      />
+      <Checkbox
+        label="If this name is taken, import as that service's next version"
+        checked={!isNew}
+        onChange={(event) => setNew(!event.target.checked)}
       />
     </FormDialog>
   );

@@ -1,15 +1,17 @@
+import type { ReactNode } from "react";
 import type { Box } from "@/lib/geometry.ts";
-import { mapNodeName, orphansOf } from "../choreography.ts";
+import { mapNodeName, type orphansOf } from "../choreography.ts";
 import { frameId, type MapLayout } from "../layout/map-layout.ts";
 import type { PlacedPath } from "../layout/place-path.ts";
 import type { PathMarks, Pointed } from "../path/path-marks.ts";
-import type { MapFocus, MapGraph, MapScene } from "../scene/map-scene.ts";
+import type { MapFocus, MapScene } from "../scene/map-scene.ts";
 import type { LineEdge } from "./map-edge.tsx";
 import type { FrameNode, PlaceNode } from "./map-node.tsx";
 
 export interface MapProps {
-  readonly graph: MapGraph;
   readonly scene: MapScene;
+  readonly orphans?: ReturnType<typeof orphansOf>;
+  readonly legend: ReactNode;
   readonly focus: MapFocus;
   readonly onFocus: (focus: MapFocus) => void;
   readonly marks: PathMarks | undefined;
@@ -23,12 +25,11 @@ const LAYERS = { frame: 0, line: 1, path: 2, node: 4, callout: 5 } as const;
 
 /** @param show - pans to a box that has received the keyboard's focus */
 export function flowNodes(
-  { graph, scene, focus, onFocus, marks }: MapProps,
+  { orphans, scene, focus, onFocus, marks }: MapProps,
   { boxes }: MapLayout,
   callouts: PlacedPath["callouts"] | undefined,
   show: (box: Box) => void,
 ): (PlaceNode | FrameNode)[] {
-  const orphans = orphansOf(graph);
   const frames = scene.frames.flatMap((project): FrameNode[] => {
     const box = boxes.get(frameId(project));
     if (box === undefined) return [];
@@ -56,7 +57,7 @@ export function flowNodes(
       mark,
       callout: callouts?.get(id),
       hasPath: marks !== undefined,
-      orphans: kind === "machine" ? orphans.get(name) : undefined,
+      orphans: kind === "machine" ? orphans?.get(name) : undefined,
       onSelect: () => onFocus(target),
       onFocus: () => show(box),
     };
@@ -89,7 +90,9 @@ export function flowEdges(
         source: from,
         target: to,
         zIndex: isLit ? LAYERS.path : LAYERS.line,
-        ariaLabel: `${mapNodeName(from)} ${arrows.length > 1 ? "to and from" : "to"} ${mapNodeName(to)}`,
+        ariaLabel:
+          line.process?.description ??
+          `${mapNodeName(from)} ${arrows.length > 1 ? "to and from" : "to"} ${mapNodeName(to)}`,
         data: { line, route, marks, pointed, onPoint: isLit ? onPoint : undefined },
       },
     ];

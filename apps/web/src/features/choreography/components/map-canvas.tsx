@@ -11,6 +11,7 @@ import {
   minimapSize,
   overflows,
   type Place,
+  READABLE_ZOOM,
   showingViewport,
 } from "@/lib/viewport.ts";
 import { ZoomBar } from "@/ui/zoom-bar.tsx";
@@ -20,7 +21,6 @@ import { fillingViewport, type PlacedPath, placePath } from "../layout/place-pat
 import type { Pointed } from "../path/path-marks.ts";
 import { flowEdges, flowNodes, type MapProps } from "./flow-elements.ts";
 import { MapEdge } from "./map-edge.tsx";
-import { MapLegend } from "./map-legend.tsx";
 import { type FrameNode, MapFrameView, MapNodeView, type PlaceNode } from "./map-node.tsx";
 
 const NODE_TYPES = { place: MapNodeView, frame: MapFrameView };
@@ -28,8 +28,8 @@ const EDGE_TYPES = { line: MapEdge };
 const ZOOM_MIN = 0.05;
 /** The zoom at which names are 11 px high, rounded up. */
 const OPENING_ZOOM_MIN = Math.ceil(1100 / TEXT_PX) / 100;
-/** A path may shrink this far to stay whole when the panel of a selected node narrows the canvas. */
-const PANEL_ZOOM_MIN = 0.65;
+/** A process may shrink this far to stay whole, and so may a path when the panel of a selected node narrows the canvas. */
+const WHOLE_ZOOM_MIN = 0.65;
 
 type Framing = "readable" | "whole" | "manual";
 
@@ -60,10 +60,13 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
     if (next !== framing) setChosen({ part, framing: next });
     move?.();
   };
-  const openingZoomMin = area && props.focus.at ? PANEL_ZOOM_MIN : OPENING_ZOOM_MIN;
+  const staysWhole = scene.isProcess
+    ? !overflows(area ?? layout, place, WHOLE_ZOOM_MIN)
+    : area && props.focus.at;
+  const openingZoomMin = staysWhole ? WHOLE_ZOOM_MIN : OPENING_ZOOM_MIN;
   const zoomMin = framing === "whole" ? ZOOM_MIN : openingZoomMin;
   const view = area
-    ? fillingViewport(layout, area, place, zoomMin, centre)
+    ? fillingViewport(layout, area, place, zoomMin, centre, scene.isProcess && READABLE_ZOOM)
     : fittingViewport(layout, place, zoomMin, centre);
   const { x, y, zoom } = view;
   useEffect(() => {
@@ -96,7 +99,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
         <ReactFlow
           {...READ_ONLY_FLOW}
           className="absolute! inset-0 [--xy-background-color:transparent]"
-          aria-label="Choreography map"
+          aria-label={scene.isProcess ? "Process map" : "Choreography map"}
           nodes={flowNodes(props, layout, path?.callouts, show)}
           edges={flowEdges(props, layout)}
           nodeTypes={NODE_TYPES}
@@ -128,7 +131,7 @@ export function MapCanvas(props: MapProps & { readonly layouts: readonly [MapLay
         </ReactFlow>
       </div>
       <ZoomBar onZoomOut={zoomOut} onZoomIn={zoomIn} onFit={fit}>
-        <MapLegend {...props} />
+        {props.legend}
       </ZoomBar>
     </>
   );
@@ -146,7 +149,10 @@ function useChosenLayout(layouts: readonly [MapLayout, MapLayout], place: Place)
   return best;
 }
 
-/** What stays in sight if the map does not fit: the selected node, the subject's position or the node with most lines. */
+/**
+ * What stays in sight if the map does not fit: the selected node, the subject's position, the place of quiet orders, the
+ * process's beginning or the node with most lines.
+ */
 function centreOf({ scene, focus, marks }: MapProps, { boxes }: MapLayout): Box | undefined {
   const degree = new Map<string, number>();
   for (const id of scene.lines.flatMap(({ from, to }) => [from, to]))
@@ -154,7 +160,8 @@ function centreOf({ scene, focus, marks }: MapProps, { boxes }: MapLayout): Box 
   const [busiest] = [...degree].sort(([, one], [, other]) => other - one);
   const marked = [...(marks?.nodes ?? [])];
   const onPath = marks?.stopId ?? marked.find(([, { isCallout }]) => isCallout)?.[0];
-  const ids = [focus.at, onPath, marks ? marked[0]?.[0] : busiest?.[0]];
+  const first = scene.nodes.find(({ quiet }) => quiet)?.id ?? scene.firstId ?? busiest?.[0];
+  const ids = [focus.at, onPath, marks ? marked[0]?.[0] : first];
   return ids.flatMap((id) => boxes.get(id ?? "") ?? [])[0];
 }
 

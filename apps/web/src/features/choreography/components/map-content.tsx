@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { cx } from "@/lib/cx.ts";
 import { Card } from "@/ui/card.tsx";
-import type { ChoreographyView, SubjectPath } from "../choreography.ts";
+import { type ChoreographyView, orphansOf, type SubjectPath } from "../choreography.ts";
 import { type Pointed, pathMarks } from "../path/path-marks.ts";
 import { tracePath, withPath } from "../path/trace-path.ts";
 import { linksInFocus, sceneOf } from "../scene/map-scene.ts";
@@ -9,6 +9,7 @@ import { knownFocus, useMapUrl } from "../use-map-url.ts";
 import { countFindings, FindingsCard } from "./findings-card.tsx";
 import { LinksTable } from "./links-table.tsx";
 import { MapDrawing } from "./map-drawing.tsx";
+import { MapLegend } from "./map-legend.tsx";
 import { MapNodeCard } from "./map-node-card.tsx";
 import { PathCard } from "./path-card.tsx";
 
@@ -60,7 +61,8 @@ export function MapContent({
           >
             {isMap ? (
               <MapDrawing
-                graph={graph}
+                orphans={orphansOf(graph)}
+                legend={<MapLegend graph={graph} scene={scene} marks={marks} onFocus={url.look} />}
                 scene={scene}
                 focus={focus}
                 onFocus={url.look}

@@ -28,8 +28,10 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
   if (data === undefined) return null;
   const { line, route, marks, pointed, onPoint } = data;
   const { label } = route;
+  const { process } = line;
+  const processStyle = process && (process.isStalled ? "warning" : "rest");
   const styleOf = (arrow: MapArrow) =>
-    marks ? (marks.arrows.get(arrow.id) ?? "untaken") : arrowStyle(arrow);
+    marks ? (marks.arrows.get(arrow.id) ?? "untaken") : (processStyle ?? arrowStyle(arrow));
   const lit = line.arrows.filter(({ id }) => pointed?.arrowIds.includes(id));
   const styles = (lit.length > 0 ? lit : line.arrows).map(styleOf);
   const style = PRECEDENCE.find((one) => styles.includes(one));
@@ -37,10 +39,12 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
     id === route.start ? route.points : route.points.toReversed();
   const points = pointsFrom(line.from);
   const d = arrowLine(line.arrows.length > 1 ? withStartGap(points) : points);
+  const weighted =
+    process && !marks ? (process.isStalled ? 2 : 1) + 1.5 * process.weight : undefined;
   return (
     <g>
       <g className={cx(`arrow a-${style}`, pointed && lit.length === 0 && "opacity-25")}>
-        <path className="line" d={d} style={lit.length > 0 ? { strokeWidth: 3 } : undefined} />
+        <path className="line" d={d} style={{ strokeWidth: lit.length > 0 ? 3 : weighted }} />
       </g>
       {line.arrows.map((arrow) => (
         <g
@@ -65,14 +69,16 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
           onPointerLeave={() => onPoint(undefined)}
         />
       )}
+      {label && process && line.label.some(Boolean) && <rect {...label} className="fill-surface" />}
       {label &&
         line.label.map((text, at) => (
           <text
             // biome-ignore lint/suspicious/noArrayIndexKey: two shortened types can be equal
             key={at}
-            x={label.x + 4}
+            x={process ? label.x + label.width / 2 : label.x + 4}
+            textAnchor={process && "middle"}
             y={label.y + 11 + at * LINE_HEIGHT}
-            style={{ fontSize: TEXT_PX }}
+            style={{ fontSize: TEXT_PX, fill: process && fillOf(at, process.warningRow) }}
             className="drawing-label"
           >
             {text}
@@ -80,6 +86,12 @@ export function MapEdge({ data }: EdgeProps<LineEdge>) {
         ))}
     </g>
   );
+}
+
+/** A process line's numbers come first, and then its receivers. */
+function fillOf(row: number, warningRow: number): string {
+  if (row >= warningRow) return "var(--amber)";
+  return row === 0 ? "var(--ink)" : "var(--ink-3)";
 }
 
 function withStartGap(points: readonly Point[]): readonly Point[] {

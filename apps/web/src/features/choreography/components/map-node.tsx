@@ -32,11 +32,12 @@ export type FrameNode = Node<
 const BADGE =
   "inline-flex h-4.5 items-center gap-1 rounded-full border bg-surface px-1.5 text-12 leading-none font-strong";
 
-/** A machine, an external node or a whole project. Its badges sit on its border, so that they never change its size. */
+/** A machine, an external node, a project or a step. Except on a step, badges sit on the border, so that they never change its size. */
 export function MapNodeView({ data }: NodeProps<PlaceNode>) {
   const { node, box, isSelected, hasPath, mark, callout, orphans, onSelect, onFocus } = data;
-  const isExternal = node.kind !== "machine" && node.kind !== "project";
+  const isExternal = !["machine", "project", "event"].includes(node.kind);
   const isFaint = hasPath && mark === undefined;
+  const unmarked = node.quiet ? "warning" : "rest";
   const description = describe(data);
   const over = ({ x, y, ...size }: Box) => ({ left: x - box.x, top: y - box.y, ...size });
   return (
@@ -49,7 +50,7 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         className="invisible"
       />
       <StateOutline
-        outline={mark?.outline ?? (isFaint ? "unreachable" : isSelected ? "active" : "rest")}
+        outline={mark?.outline ?? (isFaint ? "unreachable" : isSelected ? "active" : unmarked)}
         width={box.width}
         height={box.height}
         double={false}
@@ -71,11 +72,17 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         )}
       >
         <span className="flex w-full items-center gap-1.5">
-          <Glyph
-            name={mark?.glyph ?? NODE_KINDS[node.kind].glyph}
-            size="sm"
-            className={mark ? TONE_TEXT[mark.tone] : "text-ink-3"}
-          />
+          {node.places && mark ? (
+            <span className={cx(BADGE, "flex-none whitespace-nowrap", TONE_TEXT[mark.tone])}>
+              {node.places}
+            </span>
+          ) : (
+            <Glyph
+              name={mark?.glyph ?? NODE_KINDS[node.kind].glyph}
+              size="sm"
+              className={mark ? TONE_TEXT[mark.tone] : "text-ink-3"}
+            />
+          )}{" "}
           <span className={cx("truncate", isFaint ? "text-ink-3" : !isExternal && "font-semibold")}>
             {node.name}
           </span>
@@ -95,11 +102,22 @@ export function MapNodeView({ data }: NodeProps<PlaceNode>) {
         </span>
       )}
       {!hasPath && (
-        <span className="pointer-events-none absolute -top-2.5 right-1 flex gap-1">
+        <span
+          className={cx(
+            "pointer-events-none absolute flex gap-1",
+            node.kind === "event" ? "inset-y-0 right-1.5 items-center" : "-top-2.5 right-1",
+          )}
+        >
           {orphans && (
             <span className={cx(BADGE, "text-amber")}>
               <Glyph name="info" size="xs" />
               {formatCount(orphans.unheard + orphans.unsaid)}
+            </span>
+          )}
+          {node.quiet && (
+            <span className={cx(BADGE, "whitespace-nowrap text-amber")}>
+              <Glyph name="st-stuck" size="xs" />
+              {node.quiet}
             </span>
           )}
           {node.openLetters > 0 && (
@@ -142,9 +160,11 @@ function describe({ node, hasPath, mark, orphans }: PlaceData): string {
     ? [mark?.text ?? "not on the path"]
     : [
         node.active && `${formatCount(node.active)} in flight`,
+        node.quiet,
         node.openLetters && formatPlural(node.openLetters, "dead letter"),
         orphans?.unheard && `${formatPlural(orphans.unheard, "type")} with no consumer`,
         orphans?.unsaid && `${formatPlural(orphans.unsaid, "type")} with no producer`,
       ];
-  return [node.name, summaryOf(node), ...facts].filter(Boolean).join(", ");
+  const name = node.places ? `${node.places} ${node.name}` : node.name;
+  return [name, summaryOf(node), ...facts].filter(Boolean).join(", ");
 }

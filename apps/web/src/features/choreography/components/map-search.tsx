@@ -3,12 +3,10 @@ import { cx } from "@/lib/cx.ts";
 import { useHydrated } from "@/lib/use-hydrated.ts";
 import { Glyph } from "@/ui/glyph.tsx";
 import { findOnMap, type MapMatch } from "../scene/find-on-map.ts";
-import type { MapGraph } from "../scene/map-scene.ts";
-
-const LABEL = "Find a machine, event type or subject";
 
 export function MapSearch(props: {
-  readonly graph: MapGraph;
+  readonly label: string;
+  readonly places: readonly MapMatch[];
   readonly onChoose: (target: MapMatch["target"]) => void;
 }) {
   const id = useId();
@@ -16,7 +14,7 @@ export function MapSearch(props: {
   const [active, setActive] = useState(0);
   const [hasFocus, setHasFocus] = useState(false);
   const hydrated = useHydrated();
-  const matches = hasFocus ? findOnMap(props.graph, text) : [];
+  const matches = hasFocus ? findOnMap(props.places, text) : [];
   const current = matches[active] ?? matches[0];
   const choose = ({ target }: MapMatch): void => {
     setText("");
@@ -40,11 +38,11 @@ export function MapSearch(props: {
       />
       <input
         role="combobox"
-        aria-label={LABEL}
+        aria-label={props.label}
         aria-expanded={current !== undefined}
         aria-controls={id}
         aria-activedescendant={current && `${id}-${matches.indexOf(current)}`}
-        placeholder={LABEL}
+        placeholder={props.label}
         autoComplete="off"
         spellCheck={false}
         disabled={!hydrated}

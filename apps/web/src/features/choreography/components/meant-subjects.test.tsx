@@ -40,6 +40,15 @@ it("offers the path of each subject that has a number, and of none that only beg
   expect(set).not.toHaveBeenCalled();
 });
 
+it("says that nothing is recorded only after the search has found nothing", async () => {
+  const { container } = show("102");
+  expect(container.textContent).toBe("");
+  await screen.findByText("Several subjects match 102.");
+  expect(container.textContent).not.toContain("Nothing is recorded");
+  show("999");
+  await screen.findByText("Nothing is recorded for this subject.");
+});
+
 it("opens the path if only one subject has the number", async () => {
   show("103");
   await waitFor(() => expect(set).toHaveBeenCalledWith({ subject: "claim-103" }));

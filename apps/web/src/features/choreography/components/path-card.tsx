@@ -21,6 +21,10 @@ interface PathCardProps {
   readonly traced: TracedPath;
   /** One row below the map, instead of a list that fills the page. */
   readonly isStrip: boolean;
+  /**
+   * Set beside the process, where no sender is named: the line that leads to each step, and then to each expected event.
+   */
+  readonly lineIds?: readonly (readonly string[])[];
   readonly pointed: Pointed | undefined;
   readonly onPoint: (pointed: Pointed | undefined) => void;
   readonly onSelect: (nodeId: string | undefined) => void;
@@ -28,7 +32,7 @@ interface PathCardProps {
 
 /** A subject's path as text: its steps in order, and then the events that it expects. */
 export function PathCard(props: PathCardProps) {
-  const { chosen, path, traced, isStrip, pointed, onSelect } = props;
+  const { chosen, path, traced, isStrip, lineIds, pointed, onSelect } = props;
   const { steps, expected } = traced;
   const list = useRef<HTMLOListElement>(null);
   const length = steps.length + expected.length;
@@ -49,7 +53,10 @@ export function PathCard(props: PathCardProps) {
   return (
     <Card
       label={`Path of ${chosen.subject}`}
-      className={cx("flex flex-col", isStrip ? "flex-none narrow:flex-row" : "min-h-0 flex-1")}
+      className={cx(
+        "flex flex-col",
+        isStrip ? "flex-none narrow:flex-row" : lineIds ? "flex-none" : "min-h-0 flex-1",
+      )}
     >
       <header
         className={cx(
@@ -64,7 +71,7 @@ export function PathCard(props: PathCardProps) {
           </Link>
         </h2>
         <span className="text-12 text-ink-3">
-          {formatPlural(steps.length, "step")}
+          {formatPlural(steps.length, lineIds ? "event" : "step")}
           {path.subject !== chosen.subject && `, started by ${elideMiddle(path.subject)}`}
           {path.isCut && <span className="text-amber">; too long to show completely</span>}
         </span>
@@ -79,13 +86,16 @@ export function PathCard(props: PathCardProps) {
         )}
       >
         {steps.map((step, at) => (
-          <Step key={step.envelope.seq} {...props} step={step} before={steps[at - 1]} />
+          <Step key={step.envelope.seq} {...props} step={step} at={at} />
         ))}
-        {withReceivers(expected).map(({ type, from, receivers, isNext, isUsual }) => (
+        {withReceivers(expected).map(({ type, from, receivers, isNext, isUsual }, at) => (
           <Item
             key={`${from} ${type} ${isNext}`}
             {...props}
-            arrowIds={from === undefined ? [] : receivers.map((to) => arrowId({ from, to }))}
+            arrowIds={
+              lineIds?.[steps.length + at] ??
+              (from === undefined ? [] : receivers.map((to) => arrowId({ from, to })))
+            }
             mark={isNext ? "next" : "later"}
             when={
               <span className="font-strong text-teal">
@@ -100,10 +110,12 @@ export function PathCard(props: PathCardProps) {
             >
               {type}
             </button>{" "}
-            <div className="text-ink-2">
-              {from === undefined ? "an unknown producer" : mapNodeName(from)}
-              {receivers.length > 0 && ` to ${receivers.map(mapNodeName).join(", ")}`}
-            </div>
+            {!lineIds && (
+              <div className="text-ink-2">
+                {from === undefined ? "an unknown producer" : mapNodeName(from)}
+                {receivers.length > 0 && ` to ${receivers.map(mapNodeName).join(", ")}`}
+              </div>
+            )}
           </Item>
         ))}
       </ol>
@@ -140,6 +152,7 @@ function Item(
   },
 ) {
   const { arrowIds, mark, isStrip, pointed, onPoint } = props;
+  const isWide = !isStrip && !props.lineIds;
   const isPointing = useRef(false);
   const point = (isOn: boolean) => (): void => {
     isPointing.current = isOn;
@@ -158,7 +171,7 @@ function Item(
       onBlur={point(false)}
       className={cx(
         "flex-none rounded-2 px-2 py-1 text-12 leading-4.5 wrap-anywhere",
-        !isStrip && "flex items-start gap-3",
+        isWide && "flex items-start gap-3",
         MARKS[mark].box,
         isPointed && "inset-ring-2 inset-ring-blue",
       )}
@@ -166,7 +179,7 @@ function Item(
       <div
         className={cx(
           "flex items-center gap-1.5 text-ink-2",
-          !isStrip && "w-2/5 max-w-64 flex-none flex-wrap",
+          isWide && "w-2/5 max-w-64 flex-none flex-wrap",
         )}
       >
         <span className={cx("size-2 flex-none rounded-full border-[1.5px]", MARKS[mark].dot)} />
@@ -180,10 +193,9 @@ function Item(
   );
 }
 
-function Step(
-  props: PathCardProps & { readonly step: PathStep; readonly before: PathStep | undefined },
-) {
-  const { chosen, path, step, before, isStrip } = props;
+function Step(props: PathCardProps & { readonly step: PathStep; readonly at: number }) {
+  const { chosen, path, step, at, isStrip, lineIds } = props;
+  const before = props.traced.steps[at - 1];
   const { envelope, count, from, receivers } = step;
   const href = paths.conversation(path.correlationId ?? envelope.correlationId, {
     subject: chosen.subject,
@@ -193,11 +205,12 @@ function Step(
   return (
     <Item
       {...props}
-      arrowIds={receivers.map(({ to }) => arrowId({ from, to }))}
+      arrowIds={lineIds?.[at] ?? receivers.map(({ to }) => arrowId({ from, to }))}
       mark={receivers.some(({ outcome }) => outcome === "failed") ? "failed" : "taken"}
       when={
         <>
-          <Time at={new Date(envelope.atMs)} show={isStrip ? "clock" : "ms"} />{" "}
+          {lineIds && <span className="font-strong text-ink">{at + 1}. </span>}
+          <Time at={new Date(envelope.atMs)} show={isStrip || lineIds ? "clock" : "ms"} />{" "}
           {before && (
             <span title="Since the previous step">
               +{formatDuration(envelope.atMs - before.envelope.atMs)}
@@ -211,7 +224,8 @@ function Step(
       </Link>
       {count > 1 && ` × ${count}`}{" "}
       <div className="text-ink-2">
-        {receivers.length === 0 ? `from ${mapNodeName(from)}` : `${mapNodeName(from)} to `}
+        {!lineIds && `${receivers.length === 0 ? "from " : ""}${mapNodeName(from)}`}
+        {receivers.length > 0 && " to "}
         {receivers.map((receiver, at) => (
           <Fragment key={receiver.to}>
             {at > 0 && ", "}

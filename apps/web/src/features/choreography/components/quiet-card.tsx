@@ -1,8 +1,15 @@
 import type { QuietOrders } from "@sagascope/core/internal";
-import { intakeBehindText, usualText, withTied } from "@sagascope/core/internal/words";
+import {
+  newAddressesText,
+  pauseText,
+  receiverText,
+  UNCONFIRMED_TEXT,
+  usualText,
+  withTied,
+} from "@sagascope/core/internal/words";
 import { useState } from "react";
 import { formatAge } from "@/lib/format-duration.ts";
-import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { IconButton } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
@@ -18,7 +25,11 @@ export function countQuiet({ groups }: QuietOrders): number {
 
 /** The observed orders that have waited much longer than similar ones did, by their last event. */
 export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose: () => void }) {
-  const { groups, possible, judged, tooFew, at, since, intakeBehind } = props.quiet;
+  const { groups, possible, newAddresses, at } = props.quiet;
+  const notes = [
+    pauseText(props.quiet) ?? (groups.length + possible.length === 0 && emptyText(props.quiet)),
+    newAddressesText(newAddresses),
+  ];
   return (
     <Card label="Quiet orders" className="flex-none">
       <CardHeader title="Quiet orders" sub="by last event">
@@ -31,22 +42,10 @@ export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose
         <Group key={group.orders[0]?.subject} {...group} />
       ))}
       <div className="grid gap-1 px-3.5 py-2.5 text-12 text-ink-2 wrap-anywhere">
-        {intakeBehind !== undefined && <p>{intakeBehindText(intakeBehind)}</p>}
-        {intakeBehind === undefined && judged === 0 && <p>No recent order has been observed.</p>}
-        {groups.length + possible.length === 0 && judged > tooFew && (
-          <p>No quiet order was found.</p>
-        )}
-        {tooFew > 0 && judged === tooFew && (
-          <p>Too few orders have been observed to tell what usually follows.</p>
-        )}
-        {at && (
+        {notes.map((note) => note && <p key={note}>{note}</p>)}
+        {pauseText(props.quiet) === undefined && (
           <p className="text-ink-3">
-            Checked {formatPlural(judged, "order")} at <Time at={at} show="clock" />.{" "}
-            {since && (
-              <>
-                Orders without an event stored since <Time at={since} /> are left out.
-              </>
-            )}
+            Checked the open orders of the last four weeks at <Time at={at} show="clock" />.
           </p>
         )}
       </div>
@@ -54,12 +53,19 @@ export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose
   );
 }
 
-function Group({ count, usually, orders }: QuietOrders["groups"][number]) {
+function emptyText({ hasOrders, hasVerdicts }: QuietOrders): string {
+  if (!hasOrders) return "No order has been observed.";
+  return hasVerdicts
+    ? "No quiet order was found."
+    : "Too few orders have been observed to tell what usually follows.";
+}
+
+function Group({ count, usually, receivers, orders, isQueued }: QuietOrders["groups"][number]) {
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? orders : orders.slice(0, ORDERS_SHOWN);
   const events = withTied(usually.after);
   const service = events.length === 1 && usually.after.service;
-  const isQuiet = usually.verdict === "quiet";
+  const isQuiet = usually.verdict === "quiet" && !usually.isUnconfirmed;
   return (
     <div className="grid grid-cols-1 gap-1 border-b border-line px-3.5 py-2.5 text-12">
       <h3 className="flex items-start justify-between gap-2 wrap-anywhere">
@@ -70,10 +76,19 @@ function Group({ count, usually, orders }: QuietOrders["groups"][number]) {
         {isQuiet ? (
           <Chip tone="amber">{formatCount(count)}</Chip>
         ) : (
-          <Chip>{formatCount(count)} possibly quiet</Chip>
+          <Chip>
+            {formatCount(count)} {isQueued ? "waiting" : "possibly quiet"}
+          </Chip>
         )}
       </h3>
-      <p className="text-ink-2 wrap-anywhere">{usualText({ ...usually, others: undefined })}</p>
+      {receivers.map((receiver) => (
+        <p key={`${receiver.topic} ${receiver.address}`} className="wrap-anywhere">
+          Sent to {receiverText(receiver)}.
+        </p>
+      ))}
+      <p className="text-ink-2 wrap-anywhere">
+        {usualText(usually)} {usually.isUnconfirmed && UNCONFIRMED_TEXT}
+      </p>
       <ul>
         {shown.map(({ subject, waitedMs }) => (
           <li key={subject} className="flex min-h-6 items-center justify-between gap-2">

@@ -1,5 +1,6 @@
 import type { ElkExtendedEdge, ElkNode, ElkShape } from "elkjs/lib/elk-api.js";
 import type { RunElk } from "../../../lib/elk/elk-engine.ts";
+import { formatCount } from "../../../lib/format-number.ts";
 import { type Box, boundsOf, overlap } from "../../../lib/geometry.ts";
 import { textWidth } from "../../../lib/text-width.ts";
 import type { MapLine } from "../scene/map-lines.ts";
@@ -39,13 +40,28 @@ const OPTIONS = {
 /** Labels form a layer of their own, which already separates the nodes. */
 const LABELLED = { "elk.layered.spacing.nodeNodeBetweenLayers": "16" } as const;
 
+const PROCESS = {
+  "elk.spacing.nodeNode": "20",
+  "elk.spacing.nodeSelfLoop": "18",
+  "elk.layered.spacing.nodeNodeBetweenLayers": "13",
+  "elk.layered.spacing.edgeNodeBetweenLayers": "13",
+} as const;
+/** A label beside its line would seem to belong to the next one. */
+const ON_LINE = { "elk.edgeLabels.inline": "true" } as const;
+/** The room for a badge on a step, apart from its text. */
+const BADGE_PADDING = 36;
+/** A label's width grows in steps, so that a changing count rarely moves the drawing. */
+const PROCESS_LABEL_STEP = 24;
+
 type Direction = "RIGHT" | "DOWN";
 
 /** Everything that a scene's layout depends on. It contains no counts. */
 export function layoutInput(scene: MapScene, direction: Direction): ElkNode {
   const { nodes, lines, frames, isLabelled } = scene;
   const compare = flowOrder(scene);
-  const edges = lines.map((line) => edgeOf(line, compare(line.from, line.to) > 0));
+  const edges = lines.map((line) =>
+    edgeOf(line, line.process?.isBack ?? compare(line.from, line.to) > 0),
+  );
   const shapeOf = (node: SceneNode): ElkNode => nodeShape(node, edges, direction);
   const membersOf = (frame: string) => nodes.filter(({ project }) => project === frame);
   return {
@@ -53,6 +69,7 @@ export function layoutInput(scene: MapScene, direction: Direction): ElkNode {
     layoutOptions: {
       ...OPTIONS,
       ...(isLabelled && LABELLED),
+      ...(scene.isProcess && PROCESS),
       "elk.direction": direction,
       "elk.padding": "[top=14,left=14,bottom=14,right=14]",
       ...(frames.length > 0 && { "elk.hierarchyHandling": "INCLUDE_CHILDREN" }),
@@ -101,17 +118,19 @@ function withAlignedFrames(shapes: readonly ElkNode[]): readonly ElkNode[] {
 }
 
 function nodeShape(
-  { id, kind, name }: SceneNode,
+  node: SceneNode,
   edges: readonly ElkExtendedEdge[],
   direction: Direction,
 ): ElkNode {
+  const { id, kind, name } = node;
   const side =
     PORT_GAP *
     Math.max(
       edges.filter(({ sources }) => sources.includes(id)).length,
       edges.filter(({ targets }) => targets.includes(id)).length,
     );
-  const width = Math.min(NODE.widthMax, Math.ceil(textWidth(name, "name", TEXT_PX)) + NODE.padding);
+  const named = Math.ceil(textWidth(name, "name", TEXT_PX)) + NODE.padding;
+  const width = kind === "event" ? named + badgesWidth(node) : Math.min(NODE.widthMax, named);
   return {
     id,
     layoutOptions: { "elk.alignment": direction === "RIGHT" ? "LEFT" : "TOP" },
@@ -123,14 +142,29 @@ function nodeShape(
   };
 }
 
-function edgeOf({ id, from, to, label }: MapLine, isReversed: boolean): ElkExtendedEdge {
-  const edge = { id, sources: [isReversed ? to : from], targets: [isReversed ? from : to] };
-  if (label.length === 0) return edge;
-  const width = Math.ceil(Math.max(...label.map((text) => textWidth(text, "label", TEXT_PX)))) + 8;
-  return {
-    ...edge,
-    labels: [{ text: label.join("\n"), width, height: label.length * LINE_HEIGHT }],
+/** A step's badges are inside it, where they hide no arrowhead. */
+function badgesWidth({ places = "", quiet, openLetters }: SceneNode): number {
+  const texts = [quiet, openLetters > 0 && formatCount(openLetters)].filter(Boolean);
+  const widthOf = (text: string): number => Math.ceil(textWidth(text, "name", TEXT_PX));
+  return texts.reduce((sum, text) => sum + widthOf(String(text)) + BADGE_PADDING, widthOf(places));
+}
+
+function edgeOf({ id, from, to, label, process }: MapLine, isReversed: boolean): ElkExtendedEdge {
+  const edge = {
+    id,
+    sources: [isReversed ? to : from],
+    targets: [isReversed ? from : to],
+    // The path of most orders is the straight one.
+    ...(process &&
+      process.weight > 0.5 && { layoutOptions: { "elk.layered.priority.straightness": "10" } }),
   };
+  if (label.length === 0) return edge;
+  const exact = Math.max(...label.map((text) => textWidth(text, "label", TEXT_PX))) + 8;
+  const step = process ? PROCESS_LABEL_STEP : 1;
+  const width = Math.ceil(exact / step) * step;
+  // ELK ignores a label without a text, but never reads it.
+  const size = { text: id, width, height: label.length * LINE_HEIGHT };
+  return { ...edge, labels: [process && from !== to ? { ...size, layoutOptions: ON_LINE } : size] };
 }
 
 /** ELK stacks a frame's unlinked nodes in one column. These edges, which are never drawn, arrange them in rows. */

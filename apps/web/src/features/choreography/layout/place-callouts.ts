@@ -22,7 +22,7 @@ export interface PlacedCallout {
 }
 
 /**
- * Places a callout near each node of `texts`. None covers a node, a project's name, a lit line or another callout, so one
+ * Places a callout near each node of `texts`. None covers a node, a project's name, a label, a lit line or another callout, so one
  * may lie outside the layout. Earlier entries get the better places.
  */
 export function placeCallouts(
@@ -38,6 +38,7 @@ export function placeCallouts(
   const [lit, pale] = [segmentsWhere(true), segmentsWhere(false)];
   const taken = [
     ...scene.nodes.flatMap(({ id }) => layout.boxes.get(id) ?? []),
+    ...scene.lines.flatMap(({ id }) => layout.routes.get(id)?.label ?? []),
     ...scene.frames.flatMap((project) => frameTitleOf(layout, project) ?? []),
   ];
   const costOf = (node: Box, { box, stem }: PlacedCallout): number => {

@@ -28,6 +28,7 @@ export function placePath(scene: MapScene, layout: MapLayout, marks: PathMarks):
   const parts = [
     ...[...marks.nodes.keys()].flatMap((id) => layout.boxes.get(id) ?? []),
     ...litIds.flatMap((id) => layout.routes.get(id)?.points ?? []),
+    ...litIds.flatMap((id) => layout.routes.get(id)?.label ?? []),
     ...[...callouts.values()].map(({ box }) => box),
   ];
   return { callouts, bounds: parts.length > 0 ? boundsOf(parts, MARGIN) : undefined };
@@ -43,9 +44,10 @@ export function fillingViewport(
   place: Place,
   zoomMin: number,
   centre?: Box,
+  zoomMax = PATH_ZOOM_MAX,
 ): Viewport {
   const inArea = centre && { ...centre, x: centre.x - area.x, y: centre.y - area.y };
-  const { x, y, zoom } = fittingViewport(area, place, zoomMin, inArea, PATH_ZOOM_MAX);
+  const { x, y, zoom } = fittingViewport(area, place, zoomMin, inArea, zoomMax);
   const rest = fittingViewport(map, place, zoom, area, zoom);
   const offset = (own: number, wanted: number, start: number, slack: number): number =>
     slack < 0 ? own - start : Math.min(slack - start, Math.max(-start, wanted));

@@ -43,7 +43,7 @@ const STOPS = {
 } as const satisfies Record<Exclude<DiagnosedCause["status"], "finished">, NodeMark>;
 
 const VISITED: NodeMark = { outline: "taken", tone: "plain", text: "on the path" };
-const FAILED: NodeMark = {
+export const FAILED: NodeMark = {
   outline: "failed",
   tone: "red",
   glyph: "st-dead",

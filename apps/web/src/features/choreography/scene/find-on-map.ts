@@ -13,14 +13,9 @@ export function eventTypesOf({ links, unheard, unsaid }: MapGraph): readonly str
   return [...new Set([...links, ...unheard, ...unsaid].map(({ type }) => type))].sort();
 }
 
-/** The nodes, projects and event types whose names contain the text, best first, and then the text as a subject. */
-export function findOnMap(graph: MapGraph, typed: string): readonly MapMatch[] {
-  const text = typed.trim();
-  if (text === "") return [];
-  const wanted = text.toLowerCase();
-  const rank = ({ name }: MapMatch): number =>
-    Number(name.toLowerCase() === wanted) + Number(name.toLowerCase().startsWith(wanted));
-  const matches = [
+/** The map's nodes, projects and event types. */
+export function placesOf(graph: MapGraph): readonly MapMatch[] {
+  return [
     ...graph.nodes.map(({ id, name, kind }) => ({
       name,
       detail: NODE_KINDS[kind].words,
@@ -32,7 +27,17 @@ export function findOnMap(graph: MapGraph, typed: string): readonly MapMatch[] {
       target: { project: name },
     })),
     ...eventTypesOf(graph).map((name) => ({ name, detail: "event type", target: { type: name } })),
-  ]
+  ];
+}
+
+/** The places whose names contain the text, best first, and then the text as a subject. */
+export function findOnMap(places: readonly MapMatch[], typed: string): readonly MapMatch[] {
+  const text = typed.trim();
+  if (text === "") return [];
+  const wanted = text.toLowerCase();
+  const rank = ({ name }: MapMatch): number =>
+    Number(name.toLowerCase() === wanted) + Number(name.toLowerCase().startsWith(wanted));
+  const matches = places
     .filter(({ name }) => name.toLowerCase().includes(wanted))
     .sort((one, other) => rank(other) - rank(one));
   return [

@@ -5,7 +5,6 @@ import type { MapLink } from "../choreography.ts";
 const ROWS_MAX = 4;
 /** Longer event types lose their middle, because types often differ only at the end. */
 const TYPE_MAX = 36;
-const TYPE_HEAD = 12;
 
 /** All links from one node to another. */
 export interface MapArrow {
@@ -19,6 +18,18 @@ export interface MapArrow {
 export interface MapLine extends Omit<MapArrow, "links"> {
   readonly arrows: readonly MapArrow[];
   readonly label: readonly string[];
+  /** Set for a line of the process, which has no links. */
+  readonly process?: {
+    readonly description: string;
+    /** Its share of the busiest line's orders. */
+    readonly weight: number;
+    /** Whether it closes a cycle, and so runs upwards. */
+    readonly isBack: boolean;
+    /** Whether quiet orders wait on it. */
+    readonly isStalled: boolean;
+    /** The first row of the label that reports a problem. */
+    readonly warningRow: number;
+  };
 }
 
 export function arrowId({ from, to }: Pick<MapLink, "from" | "to">): string {
@@ -53,14 +64,15 @@ export function arrowStyle({
   return links.some(({ count }) => count > 0) ? "rest" : "untaken";
 }
 
-export function shortType(type: string): string {
-  return type.length > TYPE_MAX
-    ? `${type.slice(0, TYPE_HEAD)}…${type.slice(TYPE_HEAD + 1 - TYPE_MAX)}`
+export function shortType(type: string, lengthMax = TYPE_MAX): string {
+  const head = Math.floor(lengthMax / 3);
+  return type.length > lengthMax
+    ? `${type.slice(0, head)}…${type.slice(head + 1 - lengthMax)}`
     : type;
 }
 
 function labelOf(links: readonly MapLink[]): readonly string[] {
-  const types = [...new Set(links.map(({ type }) => type))].sort().map(shortType);
+  const types = [...new Set(links.map(({ type }) => type))].sort().map((type) => shortType(type));
   if (types.length <= ROWS_MAX) return types;
   return [...types.slice(0, ROWS_MAX - 1), `and ${types.length - ROWS_MAX + 1} more`];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { link, mapGraph, SHOP } from "../testing/map-graph.ts";
-import { findOnMap } from "./find-on-map.ts";
+import { findOnMap, placesOf } from "./find-on-map.ts";
 import { arrowStyle, linesOf } from "./map-lines.ts";
 import { type MapScene, sceneOf } from "./map-scene.ts";
 
@@ -86,7 +86,7 @@ describe("the map's arrows", () => {
 });
 
 it("finds machines, projects and event types, and offers any text as a subject", () => {
-  const targetsOf = (text: string) => findOnMap(SHOP, text).map(({ target }) => target);
+  const targetsOf = (text: string) => findOnMap(placesOf(SHOP), text).map(({ target }) => target);
   expect(targetsOf("Order")).toEqual([
     { at: "machine:order" },
     { project: "ordering" },

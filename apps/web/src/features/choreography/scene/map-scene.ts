@@ -1,5 +1,5 @@
 import { groupBy } from "../../../lib/group-by.ts";
-import type { ChoreographyView, MapLink, MapNode } from "../choreography.ts";
+import type { ChoreographyView, MapLink, MapNode, NodeKind } from "../choreography.ts";
 import { linesOf, type MapLine } from "./map-lines.ts";
 
 /** With more machines than this, the map opens on projects. */
@@ -7,11 +7,15 @@ const MACHINES_DRAWN_MAX = 40;
 
 export type MapGraph = Pick<ChoreographyView, "nodes" | "links" | "unheard" | "unsaid">;
 
-/** A node of the map, or a whole project. */
+/** A node of the map, a whole project, or a step of the process. */
 export interface SceneNode extends Omit<MapNode, "kind"> {
-  readonly kind: MapNode["kind"] | "project";
+  readonly kind: NodeKind;
   /** For a project, the number of its machines. */
   readonly machines?: number;
+  /** For a step, the quiet orders that wait after it. */
+  readonly quiet?: string | undefined;
+  /** For a step, which of the followed order's events have its type, such as `2, 4`. */
+  readonly places?: string | undefined;
 }
 
 /** What the user has chosen to look at. The first one that is set applies. */
@@ -30,6 +34,10 @@ export interface MapScene {
   readonly frames: readonly string[];
   /** Whether each direction has its own line, labelled with its event types. */
   readonly isLabelled: boolean;
+  /** A process always runs downwards, because its labels need the width. */
+  readonly isProcess?: true;
+  /** The step with which most orders begin. */
+  readonly firstId?: string | undefined;
 }
 
 /** @param visited - the nodes on a subject's path; the map is reduced to them */

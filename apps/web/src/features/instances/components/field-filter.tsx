@@ -12,7 +12,9 @@ export function FieldFilter(props: {
   const { machine, field, value } = props.filter;
   const trpc = useTRPC();
   const { data = [] } = useLiveQuery(trpc.instances.fields.queryOptions(), { workers: true });
-  const fields = data.filter(({ machineId }) => machine === undefined || machineId === machine);
+  const fields = data.filter(
+    ({ machineId }) => machineId !== "" && machineId === (machine ?? machineId),
+  );
   if (fields.length === 0 && value === undefined) return null;
   const names = new Set([
     ...fields.map((one) => one.field),

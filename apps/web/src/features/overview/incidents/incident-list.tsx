@@ -79,7 +79,7 @@ function Item({
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
       <div className="flex min-w-0 flex-[1_1_20rem] gap-3">
         <StateGlyph state={state} size="md" decorative className="mt-1 flex-none" />
-        <p data-row={key} className="line-clamp-5 min-w-0 text-14 leading-6 wrap-anywhere">
+        <p data-row={key} className="min-w-0 text-14 leading-6 wrap-anywhere">
           <b className="font-strong">{what}</b> <span className="text-ink-2">{detail}</span>
           <OrderLinks orders={orders} />
           {since && (

@@ -19,7 +19,7 @@ export function useQuietCount(): number {
   return data?.groups.reduce((sum, { count }) => sum + count, 0) ?? 0;
 }
 
-/** A quiet order is only inferred from similar ones, so it is no incident. */
+/** For quiet orders that are too few for an incident, such as one whose message was lost. */
 export function QuietNote({ count }: { readonly count: number }) {
   if (count === 0) return null;
   return (
@@ -27,7 +27,7 @@ export function QuietNote({ count }: { readonly count: number }) {
       <Link href={paths.choreography({ quiet: 1 })} className="link font-strong">
         {formatPlural(count, "order")} {count === 1 ? "has" : "have"} gone quiet
       </Link>{" "}
-      where similar orders went on. This raises no incident or alert.
+      where similar orders went on. Too few recent orders are affected to raise an incident.
     </p>
   );
 }

@@ -117,5 +117,5 @@ function planWords({ target, subjects, unfinished, kept = [] }: ErasurePlan): st
     ...(kept.length === 0 ? [] : [`${formatPlural(kept.length, "instance")} kept`]),
   ];
   const address = target.address === undefined ? [] : [target.address];
-  return `${[...address, ...byField, ...(target.subjects ?? [])].join(", ")}: ${counts.join(", ")}`;
+  return `${[...address, ...byField, ...(target.subjects ?? []), ...(target.include ?? [])].join(", ")}: ${counts.join(", ")}`;
 }

@@ -3,10 +3,10 @@
 import { useMutation } from "@tanstack/react-query";
 import qrcode from "qrcode-generator";
 import type { FormEvent } from "react";
+import { callAuth } from "@/lib/auth-call.ts";
 import { Button } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { callAuth } from "./auth-call.ts";
 
 /** The TOTP URI for the authenticator app, and recovery codes in case the app is lost. */
 export interface EnrolmentKey {

@@ -2,6 +2,7 @@
 
 import { useMutation } from "@tanstack/react-query";
 import type { FormEvent } from "react";
+import { callAuth } from "@/lib/auth-call.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
@@ -9,7 +10,6 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { NewPasswordField } from "@/ui/new-password-field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { callAuth } from "./auth-call.ts";
 
 /** The form for changing the password. It requires the current password, and ends all other sessions. */
 export function PasswordForm() {

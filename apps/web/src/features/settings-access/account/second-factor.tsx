@@ -2,6 +2,7 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { callAuth } from "@/lib/auth-call.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { Button } from "@/ui/button.tsx";
@@ -9,7 +10,6 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
-import { callAuth } from "./auth-call.ts";
 import { Enrolment, type EnrolmentKey } from "./enrolment.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 
@@ -50,7 +50,7 @@ function SetUp({ onKey }: { readonly onKey: (key: EnrolmentKey) => void }) {
   });
   return (
     <PasswordPrompt
-      words="Requires a code in addition to your password. You need an authenticator app."
+      words="Requires a code in addition to your password. You need an authenticator app. Your other sessions will end."
       error={enable.error?.message}
       isPending={enable.isPending}
       actions={[{ words: "Set up", run: (password) => enable.mutate(password) }]}
@@ -73,7 +73,7 @@ function ManageSecondFactor(props: {
   });
   return (
     <PasswordPrompt
-      words="A code is required at every sign-in."
+      words="A code is required at every sign-in. Removing it ends your other sessions."
       error={(renew.error ?? remove.error)?.message}
       isPending={renew.isPending || remove.isPending}
       actions={[

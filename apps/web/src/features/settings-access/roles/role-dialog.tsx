@@ -46,6 +46,7 @@ function RoleForm(props: { readonly role: RoleRow | undefined; readonly onClose:
       description: String(form.get("description")),
       permissions: form.getAll("permission").map(String) as Permissions,
       machines,
+      isNew: role === undefined,
     });
   };
   const names = new Set([

@@ -73,7 +73,7 @@ function Changes({ user, onClose }: { readonly user: UserRow; readonly onClose: 
       {!ways?.isSsoOnly && user.hasSecondFactor && (
         <Row
           title="Second factor"
-          description="If it is lost: the password alone works until the user sets up a new one"
+          description="If it is lost: ends all sessions now; the password alone works until the user sets up a new one"
         >
           {button("removeSecondFactor", "Remove")}
         </Row>

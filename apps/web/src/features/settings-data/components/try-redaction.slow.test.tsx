@@ -87,7 +87,7 @@ describe("TryRedaction", () => {
     expect(screen.queryByLabelText(/^Mask these names/)).toBeNull();
     const asked = callsOf(PATH).map(({ input }) => (input as { readonly by: unknown }).by);
     expect(asked).toEqual([
-      { kind: "typed", extraKeys: ["lot", "bin"], allowedKeys: [], emails: false },
+      { kind: "typed", extraKeys: ["lot", "bin"], allowedKeys: [], emails: true },
       { kind: "shared" },
       { kind: "machine", machineId: "order" },
     ]);

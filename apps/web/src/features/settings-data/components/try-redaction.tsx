@@ -32,7 +32,7 @@ export function TryRedaction() {
   const [by, setBy] = useState(TYPED);
   const [extraKeys, setExtraKeys] = useState("");
   const [allowedKeys, setAllowedKeys] = useState("");
-  const [emails, setEmails] = useState(false);
+  const [emails, setEmails] = useState(true);
   const preview = useMutation(trpc.settings.previewRedaction.mutationOptions());
   const selectedRules = () => {
     if (by === SHARED) return { kind: SHARED } as const;

@@ -5,8 +5,8 @@ import {
   type OutlineMessage,
   type sampleEnvelopes,
 } from "@sagascope/core/internal";
+import { mismatchWords, withinCpuLimit } from "@sagascope/core/internal/examples";
 import { groupBy } from "../../../lib/group-by.ts";
-import { mismatchWords, withinCpuLimit } from "./schema-example.ts";
 
 type Samples = Awaited<ReturnType<typeof sampleEnvelopes>>;
 

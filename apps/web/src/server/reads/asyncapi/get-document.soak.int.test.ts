@@ -103,7 +103,7 @@ describe("asyncapi.get", () => {
     expect(answer.yaml).toContain("asyncapi: 3.0.0");
   });
 
-  it("marks schemas inferred from real envelopes, and masks their secrets", async () => {
+  it("marks schemas inferred from real envelopes, and copies none of their values", async () => {
     const { messages, json } = await asyncapi().get(payment);
     const [pay] = messages;
     expect(pay?.data.origin).toBe("inferred");
@@ -111,7 +111,9 @@ describe("asyncapi.get", () => {
       ["card", "string", false],
       ["total", "integer", false],
     ]);
-    expect(pay?.examples[0]).toMatchObject({ payload: { data: { total: 5 } } });
+    expect(pay?.examples[0]).toMatchObject({
+      payload: { subject: "example-1", data: { total: 0 } },
+    });
     expect(json).toContain('"x-inferred"');
     expect(json).not.toContain("4111 1111");
   });

@@ -15,13 +15,17 @@ import {
   withOtherProjects,
   withTraffic,
 } from "@sagascope/core/internal";
+import {
+  type MessageExample,
+  messageExample,
+  withExamples,
+} from "@sagascope/core/internal/examples";
 import { fromPg } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { readRedaction, shown } from "../redacted.ts";
 import { DocumentNotFoundError } from "./errors.ts";
 import { listProjectDocuments } from "./list-project-documents.ts";
-import { type MessageExample, messageExample } from "./message-example.ts";
 import { INLINE_CHARACTERS_MAX } from "./run-parser.ts";
 import { type MessageView, viewMessages } from "./view-messages.ts";
 
@@ -69,17 +73,18 @@ const VERSIONS_MAX = 50;
 const CONSUMERS_MAX = 500;
 
 /**
- * A stored document, enriched with schemas and examples from observed messages.
+ * A stored document, with inferred schemas and generated examples. It has no recorded value.
  *
  * @throws {DocumentNotFoundError}
  */
 export async function getDocument(source: DocumentSource, key: DocumentKey): Promise<DocumentView> {
   const { prisma, pool } = source;
   const { kind, name } = key;
-  const [{ stored, document }, versions] = await Promise.all([
+  const [{ stored, document: typed, samples }, versions] = await Promise.all([
     loadDocument(source, key),
     listDocumentVersions(fromPg(pool), kind, name, VERSIONS_MAX + 1),
   ]);
+  const document = withExamples(typed, key, samples);
   const { asyncapi, title, description, servers, channels, schemas, messages } =
     outlineOf(document);
   // Only the current version of an import is matched to the traffic.
@@ -152,7 +157,7 @@ async function loadDocument(
   const found = await findDocument(sql, kind, name, documentId);
   if (!found) throw new DocumentNotFoundError(kind, name, documentId);
   const stored = await withObserved(sql, found);
-  if (kind === "import") return { stored, document: stored.document };
+  if (kind === "import") return { stored, document: stored.document, samples: [] };
   const [{ shared }, samples, [current], systems] = await Promise.all([
     readRedaction(prisma),
     sampleEnvelopes(sql, stored.passages),
@@ -165,7 +170,8 @@ async function loadDocument(
     current?.id === stored.id ? systems : [],
   );
   const own = consoleUrl ? withConsoleUrl(whole, consoleUrl) : whole;
-  return { stored, document: withTraffic(own, samples, (value) => shown(value, shared).value) };
+  const document = withTraffic(own, samples, (value) => shown(value, shared).value);
+  return { stored, document, samples };
 }
 
 export function viewVersion(version: DocumentVersion, currentId: number | undefined): VersionView {

@@ -1,8 +1,7 @@
-import { createRedactor } from "@sagascope/core";
-import { countAudit, findAuditRows } from "@sagascope/core/internal";
+import { countAudit, findAuditRows, maskAuditEntry } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
-import { type Shown, shown, shownText } from "../redacted.ts";
+import type { Shown } from "../redacted.ts";
 import type { AuditFilter } from "./audit-filter.ts";
 import { nameActions } from "./name-actions.ts";
 
@@ -31,12 +30,6 @@ export interface AuditPage {
   readonly countMax: number;
 }
 
-/**
- * Audit entries are masked with the built-in redaction rules only. Machine data was already masked by the machines'
- * rules when it was written, and email addresses must stay visible because they identify actors.
- */
-const builtIn = createRedactor();
-
 const COUNT_MAX = 10_000; // an exact count above this is not worth its cost
 
 /** List audit entries before the cursor, newest first. */
@@ -50,20 +43,21 @@ export async function listAudit(
     findAuditRows(sql, search, { beforeSeq: page.cursor, limit: page.limit + 1 }),
     countAudit(sql, search, COUNT_MAX),
   ]);
-  const kept = rows.slice(0, page.limit).map((row) => ({ ...row, detail: JSON.parse(row.detail) }));
+  const kept = rows.slice(0, page.limit);
   const [emails, names] = await Promise.all([
     emailsByTarget(prisma, kept),
-    nameActions(prisma, kept),
+    nameActions(
+      prisma,
+      kept.map((row) => ({ ...row, detail: JSON.parse(row.detail) })),
+    ),
   ]);
   return {
-    rows: kept.map(({ detail, prevHash: _previous, ...row }) => ({
+    rows: kept.map(({ prevHash: _previous, ...row }) => ({
       ...row,
+      ...maskAuditEntry(row),
       at: new Date(row.at),
       actionName: names.get(row.seq),
-      target: shownText(row.target, builtIn),
       targetEmail: emails.get(row.target),
-      reason: row.reason == null ? null : shownText(row.reason, builtIn),
-      detail: shown(detail, builtIn),
     })),
     nextCursor: rows.length > page.limit ? kept.at(-1)?.seq : undefined,
     count,

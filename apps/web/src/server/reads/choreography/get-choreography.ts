@@ -19,6 +19,7 @@ import {
   type ChoreographyMap,
   nodeId,
 } from "./choreography-map.ts";
+import { type ProcessScope, processScopeOf, withoutUnnamed } from "./get-process.ts";
 import { attributeEnvelopes, listRecentEnvelopes, type Recent } from "./list-seen-envelopes.ts";
 
 /** The map, and the period that its counts cover. */
@@ -28,6 +29,7 @@ export interface ChoreographyView extends ChoreographyMap {
   /** Whether some machines are omitted from the map. */
   readonly more: boolean;
   readonly sharedTopics: readonly SharedTopicFinding[];
+  readonly process: ProcessScope;
 }
 
 type ScheduleTarget = NonNullable<ChoreographyFacts["schedules"]>[number];
@@ -153,7 +155,9 @@ export async function getChoreography(prisma: PrismaClient): Promise<Choreograph
   });
   const { since, isCut } = recent;
   const sharedTopics = findSharedTopics(await listTopicUses(fromPrisma(prisma)));
-  return { ...map, sharedTopics, since, isCut, more: machines.length > MACHINES_MAX };
+  const process = processScopeOf({ observers, services: imports }, receivers, routes);
+  const more = machines.length > MACHINES_MAX;
+  return { ...withoutUnnamed(map, process), process, sharedTopics, since, isCut, more };
 }
 
 /** Empty if another release stored a chart that this one cannot read. */

@@ -15,6 +15,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
 import { readEventRefs } from "../envelopes/event-refs.ts";
 import { EnvelopeNotFoundError } from "../errors.ts";
+import { readRedaction } from "../redacted.ts";
 import {
   type ConversationKey,
   type ConversationScope,
@@ -211,8 +212,11 @@ async function listLetters(
     prisma,
     rows.flatMap((row) => eventOf(row) ?? []),
   );
+  if (rows.length === 0) return { letters: [], letterCount: 0 };
+  const { shared } = await readRedaction(prisma);
   const letters = rows.map((row) => {
-    const { seq: _seq, total: _total, ...letter } = row;
+    const { seq: _seq, total: _total, ...stored } = row;
+    const letter = { ...stored, causeTitle: shared.redactText(stored.causeTitle) };
     const event = eventOf(row);
     return event === undefined ? letter : { ...letter, envelopeId: refOf(event) };
   });

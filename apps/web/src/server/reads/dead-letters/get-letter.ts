@@ -97,7 +97,7 @@ export async function getLetter(
     ...shown,
     ...details,
     ...(replay && { replay }),
-    errors: letterErrors(row.errors, redactor),
+    errors: letterErrors(row.errors, redactor, [row.envelope, row.snapshot]),
     envelopeBytes: shown.envelope === null ? 0 : Buffer.byteLength(stringifyTagged(shown.envelope)),
     redacted: redactedPaths.length,
     snapshot: shownSnapshot(snapshot),

@@ -1,3 +1,4 @@
+import { createRedactor } from "@sagascope/core";
 import { refusalNoteOf } from "@sagascope/core/internal/reasons";
 import { expect, it } from "vitest";
 import { letterErrors } from "./letter-errors.ts";
@@ -6,6 +7,6 @@ it("letterErrors keeps what the page needs to name NonRetryableError", () => {
   const stored = [
     { name: "Error", message: "payment required", attempt: 1, isUnmarkedRefusal: true },
   ];
-  const errors = letterErrors(stored, { redactText: String } as never);
+  const errors = letterErrors(stored, createRedactor());
   expect(refusalNoteOf({ reason: "paused", errors })).toContain("NonRetryableError");
 });

@@ -30,19 +30,21 @@ export function letterTitle(
   },
   redaction: DisplayRedaction,
 ): string {
-  const errors = letterErrors(letter.errors, redaction.of(letter.machineId ?? undefined));
-  return errors.at(-1)?.message || letter.causeTitle;
+  const redactor = redaction.of(letter.machineId ?? undefined);
+  return (
+    letterErrors(letter.errors, redactor).at(-1)?.message || redactor.redactText(letter.causeTitle)
+  );
 }
 
 /** The stored error chain, oldest first. Malformed entries are skipped. */
-export function letterErrors(stored: unknown, redactor: Redactor): LetterError[] {
+export function letterErrors(stored: unknown, redactor: Redactor, known?: unknown): LetterError[] {
   if (!Array.isArray(stored)) return [];
   return stored.flatMap((error): LetterError[] => {
     const parsed = errorSchema.safeParse(error);
     if (!parsed.success) return [];
     return [
       {
-        ...maskError(parsed.data, redactor),
+        ...maskError(parsed.data, redactor, known),
         ...(isAfterSuccess(error) && { isAfterSuccess: true }),
       },
     ];

@@ -60,13 +60,17 @@ export async function listLetterHistory(prisma: PrismaClient, id: string): Promi
     listAudit(prisma, id),
   ]);
   const redactor = redaction.of(letter?.machineId ?? undefined);
+  const withMaskedReason = <Row extends { readonly reason: string | null }>(row: Row): Row => ({
+    ...row,
+    reason: row.reason && redactor.redactText(row.reason),
+  });
   return {
     occurrences: occurrences.slice(0, ROWS_MAX).map(({ errors, letterId: _letter, ...row }) => ({
       ...row,
       lastError: letterErrors(errors, redactor).at(-1),
     })),
-    commands: commands.slice(0, ROWS_MAX),
-    audit: audit.slice(0, ROWS_MAX),
+    commands: commands.slice(0, ROWS_MAX).map(withMaskedReason),
+    audit: audit.slice(0, ROWS_MAX).map(withMaskedReason),
     more: [occurrences, commands, audit].some((rows) => rows.length > ROWS_MAX),
   };
 }

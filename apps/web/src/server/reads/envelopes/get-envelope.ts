@@ -161,7 +161,10 @@ export async function getEnvelope(
     dataBytes: data === undefined ? 0 : Buffer.byteLength(stringifyTagged(data)),
     consumptions,
     waiting,
-    letters,
+    letters: letters.map((one) => ({
+      ...one,
+      causeTitle: redaction.shared.redactText(one.causeTitle),
+    })),
     effects: effects.map(({ id, type }) => ({ id, type })),
     effectCount: effects[0]?.total ?? 0,
   };

@@ -1,4 +1,4 @@
-// The chart of docs/how-to/follow-existing-services.md, judged on generated traffic.
+// A chart with overdue states, from the manual of 0.9 and 0.10, judged on generated traffic.
 import { readFileSync } from "node:fs";
 import { createEnvelope, defineProject } from "@sagascope/core";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
@@ -13,7 +13,7 @@ import { createCallerFactory } from "../../trpc/init.ts";
 import { appRouter } from "../../trpc/router.ts";
 import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
 
-const GUIDE = new URL("../../../../../../docs/how-to/follow-existing-services.md", import.meta.url);
+const GUIDE = new URL("../../../../../../tests/compatibility/samples/0.9.0.txt", import.meta.url);
 const OVERDUE = "sagascope.overdue";
 const ROUNDS = 3;
 

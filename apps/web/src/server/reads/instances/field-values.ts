@@ -1,11 +1,12 @@
 import type { PrismaClient } from "@sagascope/database";
+import { readRedaction, shownFieldValue } from "../redacted.ts";
 import { type Key, keysQuery } from "./matching-instances.ts";
 
 const SHOWN_VALUES_MAX = 3;
 /** Workers index an instance within this time of its last step. */
 const INDEXED_WITHIN_MS = 3_000;
 
-/** An instance's first values of a searchable field, and the number of further ones. None of them is masked. */
+/** An instance's first values of a searchable field, and the number of further ones. */
 export interface FieldValues {
   readonly field: string;
   readonly values: readonly string[];
@@ -25,10 +26,16 @@ export async function readFieldValues(
       FROM sagascope.instance_field WHERE machine_id = k.machine_id AND subject = k.subject AND whole GROUP BY field_id) v
     JOIN sagascope.searchable_field f ON f.id = v.field_id AND NOT f.retired
     ORDER BY f.id`;
+  if (rows.length === 0) return () => [];
+  const redaction = await readRedaction(prisma);
   return ({ machineId, subject }) =>
     rows
       .filter((row) => row.machineId === machineId && row.subject === subject)
-      .map(({ field, values, more }) => ({ field, values, more }));
+      .map(({ field, values, more }) => ({
+        field,
+        values: values.map((value) => shownFieldValue(field, value, redaction.of(machineId))),
+        more,
+      }));
 }
 
 /** Whether the values of one of these instances may be about to change. No notification announces that. */

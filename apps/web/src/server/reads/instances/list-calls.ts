@@ -7,7 +7,14 @@ import {
 } from "@sagascope/core/internal";
 import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
-import { readRedaction, type Shown, type ShownError, shown, shownErrors } from "../redacted.ts";
+import {
+  readRedaction,
+  type Shown,
+  type ShownError,
+  shown,
+  shownErrors,
+  shownResult,
+} from "../redacted.ts";
 import type { ItemCounts, PendingSpan } from "../sagas/saga-run.ts";
 import { type RelatedInstance, readRelated } from "./related-instances.ts";
 import { withWholeCalls } from "./whole-calls.ts";
@@ -146,8 +153,8 @@ export async function listCalls(
       leasedBy: row.leasedBy,
       errors: numberAttempts(shownErrors(row.errors, redactor, contextOf(row)), row.call),
       idempotencyKey: row.idempotencyKey,
-      output: row.status === "done" ? shown(row.output, redactor) : undefined,
-      late: lateOf(row.late, redactor, row.call, contextOf(row)),
+      output: row.status === "done" ? shownOutput(row, row.output, redactor) : undefined,
+      late: lateOf(row, redactor, contextOf(row)),
       found: row.found ?? undefined,
     })),
   };
@@ -204,19 +211,27 @@ function earlierAttemptsOf(call: unknown): number {
   return (call as { readonly earlierAttempts?: number } | null)?.earlierAttempts ?? 0;
 }
 
+type NamedCall = { readonly ref: string; readonly src: string };
+
+/** A saga's `ref` is its step, with an item's index. A chart's generated `ref` is a path of states, which names no result. */
+function shownOutput({ ref, src }: NamedCall, output: unknown, redactor: Redactor): Shown {
+  const [step] = /^[^.:[]+(?=\[\d+\]$|$)/.exec(ref) ?? [];
+  return shownResult(step ?? src, output, redactor);
+}
+
 function lateOf(
-  late: unknown,
+  row: NamedCall & { readonly late: unknown; readonly call: unknown },
   redactor: Redactor,
-  call: unknown,
   context: unknown,
 ): LateResult | undefined {
+  const { late, call } = row;
   if (late === null || typeof late !== "object") return undefined;
   const { at, output, error, attempt } = late as Readonly<Record<string, unknown>>;
   const [shownError] =
     error === undefined ? [] : shownErrors([{ message: error }], redactor, context);
   return {
     at: typeof at === "string" ? new Date(at) : undefined,
-    output: output === undefined ? undefined : shown(output, redactor),
+    output: output === undefined ? undefined : shownOutput(row, output, redactor),
     error: shownError?.message,
     attempt: typeof attempt === "number" ? attempt + earlierAttemptsOf(call) : undefined,
   };

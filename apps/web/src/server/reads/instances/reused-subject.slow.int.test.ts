@@ -226,6 +226,17 @@ it("the manual's query lists the repair", async () => {
   expect(await rows(query)).toMatchObject([{ subject: "unrefunded", what: "operator.resume" }]);
 });
 
+it("an erasure by the current customer's field lists the instances whose history is also the earlier one's", async () => {
+  const { plan } = await planErasure(sql(), { ...BY, field: "input.customer", value: CURRENT });
+  expect(plan?.kept).toContainEqual({
+    machineId: "order",
+    subject: "withdrawn",
+    reason: "severalValues",
+  });
+  expect(plan?.subjects).not.toContain("withdrawn");
+  await rows("DELETE FROM sagascope.erasure");
+});
+
 it("an erasure by the earlier customer's field deletes that life, with its children, and no other", async () => {
   const dump = async () => {
     const tables = [...Object.keys(TIMES), "history_result", "effect", "audit_value", "inbox"];

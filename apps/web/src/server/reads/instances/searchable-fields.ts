@@ -1,9 +1,10 @@
-import { addressOf, fieldKeyOf } from "@sagascope/core/internal";
+import { addressOf, equalValuePattern, fieldKeyOf } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 
-/** A context field that a machine declares searchable. */
+/** A field that a machine or an observer declares searchable. */
 export interface SearchableField {
   readonly id: number;
+  /** Empty for an observer's. */
   readonly machineId: string;
   readonly field: string;
   /** Whether the backfill is still running, so that older instances may be missing from results. */
@@ -13,10 +14,13 @@ export interface SearchableField {
 export async function listSearchableFields(prisma: PrismaClient): Promise<SearchableField[]> {
   const rows = await prisma.searchableField.findMany({
     where: { retired: false },
-    select: { id: true, machineId: true, field: true, backfillFrom: true },
+    select: { id: true, machineId: true, field: true, backfillFrom: true, ordersFrom: true },
     orderBy: [{ field: "asc" }, { machineId: "asc" }],
   });
-  return rows.map(({ backfillFrom, ...row }) => ({ ...row, isIndexing: backfillFrom !== null }));
+  return rows.map(({ backfillFrom, ordersFrom, ...row }) => ({
+    ...row,
+    isIndexing: (backfillFrom ?? ordersFrom) !== null,
+  }));
 }
 
 /**
@@ -29,7 +33,7 @@ export function fieldKeys(field: string | undefined, value: string): Prisma.Sql 
   const plain = Prisma.sql`
     SELECT machine_id, subject FROM sagascope.instance_field
     WHERE field_id = ANY (ARRAY(SELECT f.id FROM sagascope.searchable_field f WHERE NOT f.retired ${named}))
-      AND key = ${fieldKeyOf(value)} AND whole`;
+      AND key = ${fieldKeyOf(value)} AND whole AND value ~ ${equalValuePattern(value, field)}`;
   const address = addressOf(value);
   const digested =
     address === undefined

@@ -89,6 +89,9 @@ it("shows Effect remains in the client, lists, exports and the diagnosis, also f
     expect(await listInstances(fromPg(database.pool), filter)).toMatchObject(
       Array(3).fill({ displayStatus: "compensated", remains: "in-effect" }),
     );
+    expect(await listInstances(fromPg(database.pool), { ...filter, is: "compensated" })).toEqual(
+      [],
+    );
   }
   const chunks = exportInstances(database.prisma, {
     filter: { machine: "basket" },

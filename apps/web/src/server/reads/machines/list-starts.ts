@@ -1,7 +1,7 @@
 import { UnknownMachineError } from "@sagascope/core";
 import { type MachineStart, type MessageData, messageData } from "@sagascope/core/internal";
+import { exampleOf, type SchemaExample } from "@sagascope/core/internal/examples";
 import type { PrismaClient } from "@sagascope/database";
-import { exampleOf, type SchemaExample } from "../asyncapi/schema-example.ts";
 
 /** A way to start a machine, as the form shows it. */
 export interface StartView extends Omit<MachineStart, "schema"> {

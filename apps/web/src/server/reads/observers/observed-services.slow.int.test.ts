@@ -63,13 +63,13 @@ it("the map links each receiver to the senders of its types", async () => {
 });
 
 describe("the AsyncAPI page of observed services", () => {
-  it("has each service's types, with schemas inferred from masked samples and no examples", async () => {
+  it("has each service's types, with schemas inferred from masked samples and generated examples", async () => {
     const { messages, json } = await api().asyncapi.get(SYSTEM);
     expect(
       messages.map(({ type, parties, data, examples }) => [type, parties, data.origin, examples]),
     ).toEqual([
-      ["payment.taken", ["cashier"], "inferred", []],
-      ["parcel.packed", ["depot"], "inferred", []],
+      ["payment.taken", ["cashier"], "inferred", [expect.objectContaining({ name: "generated" })]],
+      ["parcel.packed", ["depot"], "inferred", [expect.objectContaining({ name: "generated" })]],
     ]);
     expect(messages.map(({ isObserved }) => isObserved)).toEqual([true, true]);
     const fields = messages[0]?.data.fields.map(({ path, type }) => `${path}: ${type}`);
@@ -80,7 +80,7 @@ describe("the AsyncAPI page of observed services", () => {
         "data.secret: null",
       ]),
     );
-    expect(json).not.toMatch(/4111 1111|918273645546|north till/);
+    expect(json).not.toMatch(/4111 1111|918273645546|north till|order-41/);
     expect(await api().asyncapi.validity(SYSTEM)).toEqual({ isValid: true });
   });
 

@@ -65,12 +65,9 @@ it("finds an existing saga by its input", async () => {
 });
 
 it("finds a masked address only by its exact value, and does not show it", async () => {
-  expect(await found(" ANN.a@x.org")).toEqual([
-    "order-1 email: ***",
-    "rental-1 contact: ann.a@x.org",
-  ]);
+  expect(await found(" ANN.a@x.org")).toEqual(["order-1 email: ***", "rental-1 contact: ***"]);
   expect(await found("email: anna@x.org")).toEqual(["order-2 email: ***"]);
-  expect(await found("ann.a@x")).toEqual(["rental-1 contact: ann.a@x.org"]);
+  expect(await found("ann.a@x")).toEqual(["rental-1 contact: ***"]);
   expect(await owners("ann.a@x.org")).toEqual(["order-1", "rental-1"]);
   expect(await owners("anna@x.org")).toEqual(["order-2"]);
   expect(await owners("Okafor")).toEqual([]);
@@ -105,6 +102,21 @@ it("filters lists and selections by an address, and records the address nowhere"
   const download = await serveInstances(request, { actor, prisma, pool, requestId: "test" });
   expect(await download.text()).toContain("order-2");
   expect(await tablesMentioning(pool, "anna@x.org")).toEqual(before);
+});
+
+it.each([
+  ["customer", " anna BERG ", ["order-2"]],
+  [undefined, "anna berg", ["order-2"]],
+  ["customer", "Ann Aberg", []],
+  [undefined, "Anna Bérg", []],
+  ["customer", "Anna.Berg", []],
+  ["customer", "Anna\u0000Berg(", []],
+])("filters lists and selections by equal values only: %s %j", async (field, value, subjects) => {
+  const filter = { machine: "order", field, value };
+  const page = await listInstances(database.prisma, filter, { cursor: undefined, limit: 10 });
+  const targets = await listInstanceTargets(sql, filter, { kind: "cancel" });
+  expect(page.rows.map(({ subject }) => subject)).toEqual(subjects);
+  expect(targets.map(({ subject }) => subject)).toEqual(subjects);
 });
 
 it("erases by a field of the input and by an exact address, with the digest", async () => {

@@ -31,8 +31,10 @@ export async function findFailures(prisma: PrismaClient, text: string): Promise<
   if (found.length === 0) return [];
   const redaction = await readRedaction(prisma);
   const matches = found
-    .map((one) => ({ ...one, error: redaction.of(one.machineId).redactText(one.error) }))
-    .filter(({ error }) => showsWords(error, text));
+    .filter(({ machineId, error }) =>
+      showsWords(redaction.stored.of(machineId).redactText(error), text),
+    )
+    .map((one) => ({ ...one, error: redaction.of(one.machineId).redactText(one.error) }));
   const fingerprints = [...new Set(matches.map(({ fingerprint }) => fingerprint))];
   const { groups } = await listFailureGroups(fromPrisma(prisma), { fingerprints });
   return groups.map((group) => {

@@ -115,7 +115,8 @@ async function readShown(
     orderBy: { lastSeenAt: "desc" },
   });
   return letters.filter(({ machineId, causeTitle, errors }) => {
-    const shown = letterErrors(errors, redaction.of(machineId ?? undefined));
+    // An address is not shown, but it still finds its dead letters.
+    const shown = letterErrors(errors, redaction.stored.of(machineId ?? undefined));
     const words = shown.map(({ stack: _stack, at: _at, attempt: _attempt, ...error }) =>
       JSON.stringify(Object.values(error)),
     );

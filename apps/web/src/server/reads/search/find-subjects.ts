@@ -122,11 +122,11 @@ function isMatched({ machineId, subject }: InstanceRow, fields: readonly FieldMa
 
 /** Whether another machine's instance of that number matches with another value, so that one value cannot label both. */
 function hasRival(
-  { machineId, subject, value }: FieldMatch,
+  { machineId, subject, valueNo }: FieldMatch,
   fields: readonly FieldMatch[],
 ): boolean {
   return fields.some(
-    (one) => one.subject === subject && one.machineId !== machineId && one.value !== value,
+    (one) => one.subject === subject && one.machineId !== machineId && one.valueNo !== valueNo,
   );
 }
 

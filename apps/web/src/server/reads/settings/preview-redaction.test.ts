@@ -10,7 +10,7 @@ import {
 const TYPED = { kind: "typed", extraKeys: [], allowedKeys: [], emails: false } as const;
 const STORED = [
   { project: "shop", machineId: "", settings: { emails: true } },
-  { project: "shop", machineId: "order", settings: { extraKeys: ["lot"] } },
+  { project: "shop", machineId: "order", settings: { extraKeys: ["lot"], emails: false } },
 ];
 const prisma = {
   redactionRule: { findMany: async () => STORED },

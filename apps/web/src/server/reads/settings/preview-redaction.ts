@@ -1,4 +1,4 @@
-import { createRedactor, type Redactor } from "@sagascope/core";
+import type { Redactor } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import { createDisplayRedaction, readDeclaredNames } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
@@ -42,9 +42,11 @@ export async function createPreviewRedactors(
 ): Promise<PreviewRedactors> {
   if (rules.kind === "typed") {
     const { kind: _typed, ...typed } = rules;
+    const redactorOf = (settings: object): Redactor =>
+      createDisplayRedaction([{ machineId: undefined, settings }]).shared;
     return {
-      whole: createRedactor(typed),
-      byKey: createRedactor({ ...typed, values: false }),
+      whole: redactorOf(typed),
+      byKey: redactorOf({ ...typed, values: false }),
     };
   }
   const stored = await listRedactionRules(prisma);

@@ -5,7 +5,9 @@ import {
   isNamesake,
   isOfEarlierLife,
   letterIdsOf,
+  listUnnamedSenders,
   mainSubjectsOf,
+  readKnownServices,
   readStory,
   type Story,
   shownEnvelopesOf,
@@ -36,7 +38,7 @@ export interface TimelineEntry {
   readonly id: string;
   readonly kind: "step" | "event" | "failure" | "letter" | "resolution" | "action";
   readonly at: Date;
-  /** The machine, consumer, sending service or operator. An event of no known service has its source. */
+  /** The machine, consumer, sending service or operator. An event of no known service has its source, and one of an unnamed observer has none. */
   readonly actor: string;
   /** Set if it happened under another subject of the story, other than a child saga's. */
   readonly subject?: string | undefined;
@@ -218,16 +220,22 @@ async function listEvents(prisma: PrismaClient, story: Story): Promise<TimelineE
     .slice(-take)
     .reverse();
   const topics = rows.map(({ topic }) => topic);
-  const [refOf, nameSender] = await Promise.all([
+  const sql = fromPrisma(prisma);
+  const [refOf, nameSender, unnamed] = await Promise.all([
     readEventRefs(prisma, rows),
     nameObserved(prisma, topics),
+    readKnownServices(sql).then((known) => listUnnamedSenders(sql, known)),
   ]);
+  const senderOf = (row: Story["envelopes"][number]): string => {
+    const name = nameSender(row);
+    return name !== null && unnamed.includes(name) ? "" : (name ?? row.source);
+  };
   return rows.map((row) => ({
     id: `event ${row.seq}`,
     kind: "event",
     at: new Date(row.atMs),
     subject: row.subject,
-    actor: row.machineId ?? nameSender(row) ?? row.source,
+    actor: row.machineId ?? senderOf(row),
     title: row.type,
     detail: `${row.machineId === null ? "received on" : "published to"} ${row.topic}`,
     href: paths.conversation(row.correlationId, { event: refOf(row) }),
@@ -316,7 +324,7 @@ async function listLetters(
     take,
   });
   return rows.flatMap((row): TimelineEntry[] => {
-    const { id, consumer: actor, capturedAt, resolvedAt, resolution } = row;
+    const { id, consumer: actor, resolvedAt, resolution } = row;
     const eventType = workLabel(row.eventType);
     const shared = { actor, subject: row.subject, href: paths.deadLetter(id) };
     // Describe each failure from its own occurrence row, because the dead letter's row holds only the latest error.
@@ -329,7 +337,7 @@ async function listLetters(
         ...shared,
         id: number === 1 ? `letter ${id}` : `letter ${id} ${number}`,
         kind: "letter",
-        at: number === 1 ? capturedAt : at,
+        at: number === 1 ? firstFailureAt({ ...row, errors }, story) : at,
         title: `Dead-lettered ${eventType}`.trim() + (number === 1 ? "" : " again"),
         detail: letterTitle(
           number === row.occurrences
@@ -356,4 +364,24 @@ async function listLetters(
       ...captured,
     ];
   });
+}
+
+/** An imported dead letter may have waited in its queue for long, so it has the time of its failure, if that was recorded. */
+function firstFailureAt(
+  letter: Pick<
+    Prisma.DeadLetterGetPayload<object>,
+    "source" | "subject" | "eventType" | "capturedAt" | "errors"
+  >,
+  { envelopes }: Story,
+): Date {
+  const { source, errors, capturedAt } = letter;
+  if (source !== "external" || !Array.isArray(errors)) return capturedAt;
+  const failedMs = Date.parse((errors.at(-1) as Partial<ErrorRecord> | undefined)?.at ?? "");
+  if (Number.isNaN(failedMs)) return capturedAt;
+  // RabbitMQ records whole seconds, and clocks differ, but no message fails before it is sent.
+  const own = envelopes.filter(({ subject }) => subject === letter.subject);
+  const rejected = own.filter(({ type }) => type === letter.eventType);
+  const times = (rejected.length > 0 ? rejected : own).map(({ atMs }) => atMs);
+  const sentMs = times.length > 0 ? Math.min(...times) : failedMs;
+  return new Date(Math.min(Math.max(failedMs, sentMs), capturedAt.getTime()));
 }

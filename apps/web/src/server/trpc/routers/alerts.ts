@@ -3,8 +3,10 @@ import {
   ALERT_SIGNALS,
   deleteChannel,
   deleteRule,
+  listRuleLimits,
   listUndelivered,
   notifyOfIncidents,
+  requireWorkingRule,
   SEVERITIES,
   saveChannel,
   saveRule,
@@ -62,6 +64,9 @@ export const alertsRouter = router({
 
   rules: readProcedure().query(({ ctx }) => listRules(ctx.prisma, env().SAGASCOPE_SEAL_KEYS)),
 
+  /** The names to which a rule of each signal can be limited. */
+  limits: readProcedure().query(({ ctx }) => listRuleLimits(fromPgPool(ctx.pool))),
+
   /** The channels, without their secrets. */
   channels: readProcedure("administer").query(({ ctx }) =>
     listChannels(ctx.prisma, env().SAGASCOPE_SEAL_KEYS),
@@ -118,12 +123,9 @@ export const alertsRouter = router({
   saveRule: protectedProcedure("administer")
     .input(ruleSchema)
     .mutation(async ({ ctx, input }) => {
-      const { machineId, quiet, ...rule } = input;
-      const saved = await saveRule(
-        fromPgPool(ctx.pool),
-        { ...rule, machineId: machineId || undefined, quiet },
-        ctx.actor.email,
-      );
+      const rule = { ...input, machineId: input.machineId || undefined, quiet: input.quiet };
+      await requireWorkingRule(fromPgPool(ctx.pool), rule);
+      const saved = await saveRule(fromPgPool(ctx.pool), rule, ctx.actor.email);
       ctx.reads.clear();
       return { id: saved };
     }),

@@ -45,7 +45,7 @@ export const approvalsRouter = router({
 
   /** Requests that are neither used nor expired. */
   list: protectedProcedure("view").query(async ({ ctx: { pool, actor } }) => {
-    const requests = await listApprovals(fromPg(pool), mayDo(actor, "erase"));
+    const requests = await listApprovals(fromPg(pool), mayDo(actor, "erase"), actor.email);
     return requests.map(({ requesterIds, ...request }) => ({
       ...request,
       isOwn: requesterIds.includes(actor.id),

@@ -73,6 +73,7 @@ export const asyncapiRouter = router({
       z.object({
         text: z.string().max(DOCUMENT_BYTES_MAX),
         name: z.string().trim().max(100).optional(),
+        isNew: z.boolean().optional(),
       }),
     )
     .mutation(async ({ ctx, input }) => {

@@ -1,26 +1,47 @@
-import { listQuietOrders } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import { indexOrders, listQuietOrders, type QuietOrders } from "@sagascope/core/internal";
+import { fromPgPool, type SqlPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { NotByMachineError } from "../../access/errors.ts";
 import { getChoreography } from "../../reads/choreography/get-choreography.ts";
+import { getProcess, getProcessState } from "../../reads/choreography/get-process.ts";
 import { getSubjectPath } from "../../reads/choreography/get-subject-path.ts";
 import { readProcedure, router } from "../init.ts";
 
-/** Judging many orders takes a second or two, so that result is reused. A few are judged again for each request. */
-const QUIET_REUSE_MS = 60_000;
-const FEW_ORDERS = 500;
+/** A request indexes new events for at most this long, and leaves the rest to the workers. */
+const INDEXING_MS = 10_000;
+
+/** Indexing first makes the list current, also while only workers of an earlier release run. */
+async function readQuietOrders(sql: SqlPool): Promise<QuietOrders> {
+  const untilMs = performance.now() + INDEXING_MS;
+  while ((await indexOrders(sql, { waits: true })) && performance.now() < untilMs);
+  return listQuietOrders(sql);
+}
+
+/** A full sample takes a few tenths of a second. A few orders are read again for each request. */
+const PROCESS_REUSE_MS = 30_000;
+const PROCESS_FEW_ORDERS = 300;
 
 export const choreographyRouter = router({
   /** The graph of producers and consumers, from charts, routes and the last day's traffic. */
   get: readProcedure().query(({ ctx }) => getChoreography(ctx.prisma)),
 
+  /** What follows what among the observed orders, and the state of their receivers. */
+  process: readProcedure().query(async ({ ctx }) => {
+    if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
+    const [process, state] = await Promise.all([
+      ctx.reads.share("process", () => getProcess(ctx), {
+        reuseMs: PROCESS_REUSE_MS,
+        isKept: ({ sampled }) => sampled > PROCESS_FEW_ORDERS,
+      }),
+      getProcessState(ctx),
+    ]);
+    return { ...process, ...state };
+  }),
+
   /** The observed orders that have gone quiet, by their last event. */
   quiet: readProcedure().query(({ ctx }) => {
     if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
-    return ctx.reads.share("quiet orders", () => listQuietOrders(fromPg(ctx.pool)), {
-      reuseMs: QUIET_REUSE_MS,
-      isKept: ({ judged }) => judged > FEW_ORDERS,
-    });
+    return ctx.reads.share("quiet orders", () => readQuietOrders(fromPgPool(ctx.pool)));
   }),
 
   /** The envelopes of a subject's story with their consumers, and where it waits or has failed. */

@@ -17,6 +17,7 @@ const target = z.strictObject({
   value: name.optional(),
   address: name.optional(),
   leaveOut: z.array(z.string().max(2_000)).max(ERASED_SUBJECTS_MAX).optional(),
+  include: z.array(z.string().max(2_000)).max(ERASED_SUBJECTS_MAX).optional(),
   includeMentions: z.boolean().optional(),
   endRunning: z.boolean().optional(),
 });

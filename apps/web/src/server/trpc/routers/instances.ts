@@ -124,7 +124,7 @@ export const instancesRouter = router({
     .input(z.object({ machineId: keySchema.shape.machineId }))
     .query(({ ctx, input }) => listVersions(ctx.prisma, input.machineId)),
 
-  /** The context fields that instances can be filtered by. */
+  /** The searchable fields of machines and observers. */
   fields: readProcedure().query(({ ctx }) => listSearchableFields(ctx.prisma)),
 
   /** The registered machines. */

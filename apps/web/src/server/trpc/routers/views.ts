@@ -10,6 +10,7 @@ const viewInput = z.object({
   page: viewPageSchema,
   name: z.string().trim().min(1).max(NAME_MAX),
   query: z.string().max(QUERY_MAX),
+  isNew: z.boolean().optional(),
 });
 
 /** Named, saved filters. */

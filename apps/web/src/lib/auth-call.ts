@@ -1,16 +1,21 @@
-import { fetchWithin } from "@/lib/fetch-within.ts";
+import { fetchWithin } from "./fetch-within.ts";
+import { UNREADABLE_FACTOR } from "./unreadable-factor.ts";
 
 const TOO_MANY_REQUESTS = 429;
 
 /** Messages for known error codes. Other codes show the server's message. */
 const ERROR_MESSAGES: Readonly<Record<string, string>> = {
+  INVALID_EMAIL_OR_PASSWORD: "E-mail or password is incorrect.",
+  INVALID_EMAIL: "E-mail or password is incorrect.",
+  BANNED_USER: "This account is disabled.",
+  [UNREADABLE_FACTOR.code]: UNREADABLE_FACTOR.message,
   INVALID_PASSWORD: "The password is incorrect.",
   PASSWORD_TOO_SHORT: "The password is too short.",
   PASSWORD_TOO_LONG: "The password is too long.",
   INVALID_CODE: "The code is incorrect.",
-  INVALID_BACKUP_CODE: "The recovery code is incorrect or was already used.",
-  INVALID_TWO_FACTOR_COOKIE: "That took too long. Sign in again.",
-  TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE: "Too many wrong codes. Sign in again.",
+  INVALID_BACKUP_CODE: "The code is incorrect.",
+  INVALID_TWO_FACTOR_COOKIE: "This sign-in has expired. Go back and enter the password again.",
+  TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE: "Too many wrong codes. Go back and enter the password again.",
   ACCOUNT_TEMPORARILY_LOCKED: "Too many wrong codes. Wait 15 minutes.",
   USER_ALREADY_EXISTS: "A user with this address already exists.",
   USER_ALREADY_EXISTS_USE_ANOTHER_EMAIL: "A user with this address already exists.",
@@ -39,7 +44,8 @@ export async function callAuth<Answer>(path: string, body: unknown): Promise<Ans
 }
 
 function errorMessage(status: number, answer: unknown): string {
-  if (status === TOO_MANY_REQUESTS) return "Too many attempts. Wait a minute, then try again.";
   const { code = "", message } = answer as { readonly code?: string; readonly message?: string };
-  return ERROR_MESSAGES[code] ?? message ?? "That did not work.";
+  const rateLimited =
+    status === TOO_MANY_REQUESTS ? "Too many attempts. Wait a minute, then try again." : undefined;
+  return ERROR_MESSAGES[code] ?? rateLimited ?? message ?? "That did not work.";
 }
