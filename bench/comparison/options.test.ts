@@ -32,6 +32,14 @@ describe("parseOptions", () => {
     ]);
   });
 
+  it("lets a shape in --sagas read its results", () => {
+    const { tasks } = parseOptions(["--figures", "workflows", "--sagas", "3x900r:9,3x900:9"]);
+    expect(tasks.map(({ shape }) => shape)).toEqual([
+      { steps: 3, resultBytes: 900, isRead: true },
+      { steps: 3, resultBytes: 900 },
+    ]);
+  });
+
   it("rejects an unknown benchmark name in --figures", () => {
     expect(() => parseOptions(["--figures", "drain,speed"])).toThrow("got 'speed'");
   });

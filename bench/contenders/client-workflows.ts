@@ -3,6 +3,7 @@ import { startWorker } from "../../apps/worker/src/services/worker/embedded-work
 import { logger } from "./bench-engine.ts";
 import { runInLoops } from "./closed-loops.ts";
 import type { Contender } from "./contender.ts";
+import { readResult, type SagaShape } from "./saga-shape.ts";
 
 /** The id of the three-step machine, whether it is written with the saga builder or with XState. */
 export const FULFIL = "fulfil";
@@ -11,22 +12,28 @@ export const WORKER_OPTIONS = { logger, sealKeys: `bench:${generateSealKey()}` }
 /** Starts the instance of a subject, and resolves with its result. */
 export type RunWorkflow = (subject: string) => Promise<unknown>;
 
-export function runThrough(client: Client): RunWorkflow {
+export function runThrough(client: Client, shape?: SagaShape): RunWorkflow {
   return async (subject) => {
     await client.start(FULFIL, subject, { order: subject });
-    return client.result(FULFIL, subject);
+    const results = await client.result(FULFIL, subject);
+    if (shape?.isRead) for (const result of Object.values(results as object)) readResult(result);
+    return results;
   };
 }
 
 /** Run workflows as an application does that starts a worker and passes it to its client. */
-export function clientWorkflows(project: Project, databaseUrl: string): Contender {
+export function clientWorkflows(
+  project: Project,
+  databaseUrl: string,
+  shape?: SagaShape,
+): Contender {
   let close = async (): Promise<void> => {};
   return {
     ...workflowsBy(async () => {
       const worker = await startWorker(project, { databaseUrl, ...WORKER_OPTIONS });
       const client = createClient({ worker });
       close = () => client.close().then(worker.stop);
-      return runThrough(client);
+      return runThrough(client, shape);
     }),
     close: () => close(),
   };

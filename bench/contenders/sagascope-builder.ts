@@ -8,4 +8,5 @@ export const openContender: OpenContender = async ({ databaseUrl, shape }) =>
   clientWorkflows(
     benchProject(async () => {}, [], { declare: sagaBuilder }, shape),
     databaseUrl,
+    shape,
   );
