@@ -1,6 +1,5 @@
 "use client";
 
-import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { bannersOf } from "@/features/live/banners.tsx";
 import { useIncidentCount } from "@/features/overview/use-situation.ts";
@@ -17,6 +16,7 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { navSections } from "./nav.ts";

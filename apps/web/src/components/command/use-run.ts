@@ -1,6 +1,7 @@
-import { type QueryKey, useMutation } from "@tanstack/react-query";
+import type { QueryKey } from "@tanstack/react-query";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { hasEnded, useCommandStatus } from "@/trpc/use-command-status.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { isInstanceOrder, type Order, type OrderRequest, sendOrder } from "./order.ts";
 import type { CommandAnswer } from "./report-format.ts";
 

@@ -1,6 +1,6 @@
 import { mixedEvidenceText } from "@sagascope/core/internal/reasons";
 import { actionWords } from "@sagascope/core/internal/words";
-import { skipToken, useMutation, useQuery } from "@tanstack/react-query";
+import { skipToken, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type ReactNode, useState } from "react";
 import { formatDuration } from "@/lib/format-duration.ts";
@@ -12,6 +12,7 @@ import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useApproval } from "@/trpc/use-approval.ts";
 import { type Permission, useHasPermission } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { CommandBlock } from "@/ui/command-block.tsx";
 import { Checkbox, TextField } from "@/ui/field.tsx";

@@ -1,4 +1,4 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -6,6 +6,7 @@ import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useHasPermission } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import type { Job } from "./bulk-format.ts";

@@ -1,8 +1,8 @@
-import { useMutation } from "@tanstack/react-query";
 import { useOnceFor } from "@/lib/use-once-for.ts";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import type { Job, JobSelection } from "./bulk-format.ts";
 import { isInstanceJob } from "./instance-job-format.ts";
 
@@ -33,13 +33,13 @@ export function useBulkDryRun(
   const refresh = useReadAgain(trpc.replayJobs.list.queryFilter(input));
   const request = { selectionId: selection.id, hash: selection.hash, ...options };
   const { mutate, error } = useMutation({
-    mutationFn: () =>
+    mutationFn: (input: typeof request) =>
       (isInstanceJob(selection) ? client.instanceJobs.dryRun : client.replayJobs.rehearse).mutate(
-        request,
+        input,
       ),
     onSuccess: refresh,
   });
-  const rehearse = (): void => mutate();
+  const rehearse = (): void => mutate(request);
   const dryRunJob = jobs.data?.find(
     ({ dryRun, force, includeOldKeys = false }) =>
       dryRun && force === options.force && includeOldKeys === options.includeOldKeys,

@@ -1,9 +1,10 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useApproval } from "@/trpc/use-approval.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, Label } from "@/ui/card.tsx";
 import { CopyButton } from "@/ui/copy-button.tsx";

@@ -1,6 +1,7 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 
 const RUNNING_POLL_MS = 1_000;
 /** The polling interval while no verification runs. Polling continues because a deploy makes the result obsolete. */

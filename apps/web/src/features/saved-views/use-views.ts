@@ -1,7 +1,8 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { type RouterInputs, type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useMe } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 
 /** A page that supports saved views. */
 export type ViewPage = RouterInputs["views"]["list"]["page"];

@@ -1,8 +1,9 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { useEffect } from "react";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import type { PlaceKey } from "./place-of-path.ts";
 import { placeOfPath } from "./place-of-path.ts";
 

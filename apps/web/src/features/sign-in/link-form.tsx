@@ -1,9 +1,10 @@
 "use client";
 
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useSyncExternalStore } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { NewPasswordField } from "@/ui/new-password-field.tsx";

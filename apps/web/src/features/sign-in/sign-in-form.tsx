@@ -1,10 +1,11 @@
 "use client";
 
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { sentence } from "@/lib/sentence.ts";
 import { isAccountRefusal, ssoFailureOf } from "@/lib/sso-refusals.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -64,7 +65,11 @@ export function SignInForm(props: {
         required
       />
       {attempt.error && <Note kind="bad">{attempt.error.message}</Note>}
-      <Button type="submit" kind="solid" disabled={attempt.isPending}>
+      <Button
+        type="submit"
+        kind="solid"
+        disabled={attempt.isPending || attempt.data?.needsCode === false}
+      >
         Sign in
       </Button>
       <OtherSignInOptions next={props.next} isRefused={isRefused} />

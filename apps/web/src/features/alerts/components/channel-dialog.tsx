@@ -1,7 +1,7 @@
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
 import type { Channel } from "../alert-format.ts";

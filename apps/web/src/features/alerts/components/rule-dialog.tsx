@@ -1,8 +1,9 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useId, useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Checkbox, Select, TextField } from "@/ui/field.tsx";
 import { isSignal, type Rule, SIGNALS, type Signal } from "../alert-format.ts";
 import { useAfterChange } from "../use-after-change.ts";

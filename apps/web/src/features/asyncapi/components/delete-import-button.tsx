@@ -1,4 +1,3 @@
-import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { formatPlural } from "@/lib/format-number.ts";
@@ -7,6 +6,7 @@ import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useHasPermission } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";

@@ -1,9 +1,10 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useHasPermission } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { ImportDialog } from "./import-dialog.tsx";
 

@@ -1,9 +1,10 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { paths } from "@/lib/paths.ts";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Checkbox, TextArea, TextField } from "@/ui/field.tsx";
 
 /** Imports an external service's AsyncAPI document from a file or pasted text. */

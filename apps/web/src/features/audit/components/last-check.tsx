@@ -1,9 +1,9 @@
-import { useMutation } from "@tanstack/react-query";
 import { cx } from "@/lib/cx.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Time } from "@/ui/time.tsx";
 import { describeManualCheck } from "../audit-format.ts";

@@ -1,10 +1,10 @@
 import { actionWords } from "@sagascope/core/internal/words";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { actionTitle } from "@/components/jobs/job-words.ts";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 

@@ -1,11 +1,11 @@
 import { actionWords } from "@sagascope/core/internal/words";
-import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { sentence } from "@/lib/sentence.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
 import { type Purpose, previewOf, purposesFor } from "../bulk-purposes.ts";

@@ -1,6 +1,6 @@
-import { useMutation } from "@tanstack/react-query";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { JsonView } from "@/ui/json-view.tsx";
 
 /**

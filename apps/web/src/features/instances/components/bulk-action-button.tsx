@@ -1,4 +1,3 @@
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { ofInstances } from "@/components/jobs/bulk-format.ts";
 import { describeJobAction } from "@/components/jobs/instance-job-format.ts";
@@ -7,6 +6,7 @@ import { formatPlural } from "@/lib/format-number.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useHasPermission } from "@/trpc/use-me.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Dialog, DialogFooter } from "@/ui/dialog.tsx";
 import { Note } from "@/ui/note.tsx";

@@ -1,7 +1,7 @@
-import { useMutation } from "@tanstack/react-query";
 import { type JobSelection, ofInstances } from "@/components/jobs/bulk-format.ts";
 import { parametersOf } from "@/components/jobs/job-words.ts";
 import { useTRPCClient } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import type { Part } from "../overview.ts";
 import type { Choice } from "./part-choices.ts";
 

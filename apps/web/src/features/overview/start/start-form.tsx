@@ -1,11 +1,11 @@
 import { describeMask, findMasks } from "@sagascope/core/internal/masks";
-import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { type FormEvent, type ReactNode, useState } from "react";
 import { readJson } from "@/components/command/action-form.ts";
 import { paths } from "@/lib/paths.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { TextArea, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";

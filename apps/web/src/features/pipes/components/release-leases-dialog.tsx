@@ -1,8 +1,8 @@
-import { useMutation } from "@tanstack/react-query";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { type Worker, workerName } from "../pipes.ts";
 import { Prediction } from "./prediction.tsx";
 

@@ -1,7 +1,7 @@
-import { useMutation } from "@tanstack/react-query";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { describeScheduleTarget, type Schedule } from "../schedules.ts";
 import { Prediction } from "./prediction.tsx";
 

@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { CHANGES, type Change, ChangeForm } from "@/components/jobs/change-form.tsx";
 import { isInstanceJob } from "@/components/jobs/instance-job-format.ts";
@@ -8,6 +8,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { useKeys } from "@/lib/keys/use-keys.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";

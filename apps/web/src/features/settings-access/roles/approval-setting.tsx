@@ -1,7 +1,8 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Checkbox } from "@/ui/field.tsx";
 

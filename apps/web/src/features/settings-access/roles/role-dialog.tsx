@@ -1,12 +1,13 @@
 "use client";
 
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { sourceEntry, sourcesAmong } from "@/lib/role-scope.ts";
 import { truncatedListText } from "@/lib/truncated-list-text.ts";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { ALL_PERMISSIONS, PERMISSION_LABELS } from "./permission-labels.ts";

@@ -1,10 +1,10 @@
 "use client";
 
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { type RouterInputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Checkbox, TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";

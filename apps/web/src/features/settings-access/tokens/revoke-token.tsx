@@ -1,9 +1,9 @@
 "use client";
 
-import { useMutation } from "@tanstack/react-query";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import type { TokenRow } from "./token-row.ts";
 
 /** Asks for confirmation before revoking a token, because clients that use the token are rejected immediately. */

@@ -1,9 +1,10 @@
 "use client";
 
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { FormDialog } from "@/components/form-dialog.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { LabelledSelect } from "../components/labelled-select.tsx";

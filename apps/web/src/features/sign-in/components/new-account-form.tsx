@@ -1,5 +1,5 @@
-import { useMutation } from "@tanstack/react-query";
 import type { FormEvent, ReactNode } from "react";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { NewPasswordField } from "@/ui/new-password-field.tsx";

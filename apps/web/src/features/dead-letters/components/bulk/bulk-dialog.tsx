@@ -1,5 +1,5 @@
 import { mixedEvidenceText } from "@sagascope/core/internal/reasons";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { AnswerField } from "@/components/command/answer-field.tsx";
 import type { Selection } from "@/components/jobs/bulk-format.ts";
 import { hasDryRun, JobForm } from "@/components/jobs/job-form.tsx";
@@ -8,6 +8,7 @@ import { useUrlParams } from "@/lib/use-url-params.ts";
 import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { isNotFound, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { useMutation } from "@/trpc/use-mutation.ts";
 import { Dialog } from "@/ui/dialog.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { SelectionFacts, SelectionKinds } from "./selection-facts.tsx";
