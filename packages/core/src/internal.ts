@@ -242,6 +242,7 @@ export {
   withoutAddress,
 } from "./projects/searchable-fields.ts";
 export { findSender, type KnownServices, type ObservedEnvelope } from "./projects/senders.ts";
+export { isWholeAddressIn, shownFieldValue } from "./projects/shown-matches.ts";
 export { adviseOnSource, undeclaredSourcesOf } from "./projects/source-advice.ts";
 export { equalValuePattern } from "./projects/value-comparison.ts";
 export type { NewAddress } from "./receivers/new-addresses.ts";
@@ -594,7 +595,7 @@ export { RECENT_RUNS } from "./stores/postgres/schedules/list-failing-schedules.
 export { listSchedules, type ScheduleView } from "./stores/postgres/schedules/list-schedules.ts";
 export { countAllSealed, sampleSealed } from "./stores/postgres/sealed-columns.ts";
 export { findInstancesByAddress } from "./stores/postgres/search/find-by-address.ts";
-export { fieldLookupsOf, findOrdersByField } from "./stores/postgres/search/find-orders.ts";
+export { type FieldMatch, findByField } from "./stores/postgres/search/find-by-field.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { claimShare, releaseShare } from "./stores/postgres/shares/claim-share.ts";
 export {

@@ -3,7 +3,7 @@ import { START_EVENT } from "../envelope/event-names.ts";
 import { actorExtensionsOf } from "../instances/actors/actor-extensions.ts";
 import type { CallHost } from "../instances/actors/call-host.ts";
 import type { MachineEvent, SentEvent } from "../instances/machine-events.ts";
-import type { Logger } from "../kernel/logger.ts";
+import { type Logger, redactForLog } from "../kernel/logger.ts";
 import { DEPTH_EXTENSION } from "../planner/causation-depth.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -146,6 +146,7 @@ export function createCallHost(
       checkLateSend = check;
     },
     warn,
+    redactForLog: (value) => redactForLog(logger, value),
     async close(outcome) {
       hasEnded = true;
       await sending;

@@ -83,7 +83,9 @@ export function redactingLogger(
   logger: Logger = silentLogger,
   redactor: Redactor = BUILT_IN,
 ): Logger {
-  if (logger === silentLogger || findLogRedactor(logger) !== undefined) return logger;
+  // A silent logger still carries a project's rules, for `redactForLog`.
+  if (logger === silentLogger && redactor === BUILT_IN) return logger;
+  if (findLogRedactor(logger) !== undefined) return logger;
   const lines = loggerOf((level) => {
     if (logger[level] === noop) return noop;
     return (message, fields) => {
@@ -93,6 +95,11 @@ export function redactingLogger(
     };
   });
   return Object.assign(lines, { [REDACTOR]: redactor });
+}
+
+/** Mask a value that is logged elsewhere, with the rules of a logger that {@link redactingLogger} returned. */
+export function redactForLog(logger: Logger, value: unknown): unknown {
+  return safeFields(findLogRedactor(logger) ?? BUILT_IN, { value }).value ?? null;
 }
 
 function loggerOf(lineOf: (level: LogLevel) => LogLine): Logger {

@@ -471,6 +471,20 @@ describe("machine, callback and reducer actors", () => {
   });
 });
 
+it("masks what log() writes, by the built-in rules and the machine's", async () => {
+  const logger = vi.fn();
+  const value = { to: "ann@x.org", password: "hunter2", loyalty: "L-17", city: "Uppsala" };
+  const actions = [log(() => value, "for ann@x.org"), log("sent to 12 Quince Lane")];
+  await started(createMachine({ id: "m", entry: actions }), {
+    logger,
+    redaction: { extraKeys: ["loyalty"] },
+  });
+  expect(logger.mock.calls).toEqual([
+    ["for ***", { to: "***", password: "***", loyalty: "***", city: "Uppsala" }],
+    ["sent to ***"],
+  ]);
+});
+
 describe("operator actions on an XState machine", () => {
   const make = (effects: string[]) =>
     createMachine({

@@ -23,7 +23,7 @@ export interface XStateOptions extends Omit<MachineDefinition, "chart" | "logic"
   readonly classes?: readonly AnyClass[];
   /** Earlier versions of the machine that still have running instances. */
   readonly previous?: readonly XStateMachine[];
-  /** Receives what `log()` logs, after the commit; default `console.log`. */
+  /** Receives what `log()` logs, as redacted JSON, after the commit; default `console.log`. */
   readonly logger?: (...values: unknown[]) => void;
 }
 

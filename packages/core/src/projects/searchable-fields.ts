@@ -96,6 +96,12 @@ export function fieldKeyOf(value: string): string {
   return wordsOf(value).join("");
 }
 
+/** The keys under which a value is indexed: its own, and those of its last words. */
+export function fieldKeysOf(value: string): string[] {
+  const words = wordsOf(value);
+  return words.slice(0, WORDS_MAX).map((_, from) => words.slice(from).join(""));
+}
+
 function wordsOf(value: string): string[] {
   const plain = value.normalize("NFKD").toUpperCase().toLowerCase().replaceAll("ς", "σ");
   return plain.replace(/[\u0300-\u036f]/g, "").match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
@@ -129,9 +135,7 @@ export function fieldEntriesOf(field: string, context: unknown, masked: unknown)
   for (const found of fieldValuesOf(field, context, masked)) {
     if (found.length > VALUE_CHARACTERS_MAX) continue;
     const value = found.replace(/[\p{Cc}\p{Cs}]/gu, " ");
-    const words = wordsOf(value);
-    for (let from = 0; from < Math.min(words.length, WORDS_MAX); from += 1) {
-      const key = words.slice(from).join("");
+    for (const [from, key] of fieldKeysOf(value).entries()) {
       if (Buffer.byteLength(key) > KEY_BYTES_MAX || entries.get(key)?.whole) continue;
       entries.set(key, { key, value, whole: from === 0 });
     }

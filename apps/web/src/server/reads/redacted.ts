@@ -49,13 +49,6 @@ export function shownResult(name: string, result: unknown, redactor: Redactor): 
   return { value: innerOf(value, 2), masked };
 }
 
-/** Mask a value from the search index as it is masked in its place, which is a dotted path. */
-export function shownFieldValue(field: string, value: string, redactor: Redactor): string {
-  const names = field.split(".");
-  const placed = names.reduceRight<unknown>((inner, name) => ({ [name]: inner }), value);
-  return String(innerOf(shown(placed, redactor).value, names.length));
-}
-
 /** The value inside objects that have one property each, or the mask that has replaced one of them. */
 function innerOf(outer: JsonValue, depth: number): JsonValue {
   if (depth === 0 || typeof outer === "string") return outer;

@@ -183,7 +183,8 @@ function warnOfLateWrites(
 function logTask(log: (...values: unknown[]) => void): Task {
   return async (scope) => {
     const { label, value } = valuesOf(scope).params as JsonObject;
-    log(...(label ? [label, value] : [value]));
+    const values = label ? [label, value] : [value];
+    log(...values.map((one) => (one === undefined ? one : scope.host.redactForLog(one))));
     return undefined;
   };
 }

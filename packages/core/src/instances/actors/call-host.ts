@@ -23,6 +23,8 @@ export interface CallHost {
   onLateSend(check: () => void): void;
   /** Log a difference from XState that does not fail the call. */
   warn(problem: string): void;
+  /** Mask a value for a log, as the worker masks its own lines. */
+  redactForLog(value: unknown): unknown;
   /** Publish an event on the machine's topic. */
   emit(event: FlatEvent): void;
   /** Keep a callback running under the call's lease. */

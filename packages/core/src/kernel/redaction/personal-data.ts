@@ -80,7 +80,8 @@ function createPersonalRedactor(rules: RedactionRules, findReadable: FindReadabl
   };
 }
 
-function addressesIn(text: unknown): readonly string[] {
+/** The e-mail addresses in a text. */
+export function addressesIn(text: unknown): readonly string[] {
   const found: string[] = [];
   if (typeof text === "string") maskEmailAddresses(text, (address) => found.push(address) > 0);
   return found;

@@ -46,6 +46,11 @@ const STREET = new RegExp(
   "gu",
 );
 
+/** What has the form of a street line in a text. */
+export function streetLinesIn(text: string): readonly string[] {
+  return text.match(STREET) ?? [];
+}
+
 /** Mask what has the form of a street line in a text. */
 export function maskStreetLines(text: string): string {
   return /\d/.test(text) && text.includes(" ") ? text.replace(STREET, MASK) : text;

@@ -1,5 +1,6 @@
+import { shownFieldValue } from "@sagascope/core/internal";
 import type { PrismaClient } from "@sagascope/database";
-import { readRedaction, shownFieldValue } from "../redacted.ts";
+import { readRedaction } from "../redacted.ts";
 import { type Key, keysQuery } from "./matching-instances.ts";
 
 const SHOWN_VALUES_MAX = 3;

@@ -1,3 +1,4 @@
+import { isWholeAddressIn } from "@sagascope/core/internal";
 import { caseVariants } from "./search-key.ts";
 
 /** The separators that `sagascope.error_words` splits on. */
@@ -11,12 +12,16 @@ const WORDS_MAX = 12;
  */
 const CHARACTERS_MIN = 3;
 
-function wordsOf(text: string): string[] {
+function wordsOf(text: string, wordsMax = WORDS_MAX): string[] {
   return text
     .split(BETWEEN_WORDS)
     .filter((word) => word !== "")
-    .slice(0, WORDS_MAX)
+    .slice(0, wordsMax)
     .map((word) => [...word].slice(0, WORD_CHARACTERS_MAX).join(""));
+}
+
+function isPrefix(word: string, at: number, words: readonly string[]): boolean {
+  return at === words.length - 1 && word.length >= CHARACTERS_MIN;
 }
 
 /**
@@ -27,7 +32,7 @@ export function errorQueryOf(text: string): string | undefined {
   const words = wordsOf(text);
   if (words.join("").length < CHARACTERS_MIN) return undefined;
   const terms = words.map((word, at) => {
-    const open = at === words.length - 1 && word.length >= CHARACTERS_MIN ? ":*" : "";
+    const open = isPrefix(word, at, words) ? ":*" : "";
     return `(${caseVariants(word)
       .map((variant) => `'${variant}'${open}`)
       .join(" | ")})`;
@@ -36,9 +41,23 @@ export function errorQueryOf(text: string): string | undefined {
 }
 
 /**
- * Whether an error, masked by the current rules, still contains every word of the text. The check is needed because the
- * index holds errors as they were masked at capture, possibly under older rules.
+ * Whether a text may find an error that the index has proposed. The index also has words that are masked when shown, so
+ * the text must match the shown error as {@link errorQueryOf} does, or be a whole address in it.
+ *
+ * @param error.stored - with its secrets masked by the current rules, but not its addresses
  */
+export function findsError(
+  text: string,
+  error: { readonly shown: string; readonly stored: string },
+): boolean {
+  const shown = wordsOf(error.shown.toLowerCase(), Number.POSITIVE_INFINITY);
+  const isShown = wordsOf(text.toLowerCase()).every((word, at, words) =>
+    isPrefix(word, at, words) ? shown.some((one) => one.startsWith(word)) : shown.includes(word),
+  );
+  return isShown || isWholeAddressIn(error.stored, text);
+}
+
+/** Whether a text that is shown contains every word of a search text. */
 export function showsWords(shown: string, text: string): boolean {
   const lower = shown.toLowerCase();
   return wordsOf(text).every((word) => lower.includes(word.toLowerCase()));

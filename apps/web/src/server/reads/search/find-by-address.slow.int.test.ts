@@ -67,7 +67,7 @@ it("finds an existing saga by its input", async () => {
 it("finds a masked address only by its exact value, and does not show it", async () => {
   expect(await found(" ANN.a@x.org")).toEqual(["order-1 email: ***", "rental-1 contact: ***"]);
   expect(await found("email: anna@x.org")).toEqual(["order-2 email: ***"]);
-  expect(await found("ann.a@x")).toEqual(["rental-1 contact: ***"]);
+  expect(await found("ann.a@x")).toEqual([]);
   expect(await owners("ann.a@x.org")).toEqual(["order-1", "rental-1"]);
   expect(await owners("anna@x.org")).toEqual(["order-2"]);
   expect(await owners("Okafor")).toEqual([]);

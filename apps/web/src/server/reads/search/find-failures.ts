@@ -4,7 +4,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { describeFailureGroup, describeRetryGroup, failedStepName } from "@/lib/failure-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { readRedaction } from "../redacted.ts";
-import { errorQueryOf, showsWords } from "./error-words.ts";
+import { errorQueryOf, findsError, showsWords } from "./error-words.ts";
 import type { SearchHit } from "./search-hit.ts";
 
 /** The most matching sagas that are read. A limit is needed because one outage gives all its sagas the same error. */
@@ -30,11 +30,11 @@ export async function findFailures(prisma: PrismaClient, text: string): Promise<
     WHERE error IS NOT NULL AND sagascope.error_words(error, '[]') @@ ${query}::tsquery LIMIT ${MATCHES_MAX}`;
   if (found.length === 0) return [];
   const redaction = await readRedaction(prisma);
-  const matches = found
-    .filter(({ machineId, error }) =>
-      showsWords(redaction.stored.of(machineId).redactText(error), text),
-    )
-    .map((one) => ({ ...one, error: redaction.of(one.machineId).redactText(one.error) }));
+  const matches = found.flatMap((one) => {
+    const shown = redaction.of(one.machineId).redactText(one.error);
+    const stored = redaction.stored.of(one.machineId).redactText(one.error);
+    return findsError(text, { shown, stored }) ? { ...one, error: shown } : [];
+  });
   const fingerprints = [...new Set(matches.map(({ fingerprint }) => fingerprint))];
   const { groups } = await listFailureGroups(fromPrisma(prisma), { fingerprints });
   return groups.map((group) => {

@@ -3,7 +3,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { paths } from "@/lib/paths.ts";
 import { letterErrors, letterTitle } from "../dead-letters/letter-errors.ts";
 import { readRedaction } from "../redacted.ts";
-import { errorQueryOf, showsWords } from "./error-words.ts";
+import { errorQueryOf, findsError } from "./error-words.ts";
 import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
@@ -115,11 +115,13 @@ async function readShown(
     orderBy: { lastSeenAt: "desc" },
   });
   return letters.filter(({ machineId, causeTitle, errors }) => {
-    // An address is not shown, but it still finds its dead letters.
-    const shown = letterErrors(errors, redaction.stored.of(machineId ?? undefined));
-    const words = shown.map(({ stack: _stack, at: _at, attempt: _attempt, ...error }) =>
-      JSON.stringify(Object.values(error)),
-    );
-    return showsWords([causeTitle, ...words].join(" "), text);
+    const [shown = "", stored = ""] = [redaction, redaction.stored].map((rules) => {
+      const redactor = rules.of(machineId ?? undefined);
+      const texts = letterErrors(errors, redactor)
+        .flatMap((error) => [error, ...(error.causes ?? [])])
+        .flatMap(({ name, message }) => [name, message]);
+      return [redactor.redactText(causeTitle), ...texts].join("\n");
+    });
+    return findsError(text, { shown, stored });
   });
 }

@@ -1,8 +1,8 @@
+import type { FieldMatch } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { isSerial } from "@sagascope/core/internal/words";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
-import type { FieldMatch } from "./find-by-field.ts";
 import { findByPart } from "./find-by-part.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
@@ -15,7 +15,7 @@ const DESCRIBED_MAX = 24;
 const INSTANCES_MAX = 200;
 
 /** How well a subject matches; lower is better. */
-const MATCH = { whole: 0, words: 1, beginning: 2, part: 3 } as const;
+const MATCH = { whole: 0, ending: 1, equal: 1, words: 2, beginning: 3, part: 4 } as const;
 
 /** A subject that matches a search. */
 export interface FoundSubject {
@@ -52,11 +52,11 @@ export async function findSubjects(
   const candidates: Candidate[] = [
     ...patterns.exact.map((subject) => ({
       subject,
-      match: searchKeyOf(subject.toLowerCase()) === key ? MATCH.whole : MATCH.words,
+      match: searchKeyOf(subject.toLowerCase()) === key ? MATCH.whole : MATCH.ending,
     })),
     ...fields.map((field) => ({
       subject: field.subject,
-      match: field.exact ? MATCH.words : MATCH.beginning,
+      match: MATCH[field.fit],
       field,
     })),
     ...(await findByBeginning(prisma, patterns, limit)).map(({ subject }) => ({

@@ -257,9 +257,10 @@ describe("searchable fields", () => {
 
   it("never hold a masked value, and stop matching as soon as a new rule masks one", async () => {
     expect(await found("card 4242")).toEqual([]);
-    expect(await found("example.com")).toEqual(["order-42"]);
-    await register({ searchable: ["customer", "note"], redaction: { emails: true } });
     expect(await found("example.com")).toEqual([]);
+    expect(await found("mara@example.com")).toEqual(["order-42"]);
+    await register({ searchable: ["customer", "note"], redaction: { emails: true } });
+    expect(await found("mara@example.com")).toEqual([]);
     await index();
     const values = await database.prisma.instanceField.findMany({
       distinct: "value",

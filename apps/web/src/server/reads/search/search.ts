@@ -1,9 +1,9 @@
-import { listInputs, listSubjectsOfId } from "@sagascope/core/internal";
+import { findByField, listInputs, listSubjectsOfId } from "@sagascope/core/internal";
 import { findSilentIntakes, type SilentIntake } from "@sagascope/core/internal/words";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { listSearchableFields } from "../instances/searchable-fields.ts";
-import { findByField } from "./find-by-field.ts";
+import { readRedaction } from "../redacted.ts";
 import { findByKey } from "./find-by-key.ts";
 import { findConversations } from "./find-conversations.ts";
 import { findEnvelopes } from "./find-envelopes.ts";
@@ -58,13 +58,14 @@ export async function search(
   if (literal === "") return { groups: [] };
   const text = unquoted(literal) || literal;
   const limit = HITS_MAX + 1;
-  const [patterns, fields] = await Promise.all([
+  const [patterns, fields, redaction] = await Promise.all([
     findPatterns(prisma, literal, isLimited),
     listSearchableFields(prisma),
+    readRedaction(prisma),
   ]);
   const subjects =
     only === undefined
-      ? findByField(prisma, text, fields).then((found) =>
+      ? findByField(fromPrisma(prisma), text, fields, redaction).then((found) =>
           findSubjects(prisma, literal, patterns, found, { limit, isLimited }),
         )
       : Promise.resolve([]);

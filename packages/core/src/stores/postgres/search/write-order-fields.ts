@@ -10,8 +10,11 @@ import { findSender, type KnownServices } from "../../../projects/senders.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { Sql } from "../sql.ts";
 import { readKnownServices } from "../traffic/read-orders.ts";
-import { addressKeyOf } from "./find-orders.ts";
 import { columnsOf } from "./write-field-values.ts";
+
+/** The key of an e-mail address. No other key has punctuation. */
+export const addressKeyOf = (salt: string, address: string): string =>
+  `'#' || encode(sagascope.address_digest(${salt}, ${address}), 'hex')`;
 
 /** The observed events of the orders $1 on the topics $2. */
 const LIST_EVENTS = `

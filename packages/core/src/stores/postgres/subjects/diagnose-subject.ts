@@ -19,7 +19,7 @@ import { isNamesake } from "../../../operations/story/story-members.ts";
 import { withoutListeners } from "../../../sagas/saga-state.ts";
 import { withDisplayStatus } from "../instances/read-statuses.ts";
 import { listLetterSources } from "../projects/letter-sources.ts";
-import { findOrdersByField } from "../search/find-orders.ts";
+import { findOrdersByField } from "../search/find-by-field.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
@@ -118,11 +118,7 @@ const MEANT_MAX = 20;
 async function listMeant(sql: Sql, text: string, isPartial: boolean): Promise<readonly string[]> {
   const ofId = await listSubjectsOfId(sql, text, isPartial);
   if (ofId.length > 0 || isPartial) return ofId;
-  const orders = await findOrdersByField(sql, text);
-  return [...new Set(orders.flatMap(({ subject, exact }) => (exact ? subject : [])))].slice(
-    0,
-    MEANT_MAX,
-  );
+  return (await findOrdersByField(sql, text)).slice(0, MEANT_MAX);
 }
 
 /** One report for several things with the same number, or undefined if there are no two. */
