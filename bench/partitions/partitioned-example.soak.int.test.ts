@@ -28,7 +28,7 @@ describe.skipIf(isMissing)(`examples/partitioned${skipReason(isMissing, "nats-se
     ...(await column(two, text, ...values)),
   ];
   const STEPS = `SELECT cause_id FROM sagascope.history WHERE subject = $1 AND cause_kind = 'event' ORDER BY revision`;
-  const CENTS = `SELECT snapshot->'context'->>'cents' FROM sagascope.instance WHERE subject = $1`;
+  const CENTS = `SELECT sagascope.whole(snapshot)->'context'->>'cents' FROM sagascope.instance WHERE subject = $1`;
   const awaitStep = (deployment: Deployment, subject: string, id: string) =>
     eventually(`event ${id}`, async () => (await column(deployment, STEPS, subject)).includes(id));
   const awaitCents = (deployment: Deployment, subject: string, cents: number) =>

@@ -211,7 +211,7 @@ describe("a customer's data under default settings", () => {
     const planted = leaksIn([{ place: "", text: textOf(CUSTOMER) }]).length;
     expect(planted).toBe(9);
     for (const query of [
-      "SELECT snapshot -> 'context' -> 'input' FROM sagascope.instance WHERE subject = 'order-done'",
+      "SELECT sagascope.whole(snapshot) -> 'context' -> 'input' FROM sagascope.instance WHERE subject = 'order-done'",
       "SELECT envelope FROM sagascope.dead_letter WHERE subject = 'customer-2'",
       "SELECT envelope FROM sagascope.event WHERE subject = 'customer-1' AND direction = 'published' ORDER BY seq LIMIT 1",
     ])

@@ -54,6 +54,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
     workerId,
     effectLeaseMs,
     referenceLengthMin: () => switches?.lengthMin ?? undefined,
+    finishedRefers: () => switches?.finishedRefers === true,
     firstKeyTag: () => switches?.firstKeyTag ?? undefined,
   };
   const announcer = createAnnouncer(relaxed);

@@ -68,7 +68,7 @@ function groupFailedCompensations(
     { chartId: number; event: string; snapshot: unknown; ended: number; letters: number }[]
   >`
     SELECT g.chart_id AS "chartId", g.event, g.ended, g.letters,
-      (SELECT snapshot FROM sagascope.instance WHERE machine_id = ${machineId} AND subject = g.sample) AS snapshot
+      (SELECT sagascope.whole(snapshot, true) FROM sagascope.instance WHERE machine_id = ${machineId} AND subject = g.sample) AS snapshot
     FROM (
       SELECT i.chart_id, h.event, min(i.subject) AS sample, count(*)::int AS ended, sum(l.count)::int AS letters
       FROM (

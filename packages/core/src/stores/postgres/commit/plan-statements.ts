@@ -53,6 +53,8 @@ export interface Committer {
   readonly effectLeaseMs: number;
   /** The `lengthMin` of `referToResults`; undefined while the database must not get references. */
   readonly referenceLengthMin?: () => number | undefined;
+  /** Whether a finished instance keeps its references. */
+  readonly finishedRefers?: () => boolean;
 }
 
 /**
@@ -69,7 +71,7 @@ export function planStatements(
   const resultIds = new Set(
     lengthMin === undefined ? [] : commits.map((commit) => referToResults(commit, lengthMin)),
   );
-  const texts = createSharedTexts();
+  const texts = createSharedTexts(committer.finishedRefers?.() === true);
   return [
     ...checkConditions(committer.project, commits),
     ...settleCauses(committer, commits, resultIds),

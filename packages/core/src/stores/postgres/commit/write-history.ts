@@ -5,7 +5,6 @@ import { type LargeStep, writeLargeSteps } from "../history/write-large-steps.ts
 import { overRows, type Row } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
-import { isStoredLikeHistory } from "./write-instances.ts";
 
 const insertHistory = overRows(
   "write history",
@@ -34,7 +33,8 @@ export function writeHistory(
     const isNext = isNextStep(commits[at - 1], commit);
     const isLast = !isNextStep(commit, commits[at + 1]);
     const { snapshot } = history;
-    const isInInstance = isLast && instance?.snapshot === snapshot && isStoredLikeHistory(instance);
+    const isInInstance =
+      isLast && instance?.snapshot === snapshot && texts.ofInstance(instance) === text;
     if (text.length < LARGE_SNAPSHOT_LENGTH && !isNext && isLast) small.push(row);
     else large.push({ row, text, snapshot, previousSnapshot, isNext, isInInstance });
   }

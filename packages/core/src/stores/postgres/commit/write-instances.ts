@@ -1,9 +1,7 @@
-import { jsonTextOf } from "../../../instances/actors/tree-text.ts";
 import { isNextStep, type Settlement, type StepCommit } from "../../../ports/step-commit.ts";
 import { checked } from "../checked.ts";
 import { checkKeyTags } from "../instances/key-tags.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
-import { hasReferences } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
 import type { SharedTexts } from "./shared-texts.ts";
 
@@ -127,13 +125,8 @@ function withInstance(commits: readonly StepCommit[]): readonly WithInstance[] {
   return commits.filter((commit): commit is WithInstance => commit.instance !== undefined);
 }
 
-/** A finished instance is stored without references, so that every release's clients, and users' reports, can read its result. */
-export function isStoredLikeHistory({ status, snapshot }: WithInstance["instance"]): boolean {
-  return status === "active" || !hasReferences(snapshot);
-}
-
 function rowOf(texts: SharedTexts, { machineId, subject, instance }: WithInstance): Row {
-  const { chartId, revision, status, phase, states, snapshot } = instance;
+  const { chartId, revision, status, phase, states } = instance;
   return [
     machineId,
     subject,
@@ -142,6 +135,6 @@ function rowOf(texts: SharedTexts, { machineId, subject, instance }: WithInstanc
     status,
     phase,
     texts.list(states),
-    isStoredLikeHistory(instance) ? texts.json(snapshot) : jsonTextOf(snapshot),
+    texts.ofInstance(instance),
   ];
 }

@@ -27,12 +27,11 @@ const STORED_READS: Record<string, readonly [count: number, why: string]> = {
   "reads/instances/get-step.ts": [1, "restoreSnapshots"],
   "reads/instances/list-calls.ts": [2, "withWholeCalls"],
   "reads/instances/list-history.ts": [1, "restoreSnapshots"],
-  "reads/machines/list-step-stops.ts": [1, "reads a finished instance"],
   "reads/sagas/get-saga-step.ts": [1, "withWholeCalls"],
   "reads/search/find-by-key.ts": [1, "searches the text for a field of the engine"],
   "retries/retry-sql.ts": [5, "searches the text; retriesOfInstance restores the call"],
   "subjects/read-children.ts": [3, "its `call` is a status"],
-  "subjects/subject-statement.ts": [2, "searches the text, and reads a finished instance"],
+  "subjects/subject-statement.ts": [1, "searches the text for a field of the engine"],
 };
 
 /** The mentions of the two columns in SQL texts, and the Prisma reads that return one of them. */

@@ -120,7 +120,7 @@ async function openShop({ upgraded = false } = {}) {
 }
 
 describe("a saga with large results", { timeout: 180_000 }, () => {
-  it("copies none of them until it has finished, even on another worker, and every reader gets them whole", async () => {
+  it("copies none of them, even on another worker or when it has finished, and every reader gets them whole", async () => {
     const shop = await openShop();
     await shop.start("o-1");
     // The first result alone is below the threshold.
@@ -136,10 +136,11 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
     await shop.open();
     const results = await shop.result("o-1");
     expect(results).toEqual(shop.upTo("o-1", 40));
-    expect(await shop.copies()).toBe(early + 1);
-    expect(await shop.rows("SELECT snapshot FROM sagascope.instance")).toMatchObject([
-      { snapshot: { context: { results } } },
-    ]);
+    expect(await shop.copies()).toBe(early);
+    expect(
+      await shop.rows("SELECT sagascope.whole(snapshot) FROM sagascope.instance"),
+    ).toMatchObject([{ whole: { context: { results } } }]);
+    expect(await findInstance(shop.sql, "order", "o-1")).toMatchObject({ context: { results } });
     expect(await shop.history("o-1")).toEqual(
       [...STEPS, "end"].map((_, at) => shop.upTo("o-1", at)),
     );
@@ -157,6 +158,20 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
     expect(await shop.result("o-1")).toEqual(shop.upTo("o-1", 40));
     expect(await shop.rows("SELECT FROM sagascope.effect WHERE is_result")).toHaveLength(10);
     expect((await shop.history("o-1")).at(-2)).toEqual(shop.upTo("o-1", 39));
+  });
+
+  it("is stored whole when it finishes, while the database allows 0.10.0", async () => {
+    const shop = await openShop({ upgraded: true });
+    await shop.rows(
+      "CREATE OR REPLACE VIEW sagascope.oldest_release AS SELECT '0.10.0'::text AS release",
+    );
+    await shop.open();
+    await shop.start("o-1");
+    const results = await shop.result("o-1");
+    expect(await shop.rows("SELECT snapshot FROM sagascope.instance")).toMatchObject([
+      { snapshot: { context: { results } } },
+    ]);
+    expect((await shop.history("o-1")).at(-1)).toEqual(shop.upTo("o-1", 40));
   });
 
   it("keeps its earlier revisions through a rewind, compensations and a restart", async () => {

@@ -133,7 +133,7 @@ it.each([
     await shop.client.start("batch", "s-1");
     await eventually("the second parcel's cancellation", async () => {
       const text =
-        "SELECT FROM sagascope.instance WHERE snapshot -> 'context' -> 'cancellation' IS NOT NULL";
+        "SELECT FROM sagascope.instance WHERE sagascope.whole(snapshot) -> 'context' -> 'cancellation' IS NOT NULL";
       return (await shop.pool.query(text)).rowCount === 1;
     });
     refund.open();

@@ -76,7 +76,7 @@ const INSTANCES = `
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%', '%"rounds"%'])) AS snapshot,
-         (SELECT json_build_object('snapshot', s.snapshot, 'calls', ${list(FAILED_CALLS)})
+         (SELECT json_build_object('snapshot', sagascope.whole(s.snapshot), 'calls', ${list(FAILED_CALLS)})
           FROM sagascope.instance s
           WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
