@@ -1,6 +1,12 @@
+import { inspect } from "node:util";
 import { expect, it } from "vitest";
+import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
-import type { MemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import {
+  createMemoryEngine,
+  type MemoryEngine,
+} from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { createProviders, refusal, startOrder } from "../sagas/forward-shop.ts";
 
 const MIB = 2 ** 20;
@@ -53,4 +59,32 @@ it("a child saga receives a large number in its input as a number", async () => 
   const order = sagaBuilder("order").step("send", { invoke: sum, input: () => ({ units: 2e18 }) });
   const { after } = await startOrder([order.machine(), sum]);
   expect(await after()).toMatchObject({ results: { send: { add: 2.001e18 } } });
+});
+
+it("a long result is the same for later steps, compensations and the caller, whether or not it was read before", async () => {
+  const listOf = (subject: string) => ({
+    subject,
+    lines: Array.from({ length: 100 }, (_, at) => ({ at })),
+  });
+  const seen: unknown[] = [];
+  const order = defineSaga<{ fails: boolean }>("order")
+    .step("list", {
+      invoke: async ({ subject }) => listOf(subject),
+      compensate: async ({ result }) => void seen.push(inspect(result)),
+    })
+    .step("pay", {
+      async invoke({ context }) {
+        if (context.input.fails) throw refusal;
+      },
+    })
+    .machine();
+  const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }));
+  const subjects = ["unread", "undone", "copied"];
+  for (const subject of subjects) {
+    await engine.client.start(order, subject, { fails: subject === "undone" });
+    await engine.advance(0);
+  }
+  expect(seen).toEqual([inspect(listOf("undone"))]);
+  for (const subject of ["unread", "copied"])
+    expect((await engine.client.result(order, subject)).list).toStrictEqual(listOf(subject));
 });

@@ -61,6 +61,11 @@ export function errorMessageOf(behaviour: Behaviour): string | undefined {
   return typeof BEHAVIOURS[behaviour].answer === "function" ? `provider ${behaviour}` : undefined;
 }
 
+/** What makes a result long enough for a worker to hold it as text. */
+export function linesOf(key: string): readonly number[] {
+  return Array.from({ length: 64 }, (_, at) => key.charCodeAt(at % key.length));
+}
+
 /** Act as the provider's client library: return the result of a request, or its error. For half of the keys, it throws the error. */
 export function readAnswer(behaviour: Behaviour, key: string): { id: string } {
   const { answer } = BEHAVIOURS[behaviour];
@@ -69,7 +74,7 @@ export function readAnswer(behaviour: Behaviour, key: string): { id: string } {
     if (key.length % 2 === 0) throw error;
     return { data: null, error } as never;
   }
-  const result = { id: key };
+  const result = { id: key, ...(key.length % 3 === 0 && { isLong: true, lines: linesOf(key) }) };
   if (answer === "response")
     return Object.assign(result, { sent: new Response("", { status: 502 }) });
   return answer === "cycle" ? Object.assign(result, { self: result }) : result;

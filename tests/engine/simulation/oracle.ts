@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { linesOf } from "./behaviours.ts";
 import {
   applyRules,
   awaitsChild,
@@ -164,6 +165,8 @@ function* resultsAreTrue(one: Case): Iterable<string> {
     if (result === "completed" && entry?.isUndone !== false)
       yield `completed without the effect of ${name}`;
     if (name in context.results && entry === undefined) yield `no ledger has the result of ${name}`;
+    const { id, isLong, lines } = Object(context.results[name]);
+    if (isLong && String(lines) !== String(linesOf(id))) yield `the result of ${name} is not whole`;
     if (
       context.compensated?.includes(name) &&
       entry?.isUndone === false &&

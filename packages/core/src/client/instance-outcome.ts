@@ -1,6 +1,7 @@
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
-import type { JsonObject } from "../kernel/json.ts";
+import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { copyResults } from "../kernel/text-result.ts";
 import { progressOf } from "../ledger/entries/saga-progress.ts";
 import {
   awaitsOperator,
@@ -43,16 +44,26 @@ function currentStepOf({ steps }: SagaModel, instance: Instance): string | undef
 }
 
 /** What an instance's own record says. */
-export function stateOf({ status, phase, snapshot }: Instance): InstanceState {
-  const stored = snapshot as unknown as StoredActor;
+export function stateOf(instance: Instance): InstanceState {
+  const stored = instance.snapshot as unknown as StoredActor;
   const { context = {}, output } = valuesOf(stored);
-  const isSagaResult = output === undefined && phase === "completed" && isSaga(snapshot);
   return {
-    status,
+    status: instance.status,
     value: stored.value ?? null,
     context: context as JsonObject,
-    output: isSagaResult ? (context as JsonObject).results : output,
+    output: endsWithResults(instance) ? (context as JsonObject).results : output,
   };
+}
+
+/** The `output` of {@link stateOf}, without a copy of the rest of a saga's context. */
+export function outputOf(instance: Instance): unknown {
+  if (!endsWithResults(instance)) return stateOf(instance).output;
+  const { context } = instance.snapshot as { readonly context: { readonly results: JsonValue } };
+  return copyResults(context.results);
+}
+
+function endsWithResults({ phase, snapshot }: Instance): boolean {
+  return phase === "completed" && (snapshot as JsonObject).output === undefined && isSaga(snapshot);
 }
 
 /** Whether {@link failureOf} needs the ledger: for the effects that remain, or the dead letter of a child. */

@@ -145,7 +145,7 @@ export function notifiedSettling(
         waiters.set(waiter.name, (waiters.get(waiter.name) ?? new Set()).add(waiter));
         poll ??= setInterval(() => {
           listen();
-          check(all());
+          checkUnlessRunning(all());
         }, POLL_MS);
         listen();
         checkUnlessRunning([waiter]);

@@ -16,7 +16,7 @@ import type { Client, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
 import { StartConflictError } from "./errors.ts";
-import { reportOf, stateOf } from "./instance-outcome.ts";
+import { outputOf, reportOf } from "./instance-outcome.ts";
 import {
   cancelJson,
   DEFAULT_RESULT_TIMEOUT_MS,
@@ -143,7 +143,7 @@ export function createStoreClient(
       const ledgers = retryingLedgers(store, timeoutMs, signal);
       const reading = await settling.wait(key, timeoutMs, signal);
       await throwFailure(ledgers, key, reading);
-      if (reading.instance?.status === "done") return stateOf(reading.instance).output as never;
+      if (reading.instance?.status === "done") return outputOf(reading.instance) as never;
       throw await readTimeout(store, key, reading);
     },
 

@@ -6,6 +6,7 @@ import { type LossLog, loggingLosses, toStoredResult } from "../kernel/lost-valu
 import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
 import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
+import { holdAsText, type ResultUse } from "../kernel/text-result.ts";
 import type { SpanDescription } from "../kernel/tracing.ts";
 import { withSignal } from "../kernel/with-signal.ts";
 import { ownerOfCall } from "../ledger/entries/ledger-of.ts";
@@ -79,12 +80,21 @@ export function callService(
   });
 }
 
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** Calls start two microtasks apart, so that a result that is ready at once is garbage before the next one is built. */
+function takeTurn(): Promise<unknown> {
+  const turn = lastTurn;
+  lastTurn = turn.then().then();
+  return turn;
+}
+
 async function invokeService(
   deps: CallDependencies,
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
-  await undefined; // yield, so that the runner registers the call before any user code runs
+  await takeTurn(); // also lets the runner register the call before any user code runs
   const { machines, host } = deps;
   try {
     const service = deps.code ?? findService(machines, effect);
@@ -102,6 +112,16 @@ async function invokeService(
   }
 }
 
+/** By machine and service. */
+const resultUses = new Map<string, ResultUse>();
+
+function useOf({ machineId, src }: EffectRecord): ResultUse {
+  const name = `${machineId}/${src}`;
+  const use = resultUses.get(name) ?? { copiesLeft: 0 };
+  resultUses.set(name, use);
+  return use;
+}
+
 function answerOf(
   { machines, log, isShortOfMemory }: CallDependencies,
   effect: EffectRecord,
@@ -112,7 +132,9 @@ function answerOf(
       log.lostValue({ machineId, step: groupRefOf(effect.ref) }, place, className);
   };
   try {
-    const result = loggingLosses(onLoss, effect, () => toStoredResult(output));
+    const result =
+      holdAsText(output, useOf(effect)) ??
+      loggingLosses(onLoss, effect, () => toStoredResult(output));
     // Cache the text of a long result, which its commit and later steps need, unless that would double a pile of results.
     if (!isShortOfMemory?.()) resultText(result);
     return { kind: "answered", output: result };

@@ -9,6 +9,8 @@ import { copySafely } from "./to-json-value.ts";
 export const VALUE_LOST = "VALUE_LOST";
 /** The most warnings that a log remembers. Beyond that, the oldest can be repeated. */
 export const LOSSES_MAX = 1_000;
+/** Two levels fewer than other JSON, because a saga's context holds a result without checking it again. */
+export const RESULT_DEPTH_MAX: number = MAX_JSON_DEPTH - 2;
 const MESSAGE =
   "a class instance was stored as JSON without its private fields and getters; use plain data, or give the class a toJSON method";
 /** In a class's source: a private field that is not a method, also as TypeScript, Babel, SWC and esbuild compile it, or a built-in's. */
@@ -86,8 +88,7 @@ export function toStoredJson(
  * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private
  */
 export function toStoredResult(result: unknown): JsonValue {
-  // Two levels fewer, because a saga's context holds the result without checking it again.
-  return copySafely(result, MAX_JSON_DEPTH - 2, storedPartOf) ?? null;
+  return copySafely(result, RESULT_DEPTH_MAX, storedPartOf) ?? null;
 }
 
 function storedPartOf(instance: object): object | undefined {
