@@ -73,6 +73,58 @@ describe("Dialog", () => {
   });
 });
 
+describe.each([
+  ["Escape", (dialog: Element) => fireEvent.keyDown(dialog, { key: "Escape" })],
+  [
+    "a click outside",
+    (dialog: Element) => fireEvent.pointerDown(dialog) && fireEvent.click(dialog),
+  ],
+  [
+    "the browser's request to close",
+    (dialog: Element) => fireEvent(dialog, new Event("cancel", { cancelable: true })),
+  ],
+])("Dialog, on %s,", (_name, gesture) => {
+  const dismiss = () => gesture(screen.getByRole("dialog"));
+  const type = (value: string) =>
+    fireEvent.change(screen.getByLabelText("Data"), { target: { value } });
+  const draw = (isSent?: true) => {
+    const onClose = vi.fn();
+    render(
+      <Dialog open onClose={onClose} label="Edit">
+        <textarea aria-label="Data" defaultValue="CHF" data-sent={isSent} />
+      </Dialog>,
+    );
+    type("EUR");
+    return onClose;
+  };
+
+  it("discards typed text only by the Discard button", () => {
+    const onClose = draw();
+    dismiss();
+    expect(document.activeElement).toBe(screen.getByText("Keep editing"));
+    dismiss();
+    expect(screen.queryByRole("alert")).toBeNull();
+    expect(document.activeElement).toBe(screen.getByDisplayValue("EUR"));
+    dismiss();
+    expect(onClose).not.toHaveBeenCalled();
+    fireEvent.click(screen.getByText("Discard"));
+    expect(onClose).toHaveBeenCalledTimes(1);
+  });
+
+  it("closes at once if the text is as it was", () => {
+    const onClose = draw();
+    type("CHF");
+    dismiss();
+    expect(onClose).toHaveBeenCalledTimes(1);
+  });
+
+  it("closes at once if the text has been sent", () => {
+    const onClose = draw(true);
+    dismiss();
+    expect(onClose).toHaveBeenCalledTimes(1);
+  });
+});
+
 function Opener() {
   const [isOpen, setOpen] = useState(false);
   return (

@@ -1,8 +1,17 @@
 "use client";
 
-import { type MouseEvent, type PointerEvent, type ReactNode, useEffect, useRef } from "react";
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+  type ReactNode,
+  type SyntheticEvent,
+  useEffect,
+  useRef,
+} from "react";
 import { cx } from "../lib/cx.ts";
 import { IconButton } from "./button.tsx";
+import { useDiscardQuestion } from "./use-discard-question.tsx";
 
 /** Selects a dialog's editable fields. The first match takes the initial focus, unless an element has `data-first`. */
 const FIELDS = "input:not([type=hidden]):enabled, select:enabled, textarea:enabled";
@@ -14,12 +23,14 @@ interface ModalProps {
   readonly children: ReactNode;
   /** Position and width; by default centred and 520 px wide. */
   readonly className?: string;
+  /** Closes without asking, because its text is only a search. */
+  readonly discardsText?: boolean;
 }
 
 /**
  * A modal built on the native `<dialog>`, which traps the focus. Focus starts on the first field, because the browser
  * would choose Close, and returns to the opener afterwards, even if the dialog is unmounted. Escape and a click outside
- * call `onClose`. Form state persists until the caller unmounts it.
+ * call `onClose`, but ask first if that would discard typed text. Form state persists until the caller unmounts it.
  */
 export function Modal(props: ModalProps) {
   const { open, onClose, label, children, className } = props;
@@ -38,21 +49,38 @@ export function Modal(props: ModalProps) {
       if (open && document.activeElement === document.body) focusAgain(opener);
     };
   }, [open]);
+  const discard = useDiscardQuestion(open, onClose);
+  const dismiss = (event: SyntheticEvent<HTMLDialogElement>): void => {
+    event.preventDefault();
+    if (props.discardsText) onClose();
+    else discard.dismiss(event.currentTarget);
+  };
+  // Browsers let a page prevent only the first of several `cancel` events, so the key is handled before it causes one.
+  const dismissByKey = (event: KeyboardEvent<HTMLDialogElement>): void => {
+    if (event.key === "Escape" && !event.defaultPrevented && !event.nativeEvent.isComposing)
+      dismiss(event);
+  };
+  // A file field sends a `cancel` event too.
+  const dismissByBrowser = (event: SyntheticEvent<HTMLDialogElement>): void => {
+    if (event.target === ref.current && event.cancelable) dismiss(event);
+  };
   const pressedOutside = useRef(false);
   const press = (event: PointerEvent<HTMLDialogElement>) => {
     pressedOutside.current = event.target === ref.current;
   };
   // Pressing inside and releasing outside, as when selecting text, also fires a click on the dialog. That must not
-  // close it.
+  // close it, and neither must the second click of a double click on the button that opened it.
   const closeOutside = (event: MouseEvent<HTMLDialogElement>) => {
-    if (event.target === ref.current && pressedOutside.current) onClose();
+    if (event.target === ref.current && pressedOutside.current && event.detail < 2) dismiss(event);
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard equivalent is Escape, which <dialog> handles natively
     <dialog
       ref={ref}
       aria-label={label}
       onClose={onClose}
+      onCancel={dismissByBrowser}
+      onKeyDown={dismissByKey}
+      onFocus={discard.onFocus}
       onPointerDown={press}
       onClick={closeOutside}
       className={cx(
@@ -61,6 +89,7 @@ export function Modal(props: ModalProps) {
       )}
     >
       {open && children}
+      {discard.question}
     </dialog>
   );
 }
@@ -83,9 +112,9 @@ export function Dialog({
 }: ModalProps & { readonly title?: string; readonly sub?: ReactNode }) {
   return (
     <Modal {...modal}>
-      <header className="flex h-13 flex-none items-center gap-2 border-b border-line pr-3 pl-5">
+      <header className="flex min-h-13 flex-none items-center gap-2 border-b border-line py-1 pr-3 pl-5">
         <h2 className="text-14 font-semibold tracking-[-.01em]">{title ?? modal.label}</h2>
-        {sub && <span className="truncate text-12 text-ink-3">{sub}</span>}
+        {sub && <span className="flex-1 truncate text-12 text-ink-3">{sub}</span>}
         <IconButton className="ml-auto" glyph="x" label="Close" onClick={modal.onClose} />
       </header>
       {children}

@@ -95,6 +95,7 @@ export function CommandForm(props: CommandFormProps) {
   return (
     <FormFrame
       isWide={onClose !== undefined}
+      isSent={real.answer !== undefined && !["refused", "failed"].includes(real.answer.status)}
       dryRun={
         (predicted ?? real.order) && (
           <DryRunSection

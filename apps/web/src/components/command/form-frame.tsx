@@ -9,6 +9,8 @@ const HARMLESS: readonly string[] = ["lookup", "ask-now", "assign", "archive", "
 interface FormFrameProps {
   /** Whether the dry run is beside the fields instead of below them. */
   readonly isWide?: boolean | undefined;
+  /** Whether what the fields hold has been carried out, so that closing the dialog loses nothing. */
+  readonly isSent: boolean;
   /** The fields that say what to do. */
   readonly children?: ReactNode;
   readonly dryRun: ReactNode;
@@ -16,7 +18,7 @@ interface FormFrameProps {
 }
 
 /** The layout of the single and the bulk form. It is not a `<form>`, so that the Enter key never confirms. */
-export function FormFrame({ isWide, children, dryRun, footer }: FormFrameProps) {
+export function FormFrame({ isWide, isSent, children, dryRun, footer }: FormFrameProps) {
   const wide = cx(
     "grid grid-cols-1 gap-x-5 overflow-y-auto px-5 py-4",
     Boolean(dryRun) && "narrow:grid-cols-[5fr_6fr]",
@@ -28,6 +30,7 @@ export function FormFrame({ isWide, children, dryRun, footer }: FormFrameProps) 
         {dryRun}
       </div>
       <footer
+        data-sent={isSent || undefined}
         className={cx(
           "grid flex-none grid-cols-1 gap-2.5 empty:hidden",
           isWide && "border-t border-line px-5 py-3",

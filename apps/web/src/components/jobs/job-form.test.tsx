@@ -46,6 +46,19 @@ describe("JobForm", () => {
     expect(screen.getByRole("button", { name: /^Resolve 3/ })).toHaveProperty("disabled", true);
   });
 
+  it.each([
+    ["running", "mara has started this job already."],
+    ["done", "mara has run this job already."],
+  ])("does not offer to run a selection whose job is %s", async (state, title) => {
+    renderWithMockServer(
+      <JobForm selection={{ ...SELECTION, kind: "resolve" }} onClose={() => {}} />,
+      { ...SERVER, "replayJobs.list": () => [{ id: "j-1", dryRun: false, state, actor: "mara" }] },
+    );
+    await screen.findByText(title);
+    expect(screen.queryByRole("button")).toBeNull();
+    expect(screen.getByRole("link").getAttribute("href")).toBe("/replay-jobs/j-1");
+  });
+
   it("keeps the reason for another selection, but not the typed count", async () => {
     const formFor = (id: string) => (
       <JobForm

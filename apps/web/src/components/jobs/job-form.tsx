@@ -11,7 +11,7 @@ import { MutationErrorNote } from "@/trpc/mutation-error-note.tsx";
 import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
 import { useApproval } from "@/trpc/use-approval.ts";
-import { type Permission, useHasPermission } from "@/trpc/use-me.ts";
+import { type Permission, useHasPermission, useIsLimitedRole } from "@/trpc/use-me.ts";
 import { useMutation } from "@/trpc/use-mutation.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { CommandBlock } from "@/ui/command-block.tsx";
@@ -78,7 +78,8 @@ export function JobForm(props: JobFormProps) {
   const [toDryRun, toStart] = permissionsOf(selection);
   const needsDryRun = hasDryRun(selection);
   const mayDryRun = useHasPermission(toDryRun) && needsDryRun;
-  const mayStart = useHasPermission(toStart);
+  const isOutOfScope = useIsLimitedRole() && kind === "assign";
+  const mayStart = useHasPermission(toStart) && !isOutOfScope;
   const [typedPace, setPace] = useState(DEFAULT_PACE);
   const [canaryWait, setCanaryWait] = useState("30");
   // A large or varied selection does not list all of its kinds of dead letter, so assume that it may contain imported
@@ -105,7 +106,7 @@ export function JobForm(props: JobFormProps) {
     includeOldKeys = false,
   } = consent;
   const options = { force, includeOldKeys };
-  const { dryRunJob, running, error, rehearse } = useBulkDryRun(
+  const { dryRunJob, started, error, rehearse } = useBulkDryRun(
     selection,
     options,
     mayDryRun && !origin.isLoading,
@@ -148,7 +149,6 @@ export function JobForm(props: JobFormProps) {
   const mixed = kind === "lookup" ? undefined : mixedEvidenceText(parametersOf(selection).evidence);
   const obstacle =
     (mixed && "Filter the list by evidence first.") ??
-    (running && "A job is already running on this selection.") ??
     (result && start.variables === assignee.trim() ? "Done." : undefined) ??
     bulkDisabledReason({
       ...{ needsDryRun, typedAbove, reason, typed, dryRunJob },
@@ -164,6 +164,8 @@ export function JobForm(props: JobFormProps) {
   const failure = approval.failureOf(start.error);
   const warning = actionOf(selection) === "resolve" && resolveWarning(selection);
   const command = bulkReplayCliCommand(selection, pace, includeOldKeys);
+  // The dry run and the fields describe a start, which is no longer possible.
+  if (started && !start.isPending && !start.isSuccess) return <Started job={started} />;
   const footer = mayStart ? (
     <Confirmation
       action={kind}
@@ -193,12 +195,15 @@ export function JobForm(props: JobFormProps) {
     </Confirmation>
   ) : (
     <Note kind="info" title={mayDryRun ? "You can only run a dry run." : undefined}>
-      Your role lacks the {toStart} permission.
+      {isOutOfScope
+        ? "Your role is limited to some machines, so it can assign only one cause at a time."
+        : `Your role lacks the ${toStart} permission.`}
     </Note>
   );
   return (
     <FormFrame
       isWide
+      isSent={start.isSuccess}
       footer={footer}
       dryRun={
         needsDryRun && (
@@ -211,7 +216,6 @@ export function JobForm(props: JobFormProps) {
         )
       }
     >
-      {running && <Running job={running} />}
       {mixed && (
         <Note kind="warn" title={`Their evidence differs: ${mixed}.`}>
           No one answer fits them all.
@@ -282,9 +286,13 @@ export function JobForm(props: JobFormProps) {
   );
 }
 
-function Running({ job }: { readonly job: Job }) {
+function Started({ job }: { readonly job: Job }) {
   return (
-    <Note kind="warn" title={`${job.actor} has started this job already.`}>
+    <Note
+      kind="info"
+      className="m-5"
+      title={`${job.actor} has ${job.state === "done" ? "run" : "started"} this job already.`}
+    >
       <Link href={paths.replayJob(job.id)} className="link">
         Open the job
       </Link>

@@ -31,7 +31,8 @@ export function NextJobButton(props: {
     },
     onSuccess: (href) => router.push(href),
   });
-  if (!useHasPermission(isInstanceJob(job) ? "operate" : "replay")) return null;
+  const maySelect = useHasPermission("dryRun") || isInstanceJob(job);
+  if (!useHasPermission(isInstanceJob(job) ? "operate" : "replay") || !maySelect) return null;
   return (
     <div className="mt-2 grid justify-items-start gap-2">
       <Button

@@ -1,18 +1,15 @@
 import { useOnceFor } from "@/lib/use-once-for.ts";
-import { useTRPC, useTRPCClient } from "@/trpc/react.tsx";
-import { useReadAgain } from "@/trpc/read-again.ts";
-import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useTRPCClient } from "@/trpc/react.tsx";
 import { useMutation } from "@/trpc/use-mutation.ts";
 import type { Job, JobSelection } from "./bulk-format.ts";
 import { isInstanceJob } from "./instance-job-format.ts";
-
-const JOBS_MAX = 20;
+import { useSelectionJobs } from "./use-selection-jobs.ts";
 
 export interface SelectionJobs {
   /** The selection's latest dry run with the requested settings. */
   readonly dryRunJob: Job | undefined;
-  /** The selection's real (not dry-run) job that is running or paused, regardless of who started it. */
-  readonly running: Job | undefined;
+  /** The selection's real job, unless that was cancelled. */
+  readonly started: Job | undefined;
   readonly error: unknown;
   readonly rehearse: () => void;
 }
@@ -26,11 +23,8 @@ export function useBulkDryRun(
   options: Readonly<Record<"force" | "includeOldKeys", boolean>>,
   isWanted: boolean,
 ): SelectionJobs {
-  const trpc = useTRPC();
   const client = useTRPCClient();
-  const input = { selectionId: selection.id, limit: JOBS_MAX };
-  const jobs = useLiveQuery(trpc.replayJobs.list.queryOptions(input), { deadLetters: true });
-  const refresh = useReadAgain(trpc.replayJobs.list.queryFilter(input));
+  const { jobs, started, refresh } = useSelectionJobs(selection.id);
   const request = { selectionId: selection.id, hash: selection.hash, ...options };
   const { mutate, error } = useMutation({
     mutationFn: (input: typeof request) =>
@@ -45,9 +39,6 @@ export function useBulkDryRun(
       dryRun && force === options.force && includeOldKeys === options.includeOldKeys,
   );
   const isMissing = jobs.data !== undefined && dryRunJob === undefined && selection.letters > 0;
-  useOnceFor(isWanted && isMissing ? JSON.stringify(request) : undefined, rehearse);
-  const running = jobs.data?.find(
-    ({ dryRun, state }) => !dryRun && (state === "running" || state === "paused"),
-  );
-  return { dryRunJob, running, error: error ?? jobs.error, rehearse };
+  useOnceFor(isWanted && isMissing && !started ? JSON.stringify(request) : undefined, rehearse);
+  return { dryRunJob, started, error: error ?? jobs.error, rehearse };
 }

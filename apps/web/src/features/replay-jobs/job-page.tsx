@@ -2,6 +2,7 @@
 
 import { ArrivedSince } from "@/components/jobs/arrived-since.tsx";
 import { isInstanceJob, isNothingToApply } from "@/components/jobs/instance-job-format.ts";
+import { permissionsOf } from "@/components/jobs/job-form.tsx";
 import {
   isJobInProgress,
   type Job,
@@ -10,6 +11,7 @@ import {
 } from "@/components/jobs/job-format.ts";
 import { actionTitle, causeText } from "@/components/jobs/job-words.ts";
 import { SucceededOffer } from "@/components/jobs/next-job.tsx";
+import { useSelectionJobs } from "@/components/jobs/use-selection-jobs.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -69,19 +71,21 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
   const speed = useSpeed(job, seenAtMs);
   const { tone, glyph, label } = jobStatusBadge(job);
   const mayChange = useHasPermission(isInstanceJob(job) ? "operate" : "replay");
+  const mayApply = useHasPermission(permissionsOf(job)[1]);
+  const { jobs, started } = useSelectionJobs(job.selectionId);
+  const isUnused = job.dryRun && !jobs.isPending && !started;
   return (
     <>
       <PageTitle
         title={jobTitle(job)}
         actions={
-          isInstanceJob(job)
-            ? job.dryRun && mayChange && <ApplyButton job={job} />
-            : job.dryRun &&
-              !isNothingToApply(job) && (
-                <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
-                  {actionTitle(job)}…
-                </ButtonLink>
-              )
+          job.dryRun && started ? (
+            <ButtonLink after="arrow" href={paths.replayJob(started.id)}>
+              Open the job that applied it
+            </ButtonLink>
+          ) : (
+            isUnused && mayApply && <Apply job={job} />
+          )
         }
       >
         <ToneChip tone={tone} glyph={glyph}>
@@ -112,7 +116,7 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
       <ArrivedSince job={job} />
       <SendsNote job={job} />
       <LeftOpenNote job={job} />
-      <SucceededOffer job={job} />
+      {isUnused && <SucceededOffer job={job} />}
       <DryRunWarnings job={job} />
       <div className="grid min-h-0 flex-1 grid-cols-1 gap-3.5 drawer:grid-cols-[340px_minmax(0,1fr)]">
         <div className="flex min-h-0 flex-col gap-3.5 overflow-y-auto">
@@ -124,6 +128,17 @@ function JobDetails({ job, seenAtMs }: { readonly job: Job; readonly seenAtMs: n
         <JobItems job={job} />
       </div>
     </>
+  );
+}
+
+function Apply({ job }: { readonly job: Job }) {
+  if (isInstanceJob(job)) return <ApplyButton job={job} />;
+  return (
+    !isNothingToApply(job) && (
+      <ButtonLink glyph="replay" href={paths.deadLetters({ selection: job.selectionId })}>
+        {actionTitle(job)}…
+      </ButtonLink>
+    )
   );
 }
 

@@ -11,6 +11,7 @@ import { useLetterChart } from "../use-letter-chart.ts";
 import { EditChanges } from "./edit-changes.tsx";
 import { ForceField } from "./force-field.tsx";
 import { HeaderChoice } from "./header-choice.tsx";
+import { FailedAgainNote, hasFailedAgain } from "./replay-notes.tsx";
 import { LetterSchema } from "./schema-help.tsx";
 
 type Letter = RouterOutputs["deadLetters"]["get"];
@@ -68,6 +69,9 @@ export function EditDialog(props: {
         action="edit"
         predicted={order}
         isClosed={command.real.answer?.status === "done"}
+        result={
+          hasFailedAgain(props.letter, command.real) && <FailedAgainNote letter={props.letter} />
+        }
         onClose={onClose}
       >
         {data === undefined ? (

@@ -245,6 +245,48 @@ describe("ReplayCard", () => {
     );
   });
 
+  it("reports in the edit dialog that the message it sent has failed again, but not an earlier failure", async () => {
+    const dialogAfterFailureOf = (sentAtMs: number) => (
+      <EditDialog
+        letter={
+          {
+            ...LETTER,
+            source: "external",
+            envelope: { body: { room: 12 } },
+            lastSeenAt: new Date(sentAtMs + 1),
+            replay: { state: "failed-again", sentAt: new Date(sentAtMs) },
+          } as typeof LETTER
+        }
+        original={false}
+        alwaysRemoved={[]}
+        onClose={() => {}}
+      />
+    );
+    const delivery = {
+      kind: "replay" as const,
+      destination: "q",
+      bytes: 1,
+      sha256: "ab",
+      removedHeaders: [],
+    };
+    const { draw } = renderWithMockServer(dialogAfterFailureOf(1_000), {
+      "deadLetters.editAndReplay": ({ dryRun }: { dryRun: boolean }) =>
+        answer({ dryRun, requestedAt: new Date(2_000), report: report({ dryRun, delivery }) }),
+    });
+    fireEvent.change(screen.getByRole("textbox", { name: /Body/ }), {
+      target: { value: '{ "room": 99 }' },
+    });
+    fireEvent.change(reason(), { target: { value: "the other room" } });
+    await screen.findByText("Would be sent", undefined, { timeout: 20_000 });
+    fireEvent.click(screen.getByRole("button", { name: "Replay 1 edited dead letter" }));
+    await screen.findByText("Sent.");
+
+    draw(dialogAfterFailureOf(2_001));
+
+    screen.getByText("Failed again.");
+    expect(screen.queryByText("Sent.")).toBeNull();
+  });
+
   it("shows that it is waiting for a worker, then shows the worker's result", async () => {
     let worker: "absent" | "back" = "absent";
     draw({

@@ -17,14 +17,13 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { TextField } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { Segmented } from "@/ui/segmented.tsx";
-import { Time } from "@/ui/time.tsx";
 import { VERSIONS } from "../edit-patch.ts";
 import { resolutionWarning } from "../letter-format.ts";
 import { useLetterChart } from "../use-letter-chart.ts";
 import type { LetterFamily } from "../use-letter-family.ts";
 import { EditDialog } from "./edit-dialog.tsx";
 import { ForceField } from "./force-field.tsx";
-import { Resolved } from "./replay-notes.tsx";
+import { FailedAgainNote, hasFailedAgain, Resolved } from "./replay-notes.tsx";
 
 /** In one column, the card comes first and fits the screen, so that the verdict and the reason field are both in view. */
 const FIRST_WHEN_STACKED = "max-drawer:order-first max-drawer:max-h-[max(32rem,100dvh-15rem)]";
@@ -82,16 +81,11 @@ export function ReplayCard({
   const wanted = action === main ? again : other;
   const command = useOperatorCommand(action ? wanted : "Choose an action.", { chart });
   const report = command.dry.answer?.report;
-  const { order, answer } = command.real;
+  const { answer } = command.real;
   // A prediction from before the dead letter was resolved no longer applies.
   useOnceFor(resolvedAt?.toISOString(), command.forgetDryRun);
-  const hasFailedAgain =
-    order?.kind === "replay" &&
-    answer !== undefined &&
-    closesLetter(answer) &&
-    letter.replay?.state === "failed-again" &&
-    letter.replay.sentAt >= answer.requestedAt;
-  const isOpen = resolvedAt === null && (hasFailedAgain || !closesLetter(answer));
+  const isBack = hasFailedAgain(letter, command.real);
+  const isOpen = resolvedAt === null && (isBack || !closesLetter(answer));
   const isAnswering = action === "resolve" && found !== undefined;
   const warning = action === "resolve" && !isAnswering && resolutionWarning(reason);
   const mayDryRun = may(isState ? "operate" : "dryRun");
@@ -137,13 +131,7 @@ export function ReplayCard({
           isClosed={!isOpen}
           mayConfirm={mayConfirm}
           hasShortcuts
-          result={
-            hasFailedAgain && (
-              <Note kind="bad" title="Sent, and failed again.">
-                {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
-              </Note>
-            )
-          }
+          result={isBack && <FailedAgainNote letter={letter} />}
         >
           {isOpen && mayConfirm && (
             <>

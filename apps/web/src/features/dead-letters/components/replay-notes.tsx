@@ -1,3 +1,4 @@
+import type { Run } from "@/components/command/use-run.ts";
 import { headlineOf } from "@/components/diagnosis/cause-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { SEND_STATUS_STYLES } from "@/lib/send-status-styles.ts";
@@ -76,6 +77,24 @@ export function Resolved({
         </span>
       </div>
     </div>
+  );
+}
+
+/** Whether the imported message that a form's command sent has come back since. The command itself cannot report that. */
+export function hasFailedAgain({ replay }: Letter, { order, answer }: Run): boolean {
+  return (
+    (order?.kind === "replay" || order?.kind === "edit") &&
+    answer?.report?.outcome === "processed" &&
+    replay?.state === "failed-again" &&
+    replay.sentAt >= answer.requestedAt
+  );
+}
+
+export function FailedAgainNote({ letter }: { readonly letter: Letter }) {
+  return (
+    <Note kind="bad" title="Failed again.">
+      {letter.replay?.detail} <Time at={letter.lastSeenAt} className="text-ink-3" />
+    </Note>
   );
 }
 

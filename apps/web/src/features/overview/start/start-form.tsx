@@ -56,7 +56,11 @@ export function StartForm(props: {
     mutation.mutate({ ...order, reason });
   };
   return (
-    <form onSubmit={submit} className="flex min-h-0 flex-col">
+    <form
+      onSubmit={submit}
+      data-sent={(answer && answer.outcome !== "invalid") || undefined}
+      className="flex min-h-0 flex-col"
+    >
       <div className="flex min-h-0 flex-col gap-3 overflow-y-auto px-5 py-3.5">
         {props.choices}
         <TextField

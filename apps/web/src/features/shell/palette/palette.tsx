@@ -53,6 +53,7 @@ const useNoSiblings = (): PaletteSiblings => ({ groups: [], notes: [], busy: fal
 export function Palette(props: PaletteProps) {
   return (
     <Modal
+      discardsText
       open={props.open}
       onClose={props.onClose}
       label="Search"
