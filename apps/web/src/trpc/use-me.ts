@@ -13,6 +13,12 @@ export function useIsLimitedRole(): boolean {
   return useMe().data?.machines !== undefined;
 }
 
+/** Whether the user may open the audit log, which cannot be filtered by machine; false while that is unknown. */
+export function useMayReadAudit(): boolean {
+  const isLimited = useIsLimitedRole();
+  return useHasPermission("readAudit") && !isLimited;
+}
+
 /** Whether the user has a permission; false while that is unknown. The server enforces permissions regardless. */
 export function useHasPermission(permission: Permission): boolean {
   return useMe().data?.permissions.includes(permission) ?? false;

@@ -16,6 +16,7 @@ import { useLiveState } from "@/trpc/live-provider.tsx";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMe } from "@/trpc/use-me.ts";
 import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -39,6 +40,7 @@ export function ConsoleFrame(props: {
     { anyInstance: true, deadLetters: true, workers: true },
     { intervalMs: REFRESH_MS },
   );
+  const me = useMe();
   const incidentCount = useIncidentCount();
   // Without "always", a browser that is offline would postpone the request and show nothing.
   const leaving = useMutation({ mutationFn: signOut, networkMode: "always" });
@@ -46,7 +48,7 @@ export function ConsoleFrame(props: {
   return (
     <AppShell
       project={{ name: projectName(counts?.projects) }}
-      nav={navSections(counts ?? {}, incidentCount)}
+      nav={navSections(counts ?? {}, incidentCount, me.data)}
       user={props.user}
       onSignOut={() => leaving.mutate()}
       live={error && state !== "paused" ? "unavailable" : state}

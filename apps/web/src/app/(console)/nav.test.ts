@@ -11,6 +11,13 @@ it("has at most nine entries, two of which open Dead letters and AsyncAPI", () =
   );
 });
 
+it("leads a role that is limited to machines to no page that it may not read", () => {
+  const role = { permissions: ["view", "readAudit"], machines: ["payment"] } as const;
+  const limited = navSections({}, 0, role);
+  const pages = ["/choreography", "/pipes", "/alerts", "/audit", "/dead-letters"];
+  expect(pages.filter((page) => findSection(limited, page))).toEqual(["/dead-letters"]);
+});
+
 it("keeps the released shortcuts, and gives no key to two pages", () => {
   const keys = sections.flatMap(({ pages, otherPages = [] }) =>
     [...pages, ...otherPages].flatMap(({ key, href }) => (key ? [[key, href] as const] : [])),

@@ -6,7 +6,11 @@ import type { RouterOutputs } from "@/trpc/react.tsx";
 export function navSections(
   counts: Partial<RouterOutputs["shell"]["counts"]>,
   incidentCount?: number,
+  role?: Pick<RouterOutputs["session"]["me"], "permissions" | "machines">,
 ): readonly NavSection[] {
+  const isLimited = role?.machines !== undefined;
+  const mayReadAudit = !isLimited && role?.permissions.includes("readAudit") !== false;
+  const audit = { href: paths.audit(), label: "Audit", glyph: "audit" } as const;
   const sections: readonly NavSection[] = [
     {
       label: "Incidents",
@@ -45,6 +49,7 @@ export function navSections(
     },
     {
       label: "Choreography",
+      isSystemWide: true,
       needsMachines: !counts.hasServices,
       pages: [{ href: paths.choreography(), label: "Choreography", glyph: "map", key: "m" }],
     },
@@ -54,6 +59,7 @@ export function navSections(
     },
     {
       label: "Runtime",
+      isSystemWide: true,
       pages: [
         { href: paths.pipes(), label: "Queues and workers", glyph: "pipes", key: "p" },
         { href: paths.alerts(), label: "Alerts", glyph: "alert", key: "l" },
@@ -63,9 +69,12 @@ export function navSections(
       label: "Settings",
       pages: [
         { href: paths.settings(), label: "Settings", glyph: "settings" },
-        { href: paths.audit(), label: "Audit", glyph: "audit" },
+        ...(mayReadAudit ? [audit] : []),
       ],
     },
   ];
-  return sections.filter(({ needsMachines }) => !(needsMachines && counts.hasOnlySources));
+  return sections.filter(
+    ({ needsMachines, isSystemWide }) =>
+      !(needsMachines && counts.hasOnlySources) && !(isSystemWide && isLimited),
+  );
 }

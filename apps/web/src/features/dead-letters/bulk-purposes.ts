@@ -15,7 +15,7 @@ interface BulkAction {
   readonly states: readonly LetterFilter["state"][];
 }
 
-export const PURPOSES: readonly BulkAction[] = [
+const PURPOSES: readonly BulkAction[] = [
   { purpose: "replay", permission: "dryRun", states: ["open", "all"] },
   { purpose: "resolve", permission: "resolve", states: ["open", "all"] },
   { purpose: "assign", permission: "resolve", states: ["open", "all"] },
@@ -23,14 +23,21 @@ export const PURPOSES: readonly BulkAction[] = [
   { purpose: "restore", permission: "resolve", states: ["archived"] },
 ];
 
-/** The bulk actions available for a status filter and the user's permissions. */
+/**
+ * The bulk actions available for a status filter and the user's role. Freezing a selection takes `dryRun`, and an
+ * assignment covers whole causes, which may reach beyond a limited role's machines.
+ */
 export function purposesFor(
   state: LetterFilter["state"],
   permissions: readonly string[],
+  isLimited: boolean,
 ): readonly BulkAction[] {
+  if (!permissions.includes("dryRun")) return [];
   return PURPOSES.filter(
-    ({ states, permission }) =>
-      states.includes(state ?? "open") && permissions.includes(permission),
+    ({ purpose, states, permission }) =>
+      states.includes(state ?? "open") &&
+      permissions.includes(permission) &&
+      !(isLimited && purpose === "assign"),
   );
 }
 

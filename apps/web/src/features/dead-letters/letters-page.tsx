@@ -14,13 +14,14 @@ import { type UrlParams, useUrlParams } from "@/lib/use-url-params.ts";
 import { currentQueryData, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
-import { useMe } from "@/trpc/use-me.ts";
+import { useIsLimitedRole, useMe } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { ExportMenu } from "@/ui/export-menu.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { purposesFor } from "./bulk-purposes.ts";
 import { BulkDialog } from "./components/bulk/bulk-dialog.tsx";
 import { BulkActionBar } from "./components/bulk-action-bar.tsx";
 import { CausesCard } from "./components/causes-card.tsx";
@@ -135,7 +136,8 @@ function LettersPane(props: {
   const { query, count, cause, filter, url, isFirst, ticks } = props;
   const me = useMe();
   const permissions = me.data?.permissions ?? [];
-  const mayAct = permissions.includes("dryRun") || permissions.includes("resolve");
+  const isLimited = useIsLimitedRole();
+  const mayAct = purposesFor(filter.state, permissions, isLimited).length > 0;
   const { rows, hold } = useHeldList(query, {
     rowsOf: (page) => page.rows,
     idOf: (row) => row.id,
@@ -217,6 +219,7 @@ function LettersPane(props: {
           <BulkActionBar
             chosen={mayAct ? chosen : undefined}
             permissions={permissions}
+            isLimited={isLimited}
             filter={filter}
             count={count}
             onFrozen={(id) => url.set({ selection: id }, "push")}

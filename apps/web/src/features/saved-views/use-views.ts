@@ -16,7 +16,8 @@ export function useViews(page: ViewPage) {
   const me = useMe();
   return {
     views,
-    mayShare: me.data?.permissions.includes("operate") ?? false,
+    mayShare:
+      me.data?.machines === undefined && (me.data?.permissions.includes("operate") ?? false),
     mayRemove: (view: SavedView) =>
       view.own || (me.data?.permissions.includes("administer") ?? false),
     save: useMutation(trpc.views.save.mutationOptions({ onSuccess })),

@@ -7,6 +7,8 @@ export interface SettingsEntry {
   readonly glyph: GlyphName;
   /** The permission required to view the page; absent if every user can open it. */
   readonly needs?: string;
+  /** Whether a role that is limited to machines cannot use the page. */
+  readonly isSystemWide?: boolean;
 }
 
 /** All settings pages, in display order. */
@@ -50,6 +52,7 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
     label: "Retention",
     description: "Retention periods and purge preview",
     glyph: "history",
+    isSystemWide: true,
   },
   {
     href: "/settings/erasure",
@@ -57,6 +60,7 @@ export const SETTINGS_ENTRIES: readonly SettingsEntry[] = [
     description: "Permanently delete one customer's data, after a dry run",
     glyph: "x",
     needs: "erase",
+    isSystemWide: true,
   },
   {
     href: "/settings/redaction",

@@ -17,7 +17,7 @@ export function SettingsIndex() {
       <PageTitle title="Settings" />
       <Card label="Settings" className="max-w-180">
         <ul>
-          {SETTINGS_ENTRIES.map(({ href, label, description, glyph, needs }) => (
+          {SETTINGS_ENTRIES.map(({ href, label, description, glyph, needs, isSystemWide }) => (
             <li key={href} className="border-line not-first:border-t">
               <Link
                 href={href}
@@ -28,7 +28,7 @@ export function SettingsIndex() {
                   <b className="block font-strong">{label}</b>
                   <span className="text-12 text-ink-3">{description}</span>
                 </span>
-                {!may(needs) && (
+                {(!may(needs) || (isSystemWide && me.data?.machines)) && (
                   <span className="text-12 text-ink-3">not available to your role</span>
                 )}
                 <Glyph name="right" size="sm" className="text-ink-3" />

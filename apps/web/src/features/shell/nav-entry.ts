@@ -17,6 +17,8 @@ export interface NavSection {
   readonly otherPaths?: readonly string[];
   /** Whether the section is hidden in a project that has only dead-letter sources. */
   readonly needsMachines?: boolean;
+  /** Whether the section is hidden from a role that is limited to machines, which may not read it. */
+  readonly isSystemWide?: boolean;
   /** Pages that have no tab, and are reached by a link, a shortcut or the palette. */
   readonly otherPages?: readonly NavEntry[];
   /** How many things need a person. */

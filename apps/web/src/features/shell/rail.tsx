@@ -3,6 +3,7 @@
 import { usePathname } from "next/navigation";
 import { cx } from "../../lib/cx.ts";
 import { formatCount } from "../../lib/format-number.ts";
+import { paths } from "../../lib/paths.ts";
 import { Glyph } from "../../ui/glyph.tsx";
 import { Link } from "../../ui/link.tsx";
 import { Brand } from "./brand.tsx";
@@ -40,7 +41,12 @@ export function Rail(
       </nav>
       <div className="mt-auto pt-2">
         <ThemeSwitch />
-        <UserMenu user={user} onKeys={onKeys} onSignOut={onSignOut} />
+        <UserMenu
+          hasAudit={findSection(nav, paths.audit()) !== undefined}
+          user={user}
+          onKeys={onKeys}
+          onSignOut={onSignOut}
+        />
       </div>
     </aside>
   );

@@ -7,7 +7,7 @@ afterEach(cleanup);
 describe("UserMenu", () => {
   it("links to the audit log filtered to the current user", () => {
     const user = { name: "Mara Kovač", email: "mara+oncall@shop.example", role: "admin" };
-    render(<UserMenu user={user} onKeys={() => {}} />);
+    render(<UserMenu hasAudit user={user} onKeys={() => {}} />);
     fireEvent.keyDown(screen.getByRole("button"), { key: "Enter" });
     const link = screen.getByRole("menuitem", { name: "My activity" });
     const { pathname, searchParams } = new URL(link.getAttribute("href") ?? "", "http://console");

@@ -7,10 +7,11 @@ import { initialsOf, type ShellUser } from "./nav-entry.ts";
 
 export function UserMenu(props: {
   readonly user: ShellUser;
+  readonly hasAudit: boolean;
   readonly onKeys: () => void;
   readonly onSignOut?: () => void;
 }) {
-  const { user, onKeys, onSignOut } = props;
+  const { user, hasAudit, onKeys, onSignOut } = props;
   return (
     <Menu
       side="up"
@@ -26,9 +27,11 @@ export function UserMenu(props: {
       <MenuItem glyph="user" href="/settings/account">
         Account
       </MenuItem>
-      <MenuItem glyph="audit" href={paths.audit({ actor: user.email })}>
-        My activity
-      </MenuItem>
+      {hasAudit && (
+        <MenuItem glyph="audit" href={paths.audit({ actor: user.email })}>
+          My activity
+        </MenuItem>
+      )}
       <MenuItem glyph="note" href={paths.docs()}>
         Documentation
       </MenuItem>

@@ -339,6 +339,7 @@ function referencePage(): string {
     "An envelope is visible if one of the machines produced or consumed it.",
     "The list can also name dead-letter sources, as `source:<name>`. Imported dead letters of any other source are hidden.",
     "System-wide data is denied: the audit log, the choreography map, queues and workers, alerts and retention.",
+    "Such a role assigns one cause at a time, and selects all matching dead letters only with a filter by machine. It cannot share views.",
     "With the matching permission, these changes are allowed on those machines, and a cancellation also reaches their child sagas:",
     `${named([...ACTIONS_BY_MACHINE])}.`,
     "",

@@ -1,5 +1,6 @@
-import { cleanup, render, screen } from "@testing-library/react";
+import { cleanup, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
+import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import type { Document, Message, Traffic } from "../document.ts";
 import { LiveCard } from "./live-card.tsx";
 
@@ -12,13 +13,14 @@ const TRAFFIC = {
 } as unknown as Traffic;
 
 const hrefOn = (document: Pick<Document, "kind" | "name">) => {
-  render(
+  renderWithMockServer(
     <LiveCard
       message={MESSAGE}
       document={{ ...document, consumers: [] } as unknown as Document}
       traffic={TRAFFIC}
       hasFailed={false}
     />,
+    {},
   );
   return screen.getByRole("link", { name: /Open dead letters of this type/ }).getAttribute("href");
 };
@@ -26,6 +28,25 @@ const hrefOn = (document: Pick<Document, "kind" | "name">) => {
 afterEach(cleanup);
 
 describe("LiveCard", () => {
+  it.each([
+    [undefined, "no known consumer"],
+    [["payment"], "none that your role can see"],
+  ])(
+    "describes a message without visible consumers to a role limited to %s",
+    async (machines, text) => {
+      renderWithMockServer(
+        <LiveCard
+          message={{ ...MESSAGE, direction: "sends" }}
+          document={{ kind: "machine", name: "payment", consumers: [] } as unknown as Document}
+          traffic={TRAFFIC}
+          hasFailed={false}
+        />,
+        { "session.me": () => ({ permissions: ["view"], machines }) },
+      );
+      expect((await screen.findByText(text)).parentElement?.textContent).toContain("Consumed by");
+    },
+  );
+
   it("links to a dead-letter list that is filtered by the message's event type", () => {
     expect(hrefOn({ kind: "machine", name: "mail" })).toBe(
       "/dead-letters?machine=mail&type=payment.captured",

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { formatCount } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
+import { useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Bars } from "@/ui/bars.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -48,6 +49,7 @@ function Counts({
   traffic,
 }: Omit<LiveProps, "hasFailed"> & { readonly traffic: Traffic }) {
   const seen = trafficOf(message, traffic);
+  const isLimited = useIsLimitedRole();
   const isSent = message.direction === "sends";
   const types = eventsOf(message).map(({ type }) => type);
   const letters = traffic.letters.filter(({ type }) => types.includes(type));
@@ -82,7 +84,8 @@ function Counts({
         {isSent && (
           <Line title="Consumed by">
             <span className="min-w-0 text-right text-ink-2">
-              {consumers.map(({ sink }) => sink).join(", ") || "no known consumer"}
+              {consumers.map(({ sink }) => sink).join(", ") ||
+                (isLimited ? "none that your role can see" : "no known consumer")}
             </span>
           </Line>
         )}

@@ -16,13 +16,15 @@ import type { Chosen } from "../use-chosen.ts";
 export function BulkActionBar(props: {
   readonly chosen: Chosen | undefined;
   readonly permissions: readonly string[];
+  /** Whether the role is limited to machines, and so may select by a filter only if that names one. */
+  readonly isLimited: boolean;
   readonly filter: LetterFilter;
   /** The number of dead letters that match the filter. */
   readonly count: number | undefined;
   readonly onFrozen: (selectionId: string) => void;
   readonly children: ReactNode;
 }) {
-  const { chosen, permissions, filter, count, onFrozen, children } = props;
+  const { chosen, permissions, isLimited, filter, count, onFrozen, children } = props;
   const trpc = useTRPC();
   const preview = useMutation(
     trpc.replayJobs.preview.mutationOptions({ onSuccess: ({ id }) => onFrozen(id) }),
@@ -32,7 +34,7 @@ export function BulkActionBar(props: {
     if (preview.isPending) return; // ignore a repeated key press
     if (chosen) preview.mutate(previewOf(purpose, filter, chosen));
   };
-  const actions = chosen ? purposesFor(filter.state, permissions) : [];
+  const actions = chosen ? purposesFor(filter.state, permissions, isLimited) : [];
   useKeys(
     isAny
       ? actions.map(({ purpose }) => ({
@@ -56,11 +58,16 @@ export function BulkActionBar(props: {
             <span role="status" className={isAny ? "font-strong text-ink" : ""}>
               {describeSelection(chosen, count)}
             </span>
-            {!chosen.isEverything && count !== undefined && count > 0 && (
-              <button type="button" className="link" onClick={chosen.chooseEverything}>
-                Select all {formatCount(count)} matching
-              </button>
-            )}
+            {!chosen.isEverything &&
+              count !== undefined &&
+              count > 0 &&
+              (isLimited && !filter.machine ? (
+                <span>Filter by machine to select all</span>
+              ) : (
+                <button type="button" className="link" onClick={chosen.chooseEverything}>
+                  Select all {formatCount(count)} matching
+                </button>
+              ))}
             {isAny && (
               <button type="button" className="link" onClick={chosen.clear}>
                 Clear

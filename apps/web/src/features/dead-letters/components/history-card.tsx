@@ -3,6 +3,7 @@ import { paths } from "@/lib/paths.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useLiveQuery } from "@/trpc/use-live-query.ts";
+import { useMayReadAudit } from "@/trpc/use-me.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -15,6 +16,7 @@ type Letter = RouterOutputs["deadLetters"]["get"];
 /** A dead letter's history, oldest first. */
 export function HistoryCard({ letter }: { readonly letter: Letter }) {
   const trpc = useTRPC();
+  const mayReadAudit = useMayReadAudit();
   const query = useLiveQuery(trpc.deadLetters.history.queryOptions({ id: letter.id }), {
     deadLetters: true,
     audit: true,
@@ -22,9 +24,11 @@ export function HistoryCard({ letter }: { readonly letter: Letter }) {
   return (
     <Card label="History" className="flex min-h-40 flex-1 flex-col overflow-hidden">
       <CardHeader title="History">
-        <ButtonLink kind="ghost" size="sm" after="arrow" href={paths.audit({ q: letter.id })}>
-          Audit
-        </ButtonLink>
+        {mayReadAudit && (
+          <ButtonLink kind="ghost" size="sm" after="arrow" href={paths.audit({ q: letter.id })}>
+            Audit
+          </ButtonLink>
+        )}
       </CardHeader>
       <QueryView query={query} what="the history" consequence="There may be entries." rows={3}>
         {(history) => (
