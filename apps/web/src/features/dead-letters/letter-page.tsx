@@ -82,15 +82,15 @@ function LetterDetails(props: {
           letter.sagaStep ? "flex-none items-start pb-4" : "min-h-0 flex-1",
         )}
       >
-        <div className="flex min-h-0 min-w-0 flex-col gap-3.5">
+        <div className="flex min-h-0 min-w-0 flex-col gap-3.5 drawer:overflow-y-auto">
           <WhatWentWrong letter={letter} />
           <EditsCard letter={letter} />
           {letter.sagaStep && <FamilyCard letterId={letter.id} family={family} />}
           {!isBrokerMessage(letter) && <WhereItFailed letter={letter} renderChart={renderChart} />}
           <div
             className={cx(
-              "grid min-h-56 grid-cols-1 gap-3.5 narrow:grid-cols-2",
-              letter.sagaStep ? "narrow:h-120" : "flex-[4.5]",
+              "grid min-h-88 grid-cols-1 gap-3.5 narrow:grid-cols-2",
+              letter.sagaStep ? "narrow:h-120" : "drawer:flex-[4.5]",
             )}
           >
             <EnvelopeCard letter={letter} mayUnseal={permissions?.includes("unseal") ?? false} />

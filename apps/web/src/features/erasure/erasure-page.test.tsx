@@ -12,6 +12,8 @@ vi.mock("next/navigation", () => ({
 
 const me = { permissions: ["erase"], role: "dpo" };
 
+Element.prototype.scrollIntoView = () => {}; // not implemented by jsdom
+
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();

@@ -51,6 +51,11 @@ export function ErasurePage() {
   );
 }
 
+/** The form above a dry run's result can fill the screen. */
+function reveal(result: HTMLElement | null): void {
+  result?.scrollIntoView();
+}
+
 function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) => void }) {
   const trpc = useTRPC();
   const [isEdited, setIsEdited] = useState(false);
@@ -75,7 +80,9 @@ function Frozen(props: { readonly id: string; readonly onPlanned: (id: string) =
                 onPlanned={props.onPlanned}
               />
             )}
-            <ErasureReport erasure={erasure} isOutdated={isEdited} />
+            <div ref={erasure.plan && reveal} className="scroll-mt-16">
+              <ErasureReport erasure={erasure} isOutdated={isEdited} />
+            </div>
           </>
         );
       }}

@@ -242,7 +242,7 @@ function Figures(props: {
         selected={url.get("finding")}
         onSelect={select}
       />
-      <div className="grid grid-cols-1 items-start gap-3.5 drawer:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
+      <div className="grid grid-cols-1 items-start gap-3.5 huge:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
         <StatesCard
           machine={machine}
           version={version}

@@ -20,8 +20,8 @@ export interface Crumb {
 
 /**
  * A page inside the shell: a header with breadcrumbs or its section's tabs, search and the live indicator, above the
- * content. The `fit` layout limits the page to one screen so that its panels scroll (at widths from 1100 px); `flow`
- * lets it grow.
+ * content. The `fit` layout limits the page to one screen so that its panels scroll (at widths from 1100 px, and down
+ * to a height of 600 px); `flow` lets it grow.
  */
 export function Page(props: {
   readonly crumbs: readonly Crumb[];
@@ -57,7 +57,7 @@ export function Page(props: {
         className={cx(
           "flex flex-none flex-col gap-3.5 px-5 pt-4 pb-5 max-narrow:px-2.5",
           props.layout === "fit" &&
-            "drawer:h-[852px] drawer:min-h-0 drawer:flex-[1_0_852px] drawer:overflow-hidden",
+            "drawer:h-[600px] drawer:min-h-0 drawer:flex-[1_0_600px] drawer:overflow-y-auto",
         )}
       >
         {props.children}

@@ -31,6 +31,7 @@ export function EnvelopeCard(props: { readonly letter: Letter; readonly mayUnsea
   return (
     <Card label={title} className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader
+        className="gap-x-1!"
         title={title}
         sub={envelope === null || isRaw || edited ? undefined : formatBytes(envelopeBytes)}
       >

@@ -90,14 +90,14 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
         </Link>
       </Td>
       <Td className="w-full max-w-0 py-1">
-        <span className="flex items-center gap-1.5">
-          <span
-            className="line-clamp-3 min-w-12 flex-1 whitespace-normal wrap-anywhere"
-            title={row.causeTitle}
-          >
-            {splitTitle(row.causeTitle).text}
+        <span className="line-clamp-3 whitespace-normal wrap-anywhere" title={row.causeTitle}>
+          {splitTitle(row.causeTitle).text}
+        </span>
+        <span className="flex flex-wrap items-center justify-between gap-x-1.5">
+          <span className="mono truncate text-ink-3" title={type}>
+            {type}
           </span>
-          <span className="flex min-w-0 gap-1.5 overflow-hidden empty:hidden max-narrow:hidden">
+          <span className="flex min-w-0 flex-wrap gap-x-1.5 overflow-hidden empty:hidden max-narrow:hidden">
             {send && <SendChip send={send} />}
             {row.occurrences > 1 && send && <Chip>{row.occurrences} failures</Chip>}
             {row.occurrences > 1 && !send && (
@@ -109,9 +109,6 @@ function LetterCells({ row }: { readonly row: LetterRow }) {
               <Chip glyph="check">resolved {resolutionLabel(row.resolution)}</Chip>
             )}
           </span>
-        </span>
-        <span className="mono block truncate text-ink-3" title={type}>
-          {type}
         </span>
       </Td>
       <Td

@@ -19,6 +19,8 @@ import { COLUMNS, type ColumnId, isHiddenWhenNarrow } from "../columns.ts";
 import { type ChosenInstance, nameOf } from "../compare-choice.ts";
 
 const NARROW_HIDDEN = "max-drawer:hidden";
+/** For text of any length, which gets a share of the width that the other columns leave. */
+const FLEXIBLE = "max-w-0 min-w-32 truncate";
 
 type Row = RouterOutputs["instances"]["list"]["rows"][number];
 
@@ -122,7 +124,7 @@ function InstanceCell(props: {
     case "fields":
       return (
         <Td
-          className={cx("max-w-56 truncate", className)}
+          className={cx(FLEXIBLE, "w-1/5", className)}
           title={row.fields.map((one) => `${one.field}: ${fieldValuesText(one)}`).join("\n")}
         >
           {row.fields.map(fieldValuesText).join(" · ")}
@@ -148,12 +150,12 @@ function InstanceCell(props: {
     case "state":
       if (retried)
         return (
-          <Td className="max-w-96 truncate" title={retried}>
+          <Td className={cx(FLEXIBLE, "w-2/5")} title={retried}>
             {retried}
           </Td>
         );
       return (
-        <Td className="mono max-w-72 truncate" title={stateLabels.join(", ")}>
+        <Td className={cx(FLEXIBLE, "mono w-2/5")} title={stateLabels.join(", ")}>
           {stateLabels.join(", ")}
         </Td>
       );
@@ -170,7 +172,13 @@ function InstanceCell(props: {
         </Td>
       );
     case "letters":
-      return <Td className="text-red">{lettersText(row)}</Td>;
+      return (
+        <Td
+          className={cx("text-red", row.childLetters ? "min-w-32 whitespace-normal!" : undefined)}
+        >
+          {lettersText(row)}
+        </Td>
+      );
     case "started":
     case "updated":
       return (

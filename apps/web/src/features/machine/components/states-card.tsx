@@ -45,7 +45,7 @@ export function StatesCard(props: {
               const filter = { machine: machine.machineId, version, ...filterOfRow(row) };
               return (
                 <Tr key={`${path} ${row.label}`}>
-                  <Td>
+                  <Td className="min-w-48 whitespace-normal! wrap-anywhere">
                     <Link href={paths.instances(filter)} className="mono hover:underline">
                       {row.label ?? path}
                     </Link>
