@@ -8,7 +8,7 @@ const { ACCOUNTS_URL: url = "", ACCOUNTS_SECRET: secret = "" } = process.env;
 export default defineProject({
   name: "billing",
   machines: [
-    subscription,
+    { ...subscription, searchable: ["email"] },
     {
       ...monthlyBilling,
       services: { charge: { rate: { limit: 20, perMs: 1_000 } } },

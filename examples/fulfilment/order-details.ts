@@ -4,6 +4,9 @@ export const CURRENCIES = ["EUR", "GBP", "USD"] as const;
 /** A person reviews orders from this total on, in cents. */
 export const REVIEW_FROM_TOTAL = 50_000;
 
+/** The fields by which every machine is searched, so that a name or an address finds all of a customer's orders. */
+export const CUSTOMER_FIELDS = ["customer", "email"] as const;
+
 /**
  * An order, as carried by every event about a new order. Amounts are in the currency's smallest unit (cents). It is a
  * type alias, not an interface, so that TypeScript accepts it as JSON.

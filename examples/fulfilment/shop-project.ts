@@ -9,6 +9,7 @@ import { sale } from "./machines/sale.ts";
 import { settlement } from "./machines/settlement.ts";
 import { shipment } from "./machines/shipment.ts";
 import { warehouse } from "./machines/warehouse.ts";
+import { CUSTOMER_FIELDS } from "./order-details.ts";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 
 /** Each route delivers one event type on one topic to a machine. */
@@ -91,11 +92,11 @@ export function shopOn(broker: Broker | undefined): Project {
     },
     machines: [
       // Running instances of an earlier version continue on its own code (`previous`) or on today's (`compatibleWith`).
-      { ...fulfil, previous: [fulfilV1] },
+      { ...fulfil, searchable: CUSTOMER_FIELDS, previous: [fulfilV1] },
       order,
-      { ...paperwork, compatibleWith: ["1"] },
+      { ...paperwork, searchable: CUSTOMER_FIELDS, compatibleWith: ["1"] },
       payment,
-      { ...purchase, compatibleWith: ["1", "2", "3"] },
+      { ...purchase, searchable: CUSTOMER_FIELDS, compatibleWith: ["1", "2", "3"] },
       sale,
       settlement,
       shipment,

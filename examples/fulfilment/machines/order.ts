@@ -1,6 +1,6 @@
 import { assign, type MachineDefinition, type ServiceCall } from "@sagascope/core";
 import chart from "../charts/order.json" with { type: "json" };
-import { readOrder } from "../order-details.ts";
+import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import { sendMail } from "../services/mail.ts";
 import type { Heard } from "./seen-events.ts";
 
@@ -12,7 +12,7 @@ interface Reason {
 /** Tracks an order through placement, payment and packing, and decides when it is complete or cancelled. */
 export const order: MachineDefinition = {
   chart,
-  searchable: ["customer", "parcelId"],
+  searchable: [...CUSTOMER_FIELDS, "parcelId"],
   logic: {
     actions: {
       // A pure action: it updates the context as part of the step.

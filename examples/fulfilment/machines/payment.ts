@@ -1,12 +1,13 @@
 import { assign, type MachineDefinition } from "@sagascope/core";
 import chart from "../charts/payment.json" with { type: "json" };
-import { readOrder } from "../order-details.ts";
+import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import { type CaptureAnswer, captureCard, refundCard } from "../services/card.ts";
 import type { Answered, Heard } from "./seen-events.ts";
 
 /** Captures an order's payment, and refunds it if the order is cancelled. */
 export const payment: MachineDefinition = {
   chart,
+  searchable: CUSTOMER_FIELDS,
   logic: {
     actions: {
       takeOrder: assign(({ event }: Heard<unknown>) => ({ ...readOrder(event.payload) })),

@@ -44,7 +44,11 @@ export const purchase = defineSaga<OrderDetails, Review>("purchase", {
   })
   .step("papers", {
     invoke: paperwork,
-    input: ({ context }) => ({ address: context.input.address }),
+    input: ({ context: { input } }) => ({
+      customer: input.customer,
+      email: input.email,
+      address: input.address,
+    }),
   })
   // Gives the customer a moment to cancel before the parcel is booked.
   .sleep("grace", { durationMs: 3_000 })

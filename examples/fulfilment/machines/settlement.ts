@@ -1,11 +1,14 @@
 import { assign, type MachineDefinition } from "@sagascope/core";
 import chart from "../charts/settlement.json" with { type: "json" };
+import { CUSTOMER_FIELDS } from "../order-details.ts";
 import { type CaptureAnswer, captureCard, type Payment } from "../services/card.ts";
 import type { Answered, Heard } from "./seen-events.ts";
 
 /** Captures the payment of a sale. Its subject is the payment's id. */
 export const settlement: MachineDefinition = {
   chart,
+  compatibleWith: ["1"],
+  searchable: CUSTOMER_FIELDS,
   logic: {
     actions: { takePayment: assign(({ event }: Heard<Payment>) => ({ ...event.payload })) },
     guards: { isApproved: ({ event }: Answered<CaptureAnswer>) => event.output.approved },

@@ -1,6 +1,6 @@
 import { assign, type MachineDefinition } from "@sagascope/core";
 import chart from "../charts/warehouse.json" with { type: "json" };
-import { readOrder } from "../order-details.ts";
+import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import { printLabel } from "../services/carrier.ts";
 import { type PackAnswer, packParcel, releaseStock } from "../services/warehouse.ts";
 import type { Answered, Heard } from "./seen-events.ts";
@@ -8,6 +8,7 @@ import type { Answered, Heard } from "./seen-events.ts";
 /** Packs an order once it has been paid. */
 export const warehouse: MachineDefinition = {
   chart,
+  searchable: CUSTOMER_FIELDS,
   logic: {
     actions: {
       takeOrder: assign(({ event }: Heard<unknown>) => ({ ...readOrder(event.payload) })),

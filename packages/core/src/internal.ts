@@ -238,6 +238,7 @@ export {
 export {
   addressOf,
   fieldKeyOf,
+  isAddressField,
   isUnsearchable,
   withoutAddress,
 } from "./projects/searchable-fields.ts";
@@ -616,6 +617,7 @@ export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
 export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";
 export { indexOrders } from "./stores/postgres/traffic/index-orders.ts";
+export { hasOpenOrders, listOrdersInProgress } from "./stores/postgres/traffic/list-open-orders.ts";
 export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";
 export { readKnownServices } from "./stores/postgres/traffic/read-orders.ts";
 export { readProcess, type SampledProcess } from "./stores/postgres/traffic/read-process.ts";

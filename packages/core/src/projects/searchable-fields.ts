@@ -84,8 +84,13 @@ export function maskedInputWarningsOf({ machines, redaction }: ProjectDefinition
   });
 }
 
+/** Whether a field's name says that it holds e-mail addresses. */
+export function isAddressField(field: string): boolean {
+  return ADDRESS_FIELD.test(fieldKeyOf(field));
+}
+
 export function isUnsearchable(field: string, redactor: Redactor): boolean {
-  if (ADDRESS_FIELD.test(fieldKeyOf(field))) return false;
+  if (isAddressField(field)) return false;
   const path = field.split(".");
   const sample = path.reduceRight<unknown>((value, name) => ({ [name]: value }), "sample");
   return unmaskedValues(sample, redactor.redact(sample).value, path).length === 0;

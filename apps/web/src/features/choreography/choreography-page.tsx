@@ -20,6 +20,7 @@ import type { ChoreographyView, SubjectPath } from "./choreography.ts";
 import { MapContent } from "./components/map-content.tsx";
 import { MapTitle } from "./components/map-title.tsx";
 import { MeantSubjects } from "./components/meant-subjects.tsx";
+import { OrdersInProgress } from "./components/orders-in-progress.tsx";
 import { PathChoices } from "./components/path-choices.tsx";
 import { ProcessContent } from "./components/process-content.tsx";
 import { countQuiet, QuietCard } from "./components/quiet-card.tsx";
@@ -107,6 +108,7 @@ export function ChoreographyPage() {
             </Card>
           ) : (
             <>
+              {subject === undefined && <OrdersInProgress />}
               <SharedTopicNote data={data} />
               {isProcess && graph && <StuckReceivers graph={graph} />}
               {subject !== undefined && (

@@ -10,6 +10,7 @@ import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import type { Tone } from "@/ui/state-table.ts";
 import { STATUS_STYLES } from "@/ui/status-badge.tsx";
+import { declareTexts, unsearchedTitle } from "./unsearched-words.ts";
 
 type Answer = RouterOutputs["search"]["all"];
 type Group = Answer["groups"][number];
@@ -26,11 +27,16 @@ const GROUPS = {
   machine: { title: "Machines", glyph: "map" },
 } as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
 
+export interface HitGroup extends PaletteGroup {
+  readonly hasMore?: boolean;
+}
+
 /** Convert a search response to palette groups, with one row for each subject. */
-export function toGroups({ groups }: Answer): PaletteGroup[] {
+export function toGroups({ groups }: Answer): HitGroup[] {
   return withoutRepeats(groups).map((group) => ({
     title: GROUPS[group.kind].title,
-    note: noteOf(group),
+    note: group.more ? `first ${group.hits.length}` : undefined,
+    hasMore: group.more,
     items: group.hits.map(toItem),
     hasExact: group.hits.some(({ exact }) => exact),
   }));
@@ -52,9 +58,22 @@ function withoutRepeats(groups: readonly Group[]): readonly Group[] {
     .filter(({ hits }) => hits.length > 0);
 }
 
-function noteOf({ kind, hits, more }: Group): string | undefined {
-  if (more) return `first ${hits.length}`;
-  return kind === "subject" ? "all machines" : undefined;
+/** The palette's rows that lead to the search page, if that has more to say. */
+export function toMoreGroups({ groups, unsearched }: Answer, href: string): PaletteGroup[] {
+  const items: PaletteItem[] = [];
+  if (withoutRepeats(groups).some(({ more }) => more))
+    items.push({ id: "more", title: "Show all matches", glyph: "search", href });
+  if (unsearched) {
+    const subtitle = declareTexts(unsearched).join(" ");
+    items.push({
+      id: "unsearched",
+      title: unsearchedTitle(unsearched),
+      subtitle,
+      glyph: "info",
+      href,
+    });
+  }
+  return [{ title: "More", items }];
 }
 
 function toItem(hit: Hit): PaletteItem {

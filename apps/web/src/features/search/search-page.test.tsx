@@ -1,4 +1,4 @@
-import { cleanup, screen } from "@testing-library/react";
+import { cleanup, fireEvent, screen } from "@testing-library/react";
 import { afterEach, describe, expect, it } from "vitest";
 import { NEVER_RESPONDS, renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
 import { SearchPage } from "./search-page.tsx";
@@ -61,6 +61,35 @@ describe("SearchPage", () => {
     for (const warning of warnings) {
       expect(warning.compareDocumentPosition(first)).toBe(Node.DOCUMENT_POSITION_FOLLOWING);
     }
+  });
+
+  it("appends each page's new matches, until there are no more", async () => {
+    const page = (ids: string[], more: boolean) => {
+      const hits = ids.map((id) => ({ kind: "subject", id, title: id, subtitle: "", href: "/" }));
+      return { groups: [{ kind: "subject", more, hits }] };
+    };
+    const pages = [page(["a", "b"], true), page(["c"], false)];
+    renderWithMockServer(<SearchPage text="Berg" />, {
+      "search.all": (input: { page?: number }) => pages[input.page ?? -1] ?? page(["b"], true),
+      "search.siblings": () => [],
+    });
+    for (const next of ["a", "c"]) {
+      fireEvent.click(await screen.findByRole("button", { name: "Show more" }));
+      await screen.findByText(next);
+    }
+    expect(screen.getAllByRole("link").map((link) => link.textContent)).toEqual(["b", "a", "c"]);
+    expect(screen.queryByRole("button")).toBeNull();
+  });
+
+  it("names the machines that were not searched, with a line that keeps their fields", async () => {
+    const places = [
+      { kind: "machine", name: "kiosk", searchable: [] },
+      { kind: "machine", name: "rental", searchable: ["plate"] },
+    ];
+    draw({ ...found("/"), unsearched: { field: "customer", places, hasLetters: false } }, []);
+    expect((await screen.findByRole("note")).textContent).toMatch(
+      /^Not searched by customer: kiosk, rental\..*kiosk.*searchable: \["customer"\].*rental.*searchable: \["plate", "customer"\]/,
+    );
   });
 
   it("points to the search box when there is no search term", async () => {

@@ -2,8 +2,10 @@
 
 import { silentIntakesText } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
-import { QueryView } from "@/trpc/query-view.tsx";
+import type { ReactNode } from "react";
+import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
+import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
@@ -14,13 +16,16 @@ import { PageTitle } from "@/ui/page-title.tsx";
 import type { PaletteGroup, PaletteItem } from "@/ui/palette-types.ts";
 import { TONE_TEXT } from "@/ui/state-table.ts";
 import { Time } from "@/ui/time.tsx";
+import { UnsearchedNote } from "./components/unsearched-note.tsx";
 import { toGroups } from "./palette-groups.ts";
+import { useMoreHits } from "./use-more-hits.ts";
 import { useSiblingSearch } from "./use-sibling-search.ts";
 
-/** Shows the same results as the palette, on a page that can be linked to. */
+/** Shows the palette's results and all further ones, on a page that can be linked to. */
 export function SearchPage({ text }: { readonly text: string }) {
   const trpc = useTRPC();
   const query = useQuery(trpc.search.all.queryOptions({ text }));
+  const more = useMoreHits(text, query.data);
   const siblings = useSiblingSearch(text);
   const isAlone = siblings.groups.length + siblings.notes.length === 0;
   const leading = query.data ? leadingGroups(toGroups(query.data), siblings.groups) : [];
@@ -42,12 +47,13 @@ export function SearchPage({ text }: { readonly text: string }) {
       {query.data?.silentIntakes && (
         <Note kind="info">{silentIntakesText(query.data.silentIntakes)}</Note>
       )}
+      {query.data?.unsearched && <UnsearchedNote unsearched={query.data.unsearched} />}
       {leading.map((group) => (
         <Hits key={group.title} group={group} />
       ))}
       <QueryView query={query} what="matches" consequence="There may be matches.">
         {(answer) => {
-          const groups = toGroups(answer);
+          const groups = toGroups(more.answer ?? answer);
           return (
             <>
               {groups.length === 0 && isAlone && <NothingFound text={text} />}
@@ -55,7 +61,9 @@ export function SearchPage({ text }: { readonly text: string }) {
                 <Note kind="info">No results on this console.</Note>
               )}
               {groups.map((group) => (
-                <Hits key={group.title} group={group} />
+                <Hits key={group.title} group={group}>
+                  {group.hasMore && <ShowMore {...more} />}
+                </Hits>
               ))}
             </>
           );
@@ -94,7 +102,32 @@ function NothingFound({ text }: { readonly text: string }) {
   );
 }
 
-function Hits({ group }: { readonly group: PaletteGroup }) {
+function ShowMore({ loadMore, isLoading, error }: ReturnType<typeof useMoreHits>) {
+  return (
+    <div className="flex flex-wrap items-center gap-x-3 border-t border-line px-3.5 py-2 text-12 text-ink-2">
+      {loadMore ? (
+        <Button size="sm" aria-busy={isLoading} onClick={isLoading ? undefined : loadMore}>
+          {isLoading ? "Loading…" : "Show more"}
+        </Button>
+      ) : (
+        "Further matches are not listed. Type more of the text, or filter the instances or dead letters."
+      )}
+      {Boolean(error) && (
+        <p role="alert" className="text-red">
+          More matches could not be loaded: {messageOf(error)}.
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Hits({
+  group,
+  children,
+}: {
+  readonly group: PaletteGroup;
+  readonly children?: ReactNode;
+}) {
   return (
     <Card label={group.title}>
       <CardHeader title={group.title} sub={group.note} />
@@ -105,6 +138,7 @@ function Hits({ group }: { readonly group: PaletteGroup }) {
           </li>
         ))}
       </ul>
+      {children}
     </Card>
   );
 }

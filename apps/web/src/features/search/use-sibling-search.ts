@@ -1,8 +1,10 @@
 import { useQueries, useQuery } from "@tanstack/react-query";
+import { paths } from "@/lib/paths.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, UNBATCHED, useTRPC } from "@/trpc/react.tsx";
-import type { PaletteGroup, PaletteSiblings } from "@/ui/palette-types.ts";
+import type { PaletteGroup, PaletteItem, PaletteSiblings } from "@/ui/palette-types.ts";
 import { toGroups } from "./palette-groups.ts";
+import { unsearchedTitle } from "./unsearched-words.ts";
 
 const FRESH_MS = 2_000;
 /**
@@ -40,7 +42,9 @@ export function useSiblingSearch(text: string): PaletteSiblings {
       warn(`${name} was not searched: ${answer.failed}. There may be matches.`);
     else {
       if (answer.groups.length === 0) empty.push(name);
-      else groups.push(...toSiblingGroups(name, answer));
+      else groups.push(...toSiblingGroups(name, text, answer));
+      if (answer.unsearched)
+        notes.push({ text: `${name}: ${unsearchedTitle(answer.unsearched)}.`, isWarning: false });
       if (answer.indexing) warn(`${name} is still indexing ${answer.indexing.join(", ")}.`);
     }
   });
@@ -55,11 +59,23 @@ export function useSiblingSearch(text: string): PaletteSiblings {
  * Converts a sibling console's results to groups. Item ids begin with `sibling`, so that an item is never previewed
  * or pinned as if it belonged to this console.
  */
-function toSiblingGroups(name: string, answer: RouterOutputs["search"]["all"]): PaletteGroup[] {
-  return toGroups(answer).map((group) => ({
+function toSiblingGroups(
+  name: string,
+  text: string,
+  answer: RouterOutputs["search"]["all"],
+): PaletteGroup[] {
+  return toGroups(answer).map(({ hasMore, ...group }) => ({
     ...group,
     title: `${group.title} on ${name}`,
     note: group.note === undefined ? "sibling console" : `sibling console, ${group.note}`,
-    items: group.items.map((item) => ({ ...item, id: `sibling ${name} ${item.id}` })),
+    items: [...group.items, ...(hasMore ? [moreItem(group, text)] : [])].map((item) => ({
+      ...item,
+      id: `sibling ${name} ${item.id}`,
+    })),
   }));
+}
+
+function moreItem({ title, items }: PaletteGroup, text: string): PaletteItem {
+  const { href } = new URL(paths.search(text), items[0]?.href);
+  return { id: `more ${title}`, title: "Show all matches", glyph: "search", href };
 }

@@ -231,6 +231,7 @@ describe("a role that is limited to one machine", () => {
     for (const path of [
       "audit.list",
       "choreography.get",
+      "choreography.inProgress",
       "choreography.process",
       "choreography.quiet",
       "pipes.get",

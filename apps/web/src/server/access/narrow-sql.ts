@@ -77,6 +77,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   observed_order: "false",
   observed_step: "false",
   observed_visit: "false",
+  order_field: "false",
   pipe_sample: "kind = 'queue' AND name = ANY($M)",
   redaction_rule: "true", // all rows, because other machines' rules also mask shared data
   remembered_place: "true", // all rows, because the queries already filter by user

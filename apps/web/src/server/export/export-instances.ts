@@ -1,11 +1,15 @@
+import { shownFieldValue } from "@sagascope/core/internal";
 import { shownStatusOf } from "@sagascope/core/internal/status";
 import type { PrismaClient } from "@sagascope/database";
 import { attentionKeys } from "../reads/attention/attention-keys.ts";
 import type { InstanceRow } from "../reads/instances/describe-instances.ts";
+import { readFieldValues } from "../reads/instances/field-values.ts";
 import type { InstanceFilter } from "../reads/instances/instance-filter.ts";
 import { countKeys } from "../reads/instances/instance-source.ts";
 import { type InstanceCursor, listInstances } from "../reads/instances/list-instances.ts";
 import type { InstanceOrder } from "../reads/instances/matching-instances.ts";
+import { listSearchableFields } from "../reads/instances/searchable-fields.ts";
+import { readRedaction } from "../reads/redacted.ts";
 import type { CsvValue } from "./csv.ts";
 import { type ExportFormat, exportPages } from "./export-pages.ts";
 
@@ -30,6 +34,16 @@ export async function isExportTruncated(
   return (await countKeys(prisma, await attentionKeys(prisma, attention))).more;
 }
 
+interface ExportedRow extends InstanceRow {
+  readonly shownStatus: ReturnType<typeof shownStatusOf>;
+  /** The values of each searchable field, masked. */
+  readonly fields: Readonly<Record<string, readonly string[]>>;
+}
+
+/** As many as are indexed. */
+const VALUES_MAX = 100;
+
+/** New columns are added last, so that those of earlier releases keep their positions. */
 const COLUMNS = {
   subject: ({ subject }) => subject,
   machine: ({ machineId }) => machineId,
@@ -46,15 +60,52 @@ const COLUMNS = {
   finished_at: ({ finishedAt }) => finishedAt,
   correlation_id: ({ correlationId }) => correlationId,
   display_status: ({ displayStatus }) => displayStatus,
-  shown_status: (row) => shownStatusOf(row), // added last, so that the columns of earlier releases keep their positions
-} as const satisfies Record<string, (row: InstanceRow) => CsvValue>;
+  shown_status: ({ shownStatus }) => shownStatus,
+} as const satisfies Record<string, (row: ExportedRow) => CsvValue>;
 
 /** Stream every instance that matches a filter, as chunks of a CSV or JSON file. */
-export function exportInstances(
+export async function* exportInstances(
   prisma: PrismaClient,
   { filter, order, format, pageRows = PAGE_ROWS }: InstanceExport,
 ): AsyncGenerator<string> {
-  return exportPages(format, COLUMNS, (cursor?: InstanceCursor) =>
-    listInstances(prisma, filter, { cursor, limit: pageRows, order, counted: false }),
+  const columns = { ...COLUMNS, ...(await fieldColumns(prisma, filter)) };
+  yield* exportPages(format, columns, async (cursor?: InstanceCursor) => {
+    const page = await listInstances(prisma, filter, {
+      cursor,
+      limit: pageRows,
+      order,
+      counted: false,
+    });
+    const valuesOf = await readFieldValues(prisma, page.rows, VALUES_MAX);
+    const rows = page.rows.map((row) => ({
+      ...row,
+      shownStatus: shownStatusOf(row),
+      fields: Object.fromEntries(valuesOf(row).map(({ field, values }) => [field, values])),
+    }));
+    return { ...page, rows };
+  });
+}
+
+/** A column for each searchable field of the filter's machines, except one such as `email`, which no page shows. */
+async function fieldColumns(
+  prisma: PrismaClient,
+  { machine }: InstanceFilter,
+): Promise<Record<string, (row: ExportedRow) => CsvValue>> {
+  const [fields, redaction] = await Promise.all([
+    listSearchableFields(prisma),
+    readRedaction(prisma),
+  ]);
+  const shown = fields.filter(
+    ({ machineId, field }) =>
+      machineId !== "" &&
+      machineId === (machine ?? machineId) &&
+      shownFieldValue(field, "sample", redaction.stored.of(machineId)) === "sample",
+  );
+  return Object.fromEntries(
+    shown.map(({ field }) => [
+      `field.${field}`,
+      (row: ExportedRow) =>
+        Object.hasOwn(row.fields, field) ? row.fields[field]?.join(", ") : undefined,
+    ]),
   );
 }

@@ -50,6 +50,20 @@ describe("the export of instances", () => {
     expect(await (await download("format=json&machine=nobody")).json()).toEqual([]);
   });
 
+  it("adds the shown status and every searchable value, with formulas escaped", async () => {
+    await database.pool.query(
+      `WITH f AS (
+         INSERT INTO sagascope.searchable_field (project, machine_id, field, redaction) VALUES ('shop', 'm', 'sku', '{}') RETURNING id)
+       INSERT INTO sagascope.instance_field SELECT id, key, 's-1234', 'm', '=' || key, true FROM f, unnest('{a,b,c,d}'::text[]) key`,
+    );
+    expect(await (await download("format=csv&q=s-1234")).text()).toMatch(
+      /,shown_status,field\.sku\r\n.*,"'=a, =b, =c, =d"\r\n$/,
+    );
+    expect(await (await download("format=json&q=s-1234")).json()).toMatchObject([
+      { shownStatus: "active", fields: { sku: ["=a", "=b", "=c", "=d"] } },
+    ]);
+  });
+
   it("aborts the download when a read fails", async () => {
     let pages = 0;
     const prisma = new Proxy(database.prisma, {

@@ -37,7 +37,17 @@ const hit = z.object({
   attention: z.enum(["letters", "stuck", "overdue"]).optional().catch(undefined),
 } satisfies Record<Exclude<keyof SearchHit, "at" | "retries">, z.ZodType>);
 const group = z.object({ kind: z.enum(KINDS), hits: z.array(hit), more: z.boolean() });
-const answer = z.object({ groups: z.array(group), indexing: z.array(z.string()).optional() });
+const place = z.object({
+  kind: z.enum(["machine", "observer"]),
+  name: z.string(),
+  searchable: z.array(z.string()),
+});
+const unsearched = z.object({ field: z.string(), places: z.array(place), hasLetters: z.boolean() });
+const answer = z.object({
+  groups: z.array(group),
+  indexing: z.array(z.string()).optional(),
+  unsearched: unsearched.optional().catch(undefined),
+});
 
 /** Search a sibling console on behalf of a user. Never throws. */
 export async function askSibling(

@@ -65,6 +65,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "choreography.path": "view",
   "choreography.process": "view",
   "choreography.quiet": "view",
+  "choreography.inProgress": "view",
   "commandLine.answers": "view",
   "commandLine.charts": "view",
   "commandLine.feedHolders": "view",

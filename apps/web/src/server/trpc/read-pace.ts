@@ -17,6 +17,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "audit.list": 500,
   "audit.verification": 5_000,
   "choreography.get": 2_000,
+  "choreography.inProgress": 2_000,
   "choreography.path": 1_000,
   "choreography.process": 2_000,
   "choreography.quiet": 2_000,

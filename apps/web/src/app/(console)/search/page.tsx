@@ -7,9 +7,10 @@ export const metadata: Metadata = { title: "Search" };
 /** `/search?q=` */
 export default async function Search({ searchParams }: PageProps<"/search">) {
   const { q } = await searchParams;
+  const text = typeof q === "string" ? q : "";
   return (
     <Page crumbs={[{ label: "Search" }]}>
-      <SearchPage text={typeof q === "string" ? q : ""} />
+      <SearchPage key={text} text={text} />
     </Page>
   );
 }

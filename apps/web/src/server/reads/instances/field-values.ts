@@ -18,12 +18,13 @@ export interface FieldValues {
 export async function readFieldValues(
   prisma: PrismaClient,
   keys: readonly Key[],
+  valuesMax: number = SHOWN_VALUES_MAX,
 ): Promise<(key: Key) => FieldValues[]> {
   const rows = await prisma.$queryRaw<(Key & FieldValues)[]>`
     SELECT k.machine_id AS "machineId", k.subject, f.field, v.values, v.more FROM (${keysQuery(keys)}) AS k
     CROSS JOIN LATERAL (
-      SELECT field_id, (array_agg(value ORDER BY key))[1:${SHOWN_VALUES_MAX}::int] AS values,
-             greatest(count(*) - ${SHOWN_VALUES_MAX}::int, 0)::int AS more
+      SELECT field_id, (array_agg(value ORDER BY key))[1:${valuesMax}::int] AS values,
+             greatest(count(*) - ${valuesMax}::int, 0)::int AS more
       FROM sagascope.instance_field WHERE machine_id = k.machine_id AND subject = k.subject AND whole GROUP BY field_id) v
     JOIN sagascope.searchable_field f ON f.id = v.field_id AND NOT f.retired
     ORDER BY f.id`;
@@ -37,6 +38,25 @@ export async function readFieldValues(
         values: values.map((value) => shownFieldValue(field, value, redaction.of(machineId))),
         more,
       }));
+}
+
+/** The indexed values of an observed order. A limited role gets none. */
+export async function readOrderValues(
+  prisma: PrismaClient,
+  subject: string,
+): Promise<FieldValues[]> {
+  const rows = await prisma.$queryRaw<{ field: string; values: string[] }[]>`
+    SELECT f.field, array_agg(DISTINCT v.value) AS values FROM sagascope.order_field v
+    JOIN sagascope.searchable_field f ON f.id = v.field_id AND NOT f.retired
+    WHERE v.order_id = hashtextextended(${subject}, 0) AND v.whole AND v.value IS NOT NULL
+    GROUP BY f.field ORDER BY min(f.id)`;
+  if (rows.length === 0) return [];
+  const { shared } = await readRedaction(prisma);
+  return rows.map(({ field, values }) => ({
+    field,
+    values: values.slice(0, SHOWN_VALUES_MAX).map((value) => shownFieldValue(field, value, shared)),
+    more: Math.max(0, values.length - SHOWN_VALUES_MAX),
+  }));
 }
 
 /** Whether the values of one of these instances may be about to change. No notification announces that. */

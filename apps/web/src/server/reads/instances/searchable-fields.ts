@@ -6,6 +6,8 @@ export interface SearchableField {
   readonly id: number;
   /** Empty for an observer's. */
   readonly machineId: string;
+  /** Empty for a machine's. */
+  readonly observer: string;
   readonly field: string;
   /** Whether the backfill is still running, so that older instances may be missing from results. */
   readonly isIndexing: boolean;
@@ -14,7 +16,14 @@ export interface SearchableField {
 export async function listSearchableFields(prisma: PrismaClient): Promise<SearchableField[]> {
   const rows = await prisma.searchableField.findMany({
     where: { retired: false },
-    select: { id: true, machineId: true, field: true, backfillFrom: true, ordersFrom: true },
+    select: {
+      id: true,
+      machineId: true,
+      observer: true,
+      field: true,
+      backfillFrom: true,
+      ordersFrom: true,
+    },
     orderBy: [{ field: "asc" }, { machineId: "asc" }],
   });
   return rows.map(({ backfillFrom, ordersFrom, ...row }) => ({

@@ -5,13 +5,16 @@ import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { sized } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
+import { serveInstances } from "../../export/serve-instances.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedInstance, seedLetter } from "../../testing/seed-rows.ts";
+import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";
+import { describeSubject } from "../subjects/describe-subject.ts";
 import { search } from "./search.ts";
 import { CUSTOMERS, dataOf, generateOrders, type Order } from "./testing/generate-customers.ts";
 
 const FIELDS = ["customer", "email", "recipient", "street"];
-const ORDERS = generateOrders(sized(120, 600));
+const ORDERS = generateOrders(sized(70, 600));
 
 const saga = (id: string) => defineSaga(id).waitFor("approval", { event: "APPROVE" }).machine();
 const PROJECT = defineProject({
@@ -73,6 +76,98 @@ function partsOf(text: string): string[] {
   return [...new Set(parts)].filter((part) => part !== "" && part !== text);
 }
 
+/** The subjects on all pages, in their order. */
+async function listAll(text: string): Promise<string[]> {
+  const all: string[] = [];
+  for (let page = 0, more = true; more; page += 1) {
+    const { groups } = await callerAs("viewer", database).search.all({ text, page });
+    const group = groups.find(({ kind }) => kind === "subject");
+    all.push(...(group?.hits.map(({ id }) => id) ?? []));
+    more = group?.more ?? false;
+  }
+  return all;
+}
+
+const SEARCHED = ORDERS.filter(({ place }) => place !== "kiosk");
+const subjectsOf = (orders: readonly Order[]) => orders.map(({ subject }) => subject).sort();
+/** Two of the customers, unless this is the soak. */
+const SOME = CUSTOMERS.slice(0, sized(2, CUSTOMERS.length));
+
+describe("a customer's orders", () => {
+  it.each(SOME)("are exactly those that $email finds", async (customer) => {
+    const own = SEARCHED.filter((order) => order.customer === customer);
+    expect((await listAll(customer.email.toUpperCase())).sort()).toEqual(subjectsOf(own));
+  });
+
+  it.each(SOME)("are all found by $name, with equal values first", async (customer) => {
+    const own = SEARCHED.filter((order) => order.customer === customer);
+    const equal = subjectsOf(own.filter(({ place }) => place !== "rental"));
+    const all = await listAll(customer.name.toLowerCase());
+    expect(all).toEqual(expect.arrayContaining(subjectsOf(own)));
+    expect(all.slice(0, equal.length).sort()).toEqual(equal);
+    const best = (await hitsOf(customer.name)).filter(({ kind }) => kind === "subject");
+    expect(equal).toEqual(expect.arrayContaining(best.slice(0, equal.length).map(({ id }) => id)));
+  });
+
+  it("are each listed once when they fill several pages", async () => {
+    const bergs = SEARCHED.filter(({ customer }) => / Berg/.test(customer.name));
+    expect(bergs.length).toBeGreaterThan(20);
+    expect((await listAll("berg")).sort()).toEqual(subjectsOf(bergs));
+  });
+
+  it("are missing only from the machines that the answer names", async () => {
+    const unsearched = async (text: string) => (await search(database.prisma, text)).unsearched;
+    const kiosk = { kind: "machine", name: "kiosk", searchable: [] };
+    const rental = { kind: "machine", name: "rental", searchable: ["contact", "note"] };
+    expect(await unsearched("Li Wu")).toMatchObject({ places: [kiosk], hasLetters: true });
+    expect(await unsearched("nobody@x.org")).toMatchObject({
+      field: "email",
+      places: [kiosk, rental],
+    });
+    expect(await unsearched(ORDERS[0]?.subject ?? "")).toBeUndefined();
+  });
+
+  it("show their customer, but no address, on their pages, in exports and as orders in progress", async () => {
+    const api = callerAs("viewer", database);
+    const nameOf = (subject: string) =>
+      ORDERS.find((one) => one.subject === subject)?.customer.name;
+    const shown: string[] = [];
+    for (const { subject, place, customer } of SEARCHED.slice(0, 12)) {
+      const { fields } = await describeSubject(database.prisma, { subject, machineIds: [place] }, undefined);
+      shown.push(JSON.stringify(fields));
+      expect(shown.at(-1), place).toContain(customer.name);
+    }
+    const request = new Request("http://console/api/export/instances?format=csv");
+    const context = { ...database, actor: actorAs("viewer"), requestId: "test" };
+    const [header, ...lines] = (await (await serveInstances(request, context)).text())
+      .trimEnd()
+      .split("\r\n");
+    expect(header).toMatch(
+      /,shown_status,field.contact,field.customer,field.note,field.recipient,field.street$/,
+    );
+    for (const {
+      subject,
+      place,
+      customer: { name },
+    } of ORDERS) {
+      const cells = lines.find((line) => line.startsWith(`${subject},`))?.split(",");
+      const ofPlace = {
+        order: `,${name},,***,***`,
+        rental: `${name} <***>,,ring at ***,,`,
+        kiosk: ",,,,",
+      };
+      if (place === "desk") expect(cells).toBeUndefined();
+      else expect(cells?.slice(-5).join()).toBe(ofPlace[place === "saga" ? "order" : place]);
+    }
+    const offered = await api.choreography.inProgress();
+    expect(offered).toHaveLength(5);
+    for (const { subject, label } of offered)
+      expect(label ?? nameOf(subject)).toContain(nameOf(subject));
+    expect(offered.some(({ label }) => label)).toBe(true);
+    expect(JSON.stringify([shown, lines, offered])).not.toMatch(/zq/i);
+  });
+});
+
 describe("a masked address", () => {
   it.each(CUSTOMERS.slice(0, sized(1, CUSTOMERS.length)))(
     "is not confirmed by any part of $email or $street",
@@ -87,8 +182,7 @@ describe("a masked address", () => {
   );
 
   it("finds only its own dead letter, as does the shown text beside it", async () => {
-    const letters = async (text: string) =>
-      (await hitsOf(text)).flatMap(({ kind, id }) => (kind === "letter" ? id : []));
+    const letters = async (text: string) => (await hitsOf(`letter: ${text}`)).map(({ id }) => id);
     for (const [at, { email, street }] of CUSTOMERS.entries()) {
       expect(await letters(email.toUpperCase())).toEqual([`letter-${at}`]);
       expect(await letters(street)).toEqual([`letter-${at}`]);

@@ -8,7 +8,7 @@ import type { SearchHit } from "./search-hit.ts";
 import type { SubjectPatterns } from "./subject-patterns.ts";
 
 /**
- * The most dead letters read for a search by error text. A limit is needed because one outage can give a million dead
+ * The dead letters read for the best matches by error text. A limit is needed because one outage can give a million dead
  * letters the same text.
  */
 const BY_ERROR_MAX = 50;
@@ -97,7 +97,7 @@ async function findByError(
   const indexed = await prisma.$queryRaw<{ id: string }[]>`
     SELECT id FROM sagascope.dead_letter
     WHERE (SELECT set_config('work_mem', ${INDEX_MEMORY}, true)) IS NOT NULL
-      AND resolved_at IS NULL AND sagascope.error_words(cause_title, errors) @@ ${query}::tsquery LIMIT ${BY_ERROR_MAX}`;
+      AND resolved_at IS NULL AND sagascope.error_words(cause_title, errors) @@ ${query}::tsquery LIMIT ${Math.max(limit, BY_ERROR_MAX)}`;
   return readShown(prisma, indexed, text, await masking);
 }
 

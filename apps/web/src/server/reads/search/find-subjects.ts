@@ -1,6 +1,7 @@
-import type { FieldMatch } from "@sagascope/core/internal";
+import { type FieldMatch, listAncestors } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES } from "@sagascope/core/internal/status";
 import { isSerial } from "@sagascope/core/internal/words";
+import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { describeInstances, type InstanceRow, rowSelect } from "../instances/describe-instances.ts";
 import { findByPart } from "./find-by-part.ts";
@@ -39,74 +40,90 @@ interface Candidate {
   readonly field?: FieldMatch;
 }
 
-/** The subjects that match a text, best match first. Ties go to those that need attention, then to the newest. */
+interface SubjectSearch {
+  readonly limit: number;
+  readonly isLimited: boolean;
+  /** Set for a page: the subjects on earlier pages, and the most candidates of each kind that all pages share. */
+  readonly page?: { readonly skip: number; readonly candidatesMax: number } | undefined;
+}
+
+/**
+ * The subjects that match a text, best match first. Ties go to those that need attention, then to the newest. On pages
+ * they go only to the newest, because a subject whose status changed would otherwise move to a page that was already read.
+ */
 export async function findSubjects(
   prisma: PrismaClient,
   text: string,
   patterns: SubjectPatterns,
   fields: readonly FieldMatch[],
-  options: { readonly limit: number; readonly isLimited: boolean },
+  { limit, isLimited, page }: SubjectSearch,
 ): Promise<FoundSubject[]> {
-  const { limit } = options;
+  const candidatesMax = page?.candidatesMax ?? limit;
+  const ranking = { limit: page ? page.skip + limit : DESCRIBED_MAX, isByAttention: !page };
   const key = searchKeyOf(unquoted(text).toLowerCase());
   const candidates: Candidate[] = [
     ...patterns.exact.map((subject) => ({
       subject,
       match: searchKeyOf(subject.toLowerCase()) === key ? MATCH.whole : MATCH.ending,
     })),
-    ...fields.map((field) => ({
+    ...(await withoutChildren(prisma, fields)).map((field) => ({
       subject: field.subject,
       match: MATCH[field.fit],
       field,
     })),
-    ...(await findByBeginning(prisma, patterns, limit)).map(({ subject }) => ({
+    ...(await findByBeginning(prisma, patterns, candidatesMax)).map(({ subject }) => ({
       subject,
       match: MATCH.beginning,
     })),
   ];
-  const stored = await narrow(prisma, candidates);
-  const indexed = candidates.filter(({ subject }) => stored.some((one) => one.subject === subject));
+  const stored = await narrow(prisma, candidates, ranking);
+  const subjects = new Set(stored.map(({ subject }) => subject));
+  const indexed = candidates.filter(({ subject }) => subjects.has(subject));
   // Subjects that only contain the text would bury an exact match. The digits of a number are part of too many.
   const hasBetter = /\p{L}/u.test(text)
     ? indexed.some(({ match }) => match < MATCH.beginning)
     : indexed.length > 0;
-  const parts = hasBetter ? [] : await findByPart(prisma, unquoted(text), options);
+  const parts = hasBetter
+    ? []
+    : await findByPart(prisma, unquoted(text), { limit: candidatesMax, isLimited });
   const all = [
     ...indexed,
     ...parts.map(({ subject }): Candidate => ({ subject, match: MATCH.part })),
   ];
   const best = bestMatches(all);
-  const kept = parts.length === 0 ? stored : await narrow(prisma, all);
+  const ranked = parts.length === 0 ? stored : await narrow(prisma, all, ranking);
+  const kept = ranked.slice(page?.skip);
   const rows = await prisma.instance.findMany({
     where: { subject: { in: kept.map(({ subject }) => subject) } },
     select: rowSelect,
     take: INSTANCES_MAX,
   });
   const described = (await describeInstances(prisma, rows)).sort(byAttention);
-  return kept
-    .map(({ subject, lastEventAt, ...counts }) => {
-      const { match = MATCH.beginning, field } = best.get(subject) ?? {};
-      const numbered = described.filter((row) => row.subject === subject);
-      // A customer's order 42 says nothing about payment 42, which may be another customer's.
-      const isByField = field && isSerial(subject) && !patterns.exact.includes(subject);
-      const instances = isByField ? numbered.filter((row) => isMatched(row, fields)) : numbered;
-      const isNarrowed = instances.length < numbered.length;
-      const openLetters = isNarrowed
-        ? instances.reduce((sum, row) => sum + row.openLetters, 0)
-        : counts.openLetters;
-      const urgency = openLetters > 0 ? 0 : Math.min(URGENCY_MAX, ...instances.map(urgencyOf));
-      return {
-        subject,
-        match,
-        urgency,
-        exact: match < MATCH.beginning,
-        field: isByField && hasRival(field, fields) ? undefined : field,
-        machineId: isNarrowed && instances.length === 1 ? instances[0]?.machineId : undefined,
-        instances,
-        openLetters,
-        lastEventAt: lastEventAt ?? undefined,
-      };
-    })
+  const found = kept.map(({ subject, lastEventAt, ...counts }) => {
+    const { match = MATCH.beginning, field } = best.get(subject) ?? {};
+    const numbered = described.filter((row) => row.subject === subject);
+    // A customer's order 42 says nothing about payment 42, which may be another customer's.
+    const isByField = field && isSerial(subject) && !patterns.exact.includes(subject);
+    const instances = isByField ? numbered.filter((row) => isMatched(row, fields)) : numbered;
+    const isNarrowed = instances.length < numbered.length;
+    const openLetters = isNarrowed
+      ? instances.reduce((sum, row) => sum + row.openLetters, 0)
+      : counts.openLetters;
+    const urgency = openLetters > 0 ? 0 : Math.min(URGENCY_MAX, ...instances.map(urgencyOf));
+    return {
+      subject,
+      match,
+      urgency,
+      exact: match < MATCH.beginning,
+      field: isByField && hasRival(field, fields) ? undefined : field,
+      machineId: isNarrowed && instances.length === 1 ? instances[0]?.machineId : undefined,
+      instances,
+      openLetters,
+      lastEventAt: lastEventAt ?? undefined,
+    };
+  });
+  if (page) return found;
+  return found
     .sort(
       (a, b) =>
         a.match - b.match ||
@@ -114,6 +131,22 @@ export async function findSubjects(
         Number(b.subject === text) - Number(a.subject === text),
     )
     .slice(0, limit);
+}
+
+/** A child saga belongs to its parent's order. Its subject is an idempotency key, which has slashes or is a hash. */
+async function withoutChildren(
+  prisma: PrismaClient,
+  fields: readonly FieldMatch[],
+): Promise<FieldMatch[]> {
+  const keyOf = (one: Pick<FieldMatch, "machineId" | "subject">): string =>
+    `${one.machineId}/${one.subject}`;
+  const matched = new Set(fields.map(keyOf));
+  const keyed = fields.filter(({ machineId, subject }) => machineId && /\/|^sha256-/.test(subject));
+  const ancestors = await listAncestors(fromPrisma(prisma), keyed);
+  const children = new Set(
+    keyed.filter((_, at) => ancestors[at]?.some((one) => matched.has(keyOf(one)))),
+  );
+  return fields.filter((one) => !children.has(one));
 }
 
 function isMatched({ machineId, subject }: InstanceRow, fields: readonly FieldMatch[]): boolean {
@@ -149,7 +182,14 @@ function byAttention(a: InstanceRow, b: InstanceRow): number {
 }
 
 /** The candidate subjects that have an instance, a dead letter or an event, best match first. */
-function narrow(prisma: PrismaClient, all: readonly Candidate[]) {
+function narrow(
+  prisma: PrismaClient,
+  all: readonly Candidate[],
+  { limit, isByAttention }: { readonly limit: number; readonly isByAttention: boolean },
+) {
+  const attention = isByAttention
+    ? Prisma.sql`l.open > 0 DESC, i.is_active IS TRUE DESC,`
+    : Prisma.empty;
   const candidates = [...bestMatches(all).values()];
   return prisma.$queryRaw<{ subject: string; openLetters: number; lastEventAt: Date | null }[]>`
     SELECT c.subject, l.open AS "openLetters", e.recorded_at AS "lastEventAt"
@@ -165,9 +205,8 @@ function narrow(prisma: PrismaClient, all: readonly Candidate[]) {
       SELECT recorded_at FROM sagascope.event WHERE subject = c.subject AND i.started_at IS NULL
       ORDER BY seq DESC LIMIT 1) e ON true
     WHERE c.subject <> '' AND (i.started_at IS NOT NULL OR l.letters > 0 OR e.recorded_at IS NOT NULL)
-    ORDER BY c.match, l.open > 0 DESC, i.is_active IS TRUE DESC, i.started_at DESC NULLS LAST,
-      e.recorded_at DESC NULLS LAST, c.subject
-    LIMIT ${DESCRIBED_MAX}`;
+    ORDER BY c.match, ${attention} i.started_at DESC NULLS LAST, e.recorded_at DESC NULLS LAST, c.subject
+    LIMIT ${limit}`;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { findByField, listInputs, listSubjectsOfId } from "@sagascope/core/internal";
+import { addressOf, findByField, listInputs, listSubjectsOfId } from "@sagascope/core/internal";
 import { findSilentIntakes, type SilentIntake } from "@sagascope/core/internal/words";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -10,8 +10,9 @@ import { findEnvelopes } from "./find-envelopes.ts";
 import { findFailures, findRetries } from "./find-failures.ts";
 import { findLetters } from "./find-letters.ts";
 import { findMachines } from "./find-machines.ts";
-import { findSubjects } from "./find-subjects.ts";
+import { type FoundSubject, findSubjects } from "./find-subjects.ts";
 import { findTypes } from "./find-types.ts";
+import { findUnsearched, type Unsearched } from "./find-unsearched.ts";
 import { parseQuery, type SearchKind } from "./parse-query.ts";
 import type { SearchHit } from "./search-hit.ts";
 import { searchKeyOf, unquoted } from "./search-key.ts";
@@ -35,12 +36,20 @@ export interface SearchAnswer {
   readonly groups: readonly SearchGroup[];
   /** Searchable fields whose backfill has not finished, so that matches may be missing. */
   readonly indexing?: readonly string[];
+  /** Set if the text is or may be the value of a field, and some orders cannot be found by that field. */
+  readonly unsearched?: Unsearched;
+  /** Set on the last page that can be asked for, which may still be truncated. */
+  readonly isLastPage?: true;
   /** Set if nothing was found, unless the role is limited. */
   readonly silentIntakes?: readonly SilentIntake[];
 }
 
-/** The maximum hits per kind. */
+/** The best hits of each kind. */
 const HITS_MAX = 8;
+const PAGE_HITS = 20;
+export const PAGES_MAX = 50;
+/** More than all pages list, so that the last one knows whether it is truncated. */
+const CANDIDATES_MAX = 2 * PAGE_HITS * PAGES_MAX;
 /** Leaves connections for other requests. */
 const DIAGNOSES_AT_ONCE = 4;
 
@@ -48,37 +57,45 @@ const DIAGNOSES_AT_ONCE = 4;
  * Search all kinds for a text. Large tables are searched through an index, except by {@link findByKey}.
  *
  * @param isLimited - whether the role is limited to machines. It sees only their events, so a scan of the newest has no bound.
+ * @param page - counts from 0. Without it, only the best hits are returned. A page may repeat those, and the hits of earlier pages.
  */
 export async function search(
   prisma: PrismaClient,
   typed: string,
   isLimited = false,
+  page?: number,
 ): Promise<SearchAnswer> {
   const { text: literal, only } = parseQuery(typed);
   if (literal === "") return { groups: [] };
   const text = unquoted(literal) || literal;
-  const limit = HITS_MAX + 1;
+  const paged =
+    page === undefined ? undefined : { skip: page * PAGE_HITS, candidatesMax: CANDIDATES_MAX };
+  const subjectsMax = paged ? PAGE_HITS : HITS_MAX;
+  // Only subjects are costly enough to skip, because each is diagnosed.
+  const hitsMax = (paged?.skip ?? 0) + subjectsMax;
+  const limit = hitsMax + 1;
   const [patterns, fields, redaction] = await Promise.all([
-    findPatterns(prisma, literal, isLimited),
+    findPatterns(prisma, literal, isLimited, paged?.candidatesMax),
     listSearchableFields(prisma),
     readRedaction(prisma),
   ]);
-  const subjects =
-    only === undefined
-      ? findByField(fromPrisma(prisma), text, fields, redaction).then((found) =>
-          findSubjects(prisma, literal, patterns, found, { limit, isLimited }),
-        )
-      : Promise.resolve([]);
+  const searched = only === undefined ? fields : [];
+  const matches = findByField(fromPrisma(prisma), text, searched, redaction, paged?.candidatesMax);
+  const options = { limit: subjectsMax + 1, isLimited, page: paged };
+  const subjects = matches.then((found) =>
+    only === undefined ? findSubjects(prisma, literal, patterns, found, options) : [],
+  );
   // Search with the unquoted text first, then with the literal text, because an id may itself contain quotes or `#`.
   const byId = async (find: typeof findEnvelopes) => {
     const hits = await find(prisma, text, patterns, limit);
     return hits.length > 0 || text === literal ? hits : find(prisma, literal, patterns, limit);
   };
   const searches: Record<SearchKind, () => Promise<SearchHit[]>> = {
-    subject: async () => withOverallStatuses(prisma, (await subjects).map(subjectHit), isLimited),
+    subject: async () =>
+      withOverallStatuses(prisma, (await subjects).map(subjectHit), subjectsMax, isLimited),
     instance: async () => [
       ...(await findByKey(prisma, text)),
-      ...(await subjects).flatMap(instanceHits),
+      ...(await subjects).slice(0, paged && subjectsMax).flatMap(instanceHits),
     ],
     conversation: () => byId(findConversations),
     failure: async () => [
@@ -90,15 +107,26 @@ export async function search(
     type: () => findTypes(prisma, text, limit),
     machine: () => findMachines(prisma, text, limit),
   };
+  const maxOf = (kind: SearchKind): number => {
+    if (kind === "subject") return subjectsMax;
+    // The instances of a page's subjects are on no other page.
+    return kind === "instance" && paged ? Number.POSITIVE_INFINITY : hitsMax;
+  };
   const kinds = Object.keys(searches) as SearchKind[];
   const groups = await Promise.all(
     kinds
       .filter((kind) => only === undefined || kind === only)
-      .map(async (kind) => toGroup(kind, await searches[kind]())),
+      .map(async (kind) => toGroup(kind, await searches[kind](), maxOf(kind))),
   );
   const indexing = fields.filter(({ isIndexing }) => isIndexing).map(({ field }) => field);
   const isEmpty = groups.every(({ hits }) => hits.length === 0);
+  const unsearched =
+    only === undefined && !paged && mayBeValue(text, (await subjects)[0], groups)
+      ? await findUnsearched(prisma, text, fields, await matches)
+      : undefined;
   return {
+    ...(unsearched && { unsearched }),
+    ...(page === PAGES_MAX - 1 && { isLastPage: true }),
     ...(isEmpty && !isLimited && findSilentIntakes(await listInputs(fromPrisma(prisma)))),
     // Sort groups with an exact hit first. Enter opens the first hit, so an exact hit of any kind must precede subjects
     // that only begin with the text.
@@ -109,14 +137,28 @@ export async function search(
   };
 }
 
-/** The hit after `HITS_MAX` only shows that there are more, so it needs no diagnosis. */
+/** Whether the user seems to search by a field, and not for an id or an error. */
+function mayBeValue(
+  text: string,
+  best: FoundSubject | undefined,
+  groups: readonly SearchGroup[],
+): boolean {
+  if (addressOf(text) !== undefined) return true;
+  if (best !== undefined) return best.field !== undefined;
+  return (
+    groups.every(({ hits }) => hits.length === 0) || !(/\d/.test(text) || groups.some(hasExact))
+  );
+}
+
+/** The hit after `hitsMax` only shows that there are more, so it needs no diagnosis. */
 async function withOverallStatuses(
   prisma: PrismaClient,
   hits: readonly SearchHit[],
+  hitsMax: number,
   isLimited: boolean,
 ): Promise<SearchHit[]> {
   const done: SearchHit[] = [];
-  for (let at = 0; at < HITS_MAX; at += DIAGNOSES_AT_ONCE) {
+  for (let at = 0; at < hitsMax; at += DIAGNOSES_AT_ONCE) {
     const batch = hits.slice(at, at + DIAGNOSES_AT_ONCE);
     done.push(
       ...(await Promise.all(
@@ -124,7 +166,7 @@ async function withOverallStatuses(
       )),
     );
   }
-  return [...done, ...hits.slice(HITS_MAX)];
+  return [...done, ...hits.slice(done.length)];
 }
 
 function hasExact({ hits }: SearchGroup): boolean {
@@ -139,10 +181,11 @@ async function findPatterns(
   prisma: PrismaClient,
   text: string,
   isLimited: boolean,
+  endingsMax: number | undefined,
 ): Promise<SubjectPatterns> {
   const [, name = "", rest] = /^([^\s/]+)[\s/]+(.+)$/s.exec(unquoted(text)) ?? [];
   const [known, ofId] = await Promise.all([
-    findSubjectPatterns(prisma, text, isLimited ? [] : await listEventSubjects(prisma)),
+    findSubjectPatterns(prisma, text, isLimited ? [] : await listEventSubjects(prisma), endingsMax),
     listSubjectsOfId(fromPrisma(prisma), unquoted(text), isLimited),
   ]);
   const patterns = { ...known, exact: [...new Set([...known.exact, ...ofId])] };
@@ -162,6 +205,6 @@ async function findPatterns(
   };
 }
 
-function toGroup(kind: SearchKind, hits: readonly SearchHit[]): SearchGroup {
-  return { kind, hits: hits.slice(0, HITS_MAX), more: hits.length > HITS_MAX };
+function toGroup(kind: SearchKind, hits: readonly SearchHit[], hitsMax: number): SearchGroup {
+  return { kind, hits: hits.slice(0, hitsMax), more: hits.length > hitsMax };
 }

@@ -75,20 +75,25 @@ export function endsIn(range: BackwardRange): Prisma.Sql {
   return Prisma.sql`(${backwardOf(range)} ~>=~ ${from} AND ${backwardOf(range)} ~<~ ${before} ${atBoundary})`;
 }
 
-/** Up to `ENDINGS_MAX` distinct subjects in these suffix ranges. */
+/** Up to `limit` distinct subjects in these suffix ranges. */
 export async function findSubjectsByEnding(
   prisma: PrismaClient,
   ranges: readonly BackwardRange[],
+  limit: number = ENDINGS_MAX,
 ): Promise<string[]> {
-  return firstSubjects(prisma, rowsEndingIn(ranges, ENDINGS_MAX));
+  return firstSubjects(prisma, rowsEndingIn(ranges, limit), limit);
 }
 
 /** The subjects that end with a text and have an open dead letter. These subjects need not have an instance. */
-export async function findLetterSubjects(prisma: PrismaClient, text: string): Promise<string[]> {
+export async function findLetterSubjects(
+  prisma: PrismaClient,
+  text: string,
+  limit: number = ENDINGS_MAX,
+): Promise<string[]> {
   const ranges = [...keyRanges(text), ...(/^\d+$/.test(text) ? numberKeyRanges(text) : [])];
   if (ranges.length === 0) return [];
   const letters = Prisma.sql`sagascope.dead_letter i WHERE i.resolved_at IS NULL AND`;
-  return firstSubjects(prisma, rowsEndingIn(ranges, LETTERS_MAX, letters));
+  return firstSubjects(prisma, rowsEndingIn(ranges, Math.max(limit, LETTERS_MAX), letters), limit);
 }
 
 /** The most dead letters read per range. Higher than `ENDINGS_MAX`, because one subject may have many dead letters. */
@@ -101,9 +106,13 @@ function numberKeyRanges(digits: string): BackwardRange[] {
   return [{ from: `${backward}a`, before: backward + LAST, isOfKeys: true, boundary }];
 }
 
-async function firstSubjects(prisma: PrismaClient, found: Prisma.Sql): Promise<string[]> {
+async function firstSubjects(
+  prisma: PrismaClient,
+  found: Prisma.Sql,
+  limit: number,
+): Promise<string[]> {
   const rows = await prisma.$queryRaw<{ subject: string }[]>`
-    SELECT subject FROM (${found}) AS i GROUP BY subject ORDER BY min(at) LIMIT ${ENDINGS_MAX}`;
+    SELECT subject FROM (${found}) AS i GROUP BY subject ORDER BY min(at) LIMIT ${limit}`;
   return rows.map(({ subject }) => subject);
 }
 

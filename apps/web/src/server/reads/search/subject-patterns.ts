@@ -28,11 +28,12 @@ export async function findSubjectPatterns(
   prisma: PrismaClient,
   text: string,
   otherSubjects: readonly string[] = [],
+  endingsMax?: number,
 ): Promise<SubjectPatterns> {
   const [patterns, ofLetters, found] = await Promise.all([
     readSubjectPatterns(prisma, text, otherSubjects),
-    findLetterSubjects(prisma, unquoted(text)),
-    findSubjectsByEnding(prisma, endingsOf(text)),
+    findLetterSubjects(prisma, unquoted(text), endingsMax),
+    findSubjectsByEnding(prisma, endingsOf(text), endingsMax),
   ]);
   return { ...patterns, exact: [...new Set([...patterns.exact, ...ofLetters, ...found])] };
 }

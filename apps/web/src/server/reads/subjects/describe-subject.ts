@@ -1,8 +1,14 @@
 import type { JsonValue } from "@sagascope/core";
 import { escapedJson, validTraceparent } from "@sagascope/core/internal";
+import { isSerial } from "@sagascope/core/internal/words";
 import { findInstance, fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
-import { type FieldValues, mayAwaitIndexing, readFieldValues } from "../instances/field-values.ts";
+import {
+  type FieldValues,
+  mayAwaitIndexing,
+  readFieldValues,
+  readOrderValues,
+} from "../instances/field-values.ts";
 import type { Key } from "../instances/matching-instances.ts";
 import { getOwnSteps } from "../instances/own-steps.ts";
 import { readRedaction, shownContext } from "../redacted.ts";
@@ -38,8 +44,10 @@ export async function describeSubject(
     orderBy: { startedAt: "asc" },
   });
   const [first] = oldestFirst;
-  const [valuesOf, models, traceId] = await Promise.all([
+  const [valuesOf, observed, models, traceId] = await Promise.all([
     readFieldValues(prisma, oldestFirst),
+    // Unrelated instances may have an observed order's number.
+    first && isSerial(subject) ? [] : readOrderValues(prisma, subject),
     getSagaModels(
       prisma,
       oldestFirst.map(({ chartId }) => chartId),
@@ -48,7 +56,9 @@ export async function describeSubject(
   ]);
   // A saga starts before its children, and before the sagas that its events start.
   const machineId = oldestFirst.find(({ chartId }) => models.get(chartId)?.saga)?.machineId;
-  const distinct = new Map(oldestFirst.flatMap(valuesOf).map((one) => [JSON.stringify(one), one]));
+  const distinct = new Map(
+    [...oldestFirst.flatMap(valuesOf), ...observed].map((one) => [JSON.stringify(one), one]),
+  );
   return {
     fields: [...distinct.values()],
     isIndexing: mayAwaitIndexing(oldestFirst),

@@ -5,6 +5,7 @@ import { NotByMachineError } from "../../access/errors.ts";
 import { getChoreography } from "../../reads/choreography/get-choreography.ts";
 import { getProcess, getProcessState } from "../../reads/choreography/get-process.ts";
 import { getSubjectPath } from "../../reads/choreography/get-subject-path.ts";
+import { listInProgress } from "../../reads/choreography/list-in-progress.ts";
 import { readProcedure, router } from "../init.ts";
 
 /** A request indexes new events for at most this long, and leaves the rest to the workers. */
@@ -42,6 +43,12 @@ export const choreographyRouter = router({
   quiet: readProcedure().query(({ ctx }) => {
     if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
     return ctx.reads.share("quiet orders", () => readQuietOrders(fromPgPool(ctx.pool)));
+  }),
+
+  /** A few orders in progress, whose paths the page offers. */
+  inProgress: readProcedure().query(({ ctx }) => {
+    if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
+    return listInProgress(ctx.prisma);
   }),
 
   /** The envelopes of a subject's story with their consumers, and where it waits or has failed. */

@@ -1,7 +1,7 @@
 import { siblingsOf } from "@sagascope/core/internal/siblings";
 import { z } from "zod";
 import { env } from "../../env.ts";
-import { search } from "../../reads/search/search.ts";
+import { PAGES_MAX, search } from "../../reads/search/search.ts";
 import { askSibling, type SiblingAnswer } from "../../siblings/ask-sibling.ts";
 import { onBehalfOf, siblingUserSchema, viewOfUser } from "../../siblings/sibling-user.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
@@ -9,10 +9,12 @@ import { protectedProcedure, readProcedure, router } from "../init.ts";
 const text = z.string().max(1_024);
 
 export const searchRouter = router({
-  /** Search all kinds of data, subjects first. */
+  /** Search all kinds of data, subjects first: the best matches, or one page of all. */
   all: readProcedure()
-    .input(z.object({ text }))
-    .query(({ ctx, input }) => search(ctx.prisma, input.text, ctx.actor.machines !== undefined)),
+    .input(z.object({ text, page: z.int().min(0).lt(PAGES_MAX).optional() }))
+    .query(({ ctx, input }) =>
+      search(ctx.prisma, input.text, ctx.actor.machines !== undefined, input.page),
+    ),
 
   /** The names of the other consoles that can be searched. */
   siblings: protectedProcedure("view").query(() => siblingsOf(env()).map(({ name }) => name)),
