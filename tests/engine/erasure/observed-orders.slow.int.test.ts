@@ -7,7 +7,7 @@ import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
 import { postgresIntakeStore } from "../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { registerProject } from "../../../packages/core/src/stores/postgres/projects/register-project.ts";
-import { findOrdersByField } from "../../../packages/core/src/stores/postgres/search/find-orders.ts";
+import { findOrdersByField } from "../../../packages/core/src/stores/postgres/search/find-by-field.ts";
 import { indexFields } from "../../../packages/core/src/stores/postgres/search/index-fields.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
 import { indexOrders } from "../../../packages/core/src/stores/postgres/traffic/index-orders.ts";
@@ -75,7 +75,7 @@ it.each([1, 2])(
       kept.flatMap((subject) => [subject, subject, subject]),
     );
     const found = await findOrdersByField(sql, third.email);
-    expect(found.map(({ subject }) => subject).sort()).toEqual(kept);
+    expect(found.sort()).toEqual(kept);
   },
   120_000,
 );

@@ -133,7 +133,11 @@ describe("a customer's orders", () => {
       ORDERS.find((one) => one.subject === subject)?.customer.name;
     const shown: string[] = [];
     for (const { subject, place, customer } of SEARCHED.slice(0, 12)) {
-      const { fields } = await describeSubject(database.prisma, { subject, machineIds: [place] }, undefined);
+      const { fields } = await describeSubject(
+        database.prisma,
+        { subject, machineIds: [place] },
+        undefined,
+      );
       shown.push(JSON.stringify(fields));
       expect(shown.at(-1), place).toContain(customer.name);
     }
