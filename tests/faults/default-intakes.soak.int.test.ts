@@ -37,6 +37,11 @@ describe.concurrent("two workers with default settings", { timeout: 900_000 }, a
         expect.soft(warnings).toEqual(singleNode.fill(expect.stringContaining("has one replica")));
 
         await shop.sendAll(["placed", "paid", "reserved"], ordersOf("early", 3));
+        await shop.sendAll(["reserved"], ordersOf("unstarted", 3));
+        await shop.until("sagascope.dead_letter WHERE reason = 'no_instance'", 3);
+        expect.soft(await shop.count(orders("unstarted", "new")), "without a start").toBe(0);
+        await shop.sendAll(["placed"], ordersOf("unstarted", 3));
+        await shop.until(orders("unstarted", "reserving"), 3);
         await shop.until(orders("early", "paying"), 3);
         for (const { id } of await shop.openLetters()) {
           const by = { project: "shop", actor: "operator", reason: "paid", dryRun: false };
@@ -44,6 +49,10 @@ describe.concurrent("two workers with default settings", { timeout: 900_000 }, a
         }
         await shop.until(orders("early", "paying"), 0);
         expect.soft(await shop.count(orders("early", "paid")), "replayed early payments").toBe(3);
+
+        await shop.until(orders("unstarted", "paying"), 3);
+        await shop.sendAll(["paid"], ordersOf("unstarted", 3));
+        await shop.until(orders("unstarted", "paid"), 3);
 
         await shop.loseAcknowledgement();
         await shop.credit(10);

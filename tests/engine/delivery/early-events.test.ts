@@ -4,6 +4,7 @@ import { REASON_TEXTS } from "../../../packages/core/src/dead-letters/reasons.ts
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 
@@ -37,7 +38,9 @@ function openShop(
     },
     state: async () => (await engine.findInstance("order", "o-1"))?.states[0],
     early: async () =>
-      (await engine.openLetters()).filter(({ reason }) => reason === "early_event"),
+      (await engine.openLetters()).filter(({ reason }) =>
+        ["early_event", "no_instance"].includes(reason),
+      ),
     async replay(letterId: string) {
       engine.request({ kind: "replay", letterId, reason: "test", dryRun: false });
       await engine.runUntilQuiet();
@@ -74,8 +77,7 @@ describe("an event that only a later state takes", () => {
             arrive(id, one.at);
             await shop.send(TYPES[one.at] ?? "", 0, id);
           }
-          if (moves.slice(0, n + 1).some((each) => each !== "replay"))
-            expect(await shop.state()).toBe(Object.keys(ORDER)[taken]);
+          expect(await shop.state()).toBe(taken === 0 ? undefined : Object.keys(ORDER)[taken]);
           const open = (await shop.early()).map(({ envelopeId }) => envelopeId);
           expect(open.toSorted()).toEqual([...kept.keys()].toSorted());
         }
@@ -167,5 +169,40 @@ describe("an event that only a later state takes", () => {
     expect(() => openShop(ORDER, { onEarly: "drop" as "ignore" })).toThrow(
       "routes[0].onEarly must be",
     );
+  });
+});
+
+describe("a routed event without an instance", () => {
+  const first = (more: object) => ({ ...ORDER, new: { ...ORDER.new, ...more } });
+  const saga = defineSaga("order", { startEvent: "placed" }).waitFor("pay", { event: "paid" });
+
+  it.each<[string, () => ReturnType<typeof openShop>, string | undefined, string[]]>([
+    ["only a later state takes it", () => openShop(ORDER), undefined, ["no_instance"]],
+    [
+      "a later state takes it, and the first has a timer",
+      () => openShop(first({ after: { 60000: "done" } })),
+      undefined,
+      ["no_instance"],
+    ],
+    ["its route opts out", () => openShop(ORDER, { onEarly: "ignore" }), undefined, []],
+    ["its machine opts out", () => openShop(ORDER, {}, { afterEnd: "ignore" }), undefined, []],
+    ["the first state defers it", () => openShop(first({ meta: { defer: ["paid"] } })), "new", []],
+    ["the first state ignores it", () => openShop(first({ on: { paid: {} } })), "new", []],
+    ["a saga keeps it", () => openShop({}, {}, saga.machine()), "idle", []],
+  ])("if %s", async (_why, open, state, reasons) => {
+    const shop = open();
+    for (const _delivery of [1, 2]) await shop.send("paid", 0, "p-1");
+    const letters = await shop.engine.openLetters();
+    expect([await shop.state(), letters.map(({ reason }) => reason)]).toEqual([state, reasons]);
+  });
+
+  it("is offered for a replay only once its instance has reached the state that takes it", async () => {
+    const shop = openShop(ORDER);
+    const actions = () =>
+      diagnoseInMemory(shop.engine.database, "o-1").diagnosis?.causes[0]?.actions;
+    for (const type of ["paid", "placed"]) await shop.send(type);
+    expect(actions()).toEqual([]);
+    await shop.send("reserved");
+    expect(actions()).toMatchObject([{ kind: "replay" }, { kind: "resolve" }]);
   });
 });

@@ -55,7 +55,7 @@ describe("an event after the end", () => {
 describe("the dead letter of a missed deadline", () => {
   const on = { NOTE: {}, GO: "end", [CANCEL_EVENT]: "end" };
   const states = {
-    a: { after: { 5: "late" }, on: { FAIL: "late" } },
+    a: { after: { 5: "late" }, on: { FAIL: "late", NOTE: {} } },
     late: { ...DEAD, on, after: { 100: "end" } },
     end: FINAL,
   };

@@ -4,6 +4,7 @@ import { playOperator, type Reports, repair, retryNow } from "./operator.ts";
 import { PROJECT, type Release } from "./project.ts";
 import type { Request } from "./providers.ts";
 import { DELAY_TICKS_MAX, type Scenario, TICK_MS } from "./scenario.ts";
+import { findClaimViolations, sendClaim } from "./stray-events.ts";
 import {
   type Backend,
   type Capacity,
@@ -26,6 +27,7 @@ export interface Run extends Reports {
   readonly log: readonly LogLine[];
   /** The outcome of each request to retry now. */
   readonly retries: readonly string[];
+  readonly claimViolations: readonly string[];
   readonly handOvers: readonly HandedStart["kind"][];
   /**
    * The ticks in which a healthy worker ran until nothing was due. Healthy means that it held all the leases and had
@@ -66,6 +68,7 @@ export async function simulate(
    */
   const playTick = async (tick: number): Promise<boolean> => {
     for (const order of scenario.orders) await playCustomer(world, order, tick);
+    if (tick <= scenario.lastTick) await sendClaim(backend, tick);
     const replies = remote.takeReplies();
     if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
     const watched = orders.filter(({ isWatched }) => isWatched);
@@ -96,7 +99,12 @@ export async function simulate(
     }
   };
 
-  const reports = await repair(world, () => playUntilRest(DELAY_TICKS_MAX + 1));
+  let claimViolations: readonly string[] | undefined;
+  const reports = await repair(world, async () => {
+    await playUntilRest(DELAY_TICKS_MAX + 1);
+    // The operator's purge deletes their dead letters later.
+    claimViolations ??= await findClaimViolations(backend, scenario.lastTick);
+  });
   const published = reports.afterOperator
     .flatMap(({ events }) => events)
     .map(({ subject, type, envelope }) => ({
@@ -110,6 +118,7 @@ export async function simulate(
     published,
     healthyTicks,
     handOvers,
+    claimViolations: claimViolations ?? [],
     requests: providers.requests,
     log: world.log,
     retries: (await Promise.all(retryIds.map(backend.findCommand))).map(

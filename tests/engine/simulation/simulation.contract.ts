@@ -70,6 +70,7 @@ export function simulationContract(
           if (backend.clientWith) required = [...SITUATIONS, ...HAND_OVERS];
           const run = await simulate(scenario, backend);
           expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+          expect(run.claimViolations).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);
         }),
         { numRuns: scenarios },

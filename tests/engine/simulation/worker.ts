@@ -35,6 +35,7 @@ import {
   type Step,
   TICK_MS,
 } from "./scenario.ts";
+import { CLAIM, CLAIM_ROUTES } from "./stray-events.ts";
 import type { Access, World } from "./world.ts";
 
 const LEASES = { leaseMs: 1.5 * TICK_MS, effectLeaseMs: 1.5 * TICK_MS };
@@ -150,9 +151,13 @@ export async function startWorker(
       : serviceOf(step, isCompensation, part);
 
   const pace = { tickMs: TICK_MS, defaultTimeoutMs };
-  const project = defineProject(
-    describeProject(sagas, release, codeOf, world.remote.receive, pace),
-  );
+  const shop = describeProject(sagas, release, codeOf, world.remote.receive, pace);
+  const project = defineProject({
+    ...shop,
+    machines: [...shop.machines, CLAIM],
+    routes: CLAIM_ROUTES,
+    keepDefaultRoutes: true,
+  });
   const charts = await backend.register(project);
   const mortality = createMortality();
   const own = backend.storesOf({

@@ -97,6 +97,14 @@ export function isEarlyEvent(chart: Chart, states: readonly string[], event: str
     );
 }
 
+/** Whether one of these states or their ancestors has a transition for an event. Without `states`, any state counts. */
+export function hasTransitionOn(chart: Chart, event: string, states?: readonly string[]): boolean {
+  const index = indexStates(chart);
+  return [...(states ? activeConfiguration(index, states) : [index.root, ...index.all])]
+    .flatMap((state) => graphTransitionsOf(chart, index, state))
+    .some((one) => one.kind === "event" && matchesEvent(event, one.event));
+}
+
 function pathsOf(states: readonly IndexedState[]): string[] {
   return states.map(({ path }) => path).filter((path) => path !== "");
 }

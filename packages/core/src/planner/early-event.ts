@@ -1,6 +1,6 @@
 import { isDeferred } from "../charts/deferrals.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
-import { isEarlyEvent, liesBehindEvent } from "../charts/reachability.ts";
+import { hasTransitionOn, isEarlyEvent, liesBehindEvent } from "../charts/reachability.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
 import type { StepResult } from "../instances/step-result.ts";
@@ -13,18 +13,50 @@ import type { DeliveryWork } from "./work/delivery-work.ts";
 
 type Arrival = Pick<DeliveryWork, "decoded" | "delivery">;
 
+/** Whether an event would only create an empty instance: it is no start, and the initial states neither take nor defer it. */
+export function startsNothing(
+  { compiled: { chart, internals }, definition }: MachineRuntime,
+  event: string,
+  step: StepResult,
+): boolean {
+  return !(
+    event === START_EVENT ||
+    event === definition.logic.startEvent ||
+    isTaken(step, event) ||
+    hasTransitionOn(chart, event, step.states) ||
+    isDeferred(internals.deferrals, step.states, event)
+  );
+}
+
+/** Whether an event's route and machine want a dead letter if the event comes at the wrong time. */
+export function keepsUnusedEvent(
+  { keepsEarly }: PlanEnvironment,
+  { decoded, delivery }: Arrival,
+  { definition }: MachineRuntime,
+): boolean {
+  return (
+    decoded.kind === "decoded" &&
+    definition.afterEnd !== "ignore" &&
+    keepsEarly?.(delivery.sink, delivery.topic, decoded.envelope.type) === true
+  );
+}
+
+function isTaken({ transitions }: StepResult, event: string): boolean {
+  return transitions.some((one) => one.event !== "" && matchesEvent(event, one.event));
+}
+
 /** Why an event that its step has not used must be kept: only a later state takes it. Undefined if it may be ignored. */
 export function refuseEarlyEvent(
   env: PlanEnvironment,
   work: DeliveryWork,
   runtime: MachineRuntime,
   event: string,
-  { transitions, states }: StepResult,
+  step: StepResult,
 ): Refusal | undefined {
-  const isTaken = transitions.some((one) => one.event !== "" && matchesEvent(event, one.event));
-  if (isTaken || work.isRepeat) return undefined;
-  if (!isEarly(env, work, runtime, work.instance?.states ?? states, event)) return undefined;
-  const where = (work.instance?.states ?? states).join("', '");
+  const { instance, isRepeat } = work;
+  if (instance === undefined || isRepeat || isTaken(step, event)) return undefined;
+  if (!isEarly(env, work, runtime, instance.states, event)) return undefined;
+  const where = instance.states.join("', '");
   const error = new Error(
     `event '${event}' arrived in '${where}', and only a later state takes it`,
   );
@@ -55,16 +87,16 @@ export function findRepeatQuery(
 }
 
 function isEarly(
-  { keepsEarly }: PlanEnvironment,
-  { decoded, delivery }: Arrival,
-  { definition, compiled }: MachineRuntime,
+  env: PlanEnvironment,
+  work: Arrival,
+  runtime: MachineRuntime,
   states: readonly string[],
   event: string,
 ): boolean {
-  if (decoded.kind !== "decoded" || event === START_EVENT || event === CANCEL_EVENT) return false;
+  if (event === START_EVENT || event === CANCEL_EVENT) return false;
+  const { compiled } = runtime;
   return (
-    definition.afterEnd !== "ignore" &&
-    keepsEarly?.(delivery.sink, delivery.topic, decoded.envelope.type) === true &&
+    keepsUnusedEvent(env, work, runtime) &&
     !isDeferred(compiled.internals.deferrals, states, event) &&
     isEarlyEvent(compiled.chart, states, event)
   );

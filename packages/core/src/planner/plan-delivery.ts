@@ -25,7 +25,7 @@ import { isTerminated } from "../sagas/saga-state.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
 import { causationDepthOf } from "./causation-depth.ts";
-import { refuseEarlyEvent } from "./early-event.ts";
+import { keepsUnusedEvent, refuseEarlyEvent, startsNothing } from "./early-event.ts";
 import {
   attemptsExhaustedPlan,
   attemptsMaxOf,
@@ -36,7 +36,7 @@ import {
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
-import { refuseCancellation, refuseEvent, refuseStart } from "./refuse-event.ts";
+import { noInstanceRefusal, refuseCancellation, refuseEvent, refuseStart } from "./refuse-event.ts";
 import { type ParentCommand, parentCommandOf } from "./saga/child-commands.ts";
 import {
   isAwaitedSuccess,
@@ -276,9 +276,14 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
     isIgnored(step, event.type);
   const conflict = isSecondStart ? planSecondStart(handling, event) : undefined;
   if (conflict !== undefined) return conflict;
+  // A preview has no `keepsEarly`, because it repeats steps that were accepted.
+  if (instance === undefined && env.keepsEarly && startsNothing(runtime, event.type, step)) {
+    return keepsUnusedEvent(env, work, runtime)
+      ? refusedPlan(handling, noInstanceRefusal(delivery.sink, envelope.type))
+      : settledPlan("ignored", work, settlements);
+  }
   const early = refuseEarlyEvent(env, work, runtime, event.type, step);
-  const refused = early && refusedPlan(handling, early);
-  if (refused !== undefined && instance !== undefined) return refused;
+  if (early !== undefined) return refusedPlan(handling, early);
   const traceparent = work.traceparent ?? envelope.extensions.traceparent;
   const commit = buildStepCommit(
     env,
@@ -304,11 +309,6 @@ function processedPlan(handling: ResolvedHandling, event: MachineEvent, fingerpr
       keyTag: work.keyTag,
     },
   );
-  if (refused?.commit !== undefined) {
-    // An early event still starts its instance. With a receipt, its replay would be a duplicate.
-    const deadLetters = [...commit.deadLetters, ...refused.commit.deadLetters];
-    return { ...refused, step, commit: { ...commit, receipt: undefined, deadLetters } };
-  }
   return withAwaitedReply({ outcome: "processed", step, commit }, handling, event);
 }
 

@@ -51,9 +51,12 @@ export function refuseStart(
     machineOfTopic(topic) === undefined
       ? (mayStart?.(sink, topic, type) ?? true)
       : type === START_EVENT || type === definition.logic.startEvent;
-  if (starts) return undefined;
+  return starts ? undefined : noInstanceRefusal(sink, type);
+}
+
+export function noInstanceRefusal(machineId: string, type: string): Refusal {
   const error = new Error(
-    `machine '${sink}' has no instance for this subject, and '${type}' does not start one; start it, then replay`,
+    `machine '${machineId}' has no instance for this subject, and '${type}' does not start one; start it, then replay`,
   );
   return { reason: "no_instance", error };
 }

@@ -61,7 +61,7 @@ describe("rewinding an instance", () => {
 
   it("cancels the in-flight call and does not apply its late result", async () => {
     const { engine, clock, shop, find } = orderBench();
-    await engine.handle(orderEvent("SHIPPED")); // revision 1: idle
+    await engine.client.start("order", "o-1"); // revision 1: idle
     let call = 0;
     shop.services.chargeCard = async ({ signal }) => {
       call += 1;

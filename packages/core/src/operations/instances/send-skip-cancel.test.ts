@@ -47,7 +47,8 @@ describe("a mask in an operator's data", () => {
 
   it("is refused within text from the context, while other asterisks only cause a warning", async () => {
     const { engine } = bench();
-    await engine.handle(orderEvent("SHIPPED"));
+    await engine.client.start("order", "o-1");
+    await engine.runUntilQuiet();
     const send = (event: string, total: string) =>
       operate(engine, { kind: "send", event, payload: { total } });
     await send("PLACE", "7 to DE89370400440532013000");
@@ -87,7 +88,8 @@ describe("sending an event to an instance", () => {
 
   it("passes the payload to the chart, and starts the resulting calls", async () => {
     const { engine, shop } = bench();
-    await engine.handle(orderEvent("SHIPPED"));
+    await engine.client.start("order", "o-1");
+    await engine.runUntilQuiet();
     await operate(engine, { kind: "send", event: "PLACE", payload: { total: 7 } });
     expect((await engine.findInstance("order", "o-1"))?.context).toMatchObject({ total: 7 });
     expect(shop.calls).toEqual(["chargeCard order/o-1/charge/2"]);

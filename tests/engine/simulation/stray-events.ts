@@ -1,0 +1,67 @@
+// Routed events that reach a machine before its start, or without one, while workers crash and are replaced.
+
+import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
+import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
+import type { Backend } from "./worker.ts";
+
+export const CLAIM: MachineDefinition = {
+  logic: {},
+  chart: {
+    id: "claim",
+    initial: "new",
+    states: {
+      new: { on: { OPEN: "open" }, meta: { defer: ["APPROVE"] } },
+      open: { on: { APPROVE: "approved", WITHDRAW: "withdrawn" } },
+      approved: { type: "final" },
+      withdrawn: { type: "final" },
+    },
+  },
+};
+
+export const CLAIM_ROUTES: readonly Route[] = ["OPEN", "APPROVE", "WITHDRAW"].map((type) => ({
+  topic: "desk",
+  type,
+  machine: "claim",
+}));
+
+/** The events of a claim, and its state and dead letters afterwards. An event that is listed twice is redelivered. */
+const HISTORIES = [
+  { events: ["WITHDRAW", "WITHDRAW"], state: undefined, letters: ["no_instance"] },
+  { events: ["WITHDRAW", "OPEN"], state: "open", letters: ["no_instance"] },
+  { events: ["APPROVE", "OPEN"], state: "approved", letters: [] },
+  { events: ["OPEN", "WITHDRAW"], state: "withdrawn", letters: [] },
+] as const;
+
+const historyOf = (tick: number) => HISTORIES[tick % HISTORIES.length] ?? HISTORIES[0];
+
+/** Send the events of this tick's claim. */
+export async function sendClaim({ publish }: Backend, tick: number): Promise<void> {
+  const subject = `claim-${tick}`;
+  const envelopes = historyOf(tick).events.map((event) =>
+    createEnvelope({
+      id: `${subject}-${event}`,
+      type: event,
+      source: "/desk",
+      subject,
+    }),
+  );
+  await publish("desk", envelopes);
+}
+
+/** Judge the claims of all ticks up to `lastTick`. */
+export async function findClaimViolations(backend: Backend, lastTick: number): Promise<string[]> {
+  const open = await backend.openLetters();
+  const violations: string[] = [];
+  for (let tick = 0; tick <= lastTick; tick += 1) {
+    const subject = `claim-${tick}`;
+    const { state, letters } = historyOf(tick);
+    const expected = JSON.stringify([state, letters]);
+    const actual = JSON.stringify([
+      (await backend.client.get("claim", subject))?.value,
+      open.flatMap((one) => (one.subject === subject ? one.reason : [])),
+    ]);
+    if (actual !== expected)
+      violations.push(`onlyStartsCreateInstances: ${subject} has ${actual}, not ${expected}`);
+  }
+  return violations;
+}
