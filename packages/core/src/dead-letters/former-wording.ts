@@ -8,6 +8,10 @@ const BLOCKED_WORKER: RegExp =
 /** The engine's own reworded errors: the text of 0.9.0, and the text that earlier releases stored. */
 const REWORDED: readonly (readonly [current: RegExp, former: string])[] = [
   [/guard '[^']*' must be synchronous$/, "a guard must be synchronous"],
+  [
+    /the saga was cancelled while (service '[^']*') waited for a worker, a limit or its next attempt/,
+    "$1 was not called, because the saga was cancelled while the call waited for a worker, a limit or a retry",
+  ],
   [/^no route matches type '/, "no route takes type '"],
   [/' was already processed with different content$/, "' was handled before with other content"],
   [

@@ -75,7 +75,7 @@ export class CallNotMadeError extends SagascopeError {
 
   constructor(service: string) {
     super(
-      `service '${callLabel(service)}' was not called, because the saga was cancelled while the call waited for a worker, a limit or a retry`,
+      `the saga was cancelled while service '${callLabel(service)}' waited for a worker, a limit or its next attempt`,
     );
   }
 }
