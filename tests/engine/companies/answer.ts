@@ -1,5 +1,7 @@
 // Asks the product about an order. This is the only file that calls the diagnosis.
 
+import { outlineOf } from "../../../packages/core/src/operations/diagnosis/lead-text.ts";
+import type { Story } from "../../../packages/core/src/operations/story/story.ts";
 import type { Sql } from "../../../packages/core/src/stores/postgres/sql.ts";
 import { readStory } from "../../../packages/core/src/stores/postgres/story/read-story.ts";
 import {
@@ -14,6 +16,12 @@ export type Cause = Diagnosis["causes"][number];
 /** What the product says about an order. */
 export interface Answer {
   readonly diagnosis: Diagnosis | undefined;
+  readonly overall?: SubjectReport["overall"];
+  /** The diagnosis of the order's own instance, as its tab shows it. */
+  readonly own?: readonly Diagnosis[];
+  /** The lines of the chain that its page shows below the lead. */
+  readonly chain?: readonly string[];
+  readonly envelopes?: Story["envelopes"];
   /** The instances of its story, and those that its report lists. */
   readonly instances: readonly Place[];
   /** The dead letters that its report lists. */
@@ -41,8 +49,13 @@ export async function ask(
     named === undefined ? {} : { machineId: named },
   );
   const bare = how === "both" ? await diagnoseSubject(sql, subject) : report;
+  const [first] = report.diagnosis ? shownOf(report.diagnosis).causes : [];
   return {
     diagnosis: report.diagnosis,
+    overall: report.overall,
+    own: report.instances.flatMap((one) => (one.machineId === machineId ? one.diagnosis : [])),
+    chain: first ? outlineOf(first).hops.map(({ text }) => text) : [],
+    envelopes: story.envelopes,
     instances: [...story.instances, ...report.instances, ...(report.story?.instances ?? [])],
     letterIds: [...report.letters, ...(report.story?.letters ?? [])].map(({ id }) => id),
     ...(how !== "machine" && { choices: bare.choices ?? [], unchosen: bare.diagnosis }),

@@ -1,6 +1,7 @@
 import { env, stderr } from "node:process";
 import { expect, it } from "vitest";
 import { describeHearing } from "./describe.ts";
+import { ENDING_KINDS } from "./endings.ts";
 import { generateCompany } from "./generate.ts";
 import type { Hearing } from "./hearing.ts";
 import { tryCompany } from "./trial.ts";
@@ -31,11 +32,33 @@ export function companiesContract(usual: readonly number[]): void {
       }
       stderr.write(`${summarize(hearings)}\n`);
       expect(examplesOf(hearings).map(describeHearing).join("\n"), summarize(hearings)).toBe("");
+      if (seeds === usual)
+        expect(hearings.flatMap(situationsOf)).toEqual(expect.arrayContaining(SITUATIONS));
       const unknown = hearings.filter(({ exemption }) => exemption === "unknown");
       expect(unknown.length).toBeLessThanOrEqual(UNKNOWN_SHARE_MAX * countOrders(hearings));
     },
     seeds.length * TIMEOUT_PER_COMPANY_MS,
   );
+}
+
+/** What must occur around the end of some order, so that no rule for endings passes vacuously. */
+const SITUATIONS = [
+  ...ENDING_KINDS,
+  "dead call",
+  "cancelled retry",
+  "late payment",
+  "left waiting",
+];
+
+function situationsOf({ ending }: Hearing): string[] {
+  if (ending === undefined) return [];
+  const { kind, isSaga, payment, waiting } = ending;
+  return [
+    kind,
+    ...(kind === "withdrawn" ? [isSaga ? "cancelled retry" : "dead call"] : []),
+    ...(payment ? ["late payment"] : []),
+    ...(waiting.length > 0 ? ["left waiting"] : []),
+  ];
 }
 
 const isWrong = ({ findings }: Hearing): boolean => findings.length > 0;

@@ -13,8 +13,8 @@ export function compareVariants(hearing: Hearing, all: readonly Hearing[]): Find
   return [{ rule: "the answer depends on the ids or the style", detail }];
 }
 
-function isComparable({ findings, exemption }: Hearing): boolean {
-  return findings.length === 0 && exemption !== "alternative" && exemption !== "unknown";
+function isComparable({ findings, exemption, ending }: Hearing): boolean {
+  return !ending && findings.length === 0 && exemption !== "alternative" && exemption !== "unknown";
 }
 
 function situationOf({ order, truth }: Hearing): string {

@@ -19,12 +19,15 @@ export function describeHearing({
   truth,
   answer,
   findings,
+  ending,
 }: Hearing): string {
   const when = round === 0 ? "" : `, after ${round} round(s) of repairs`;
   return [
     `seed ${company.seed}, ${variant.ids} ids, ${variant.machines} machines${when}`,
     ...findings.map(({ rule, detail }) => `WRONG: ${rule}${detail && `: ${detail}`}`),
-    ...describeOrder(order, truth),
+    ...(ending
+      ? [`${nameOf(ending.place)} has ended: ${ending.kind}`]
+      : describeOrder(order, truth)),
     ...describeDiagnosis(answer.diagnosis),
     ...describeCompany(company, variant).map((line) => `| ${line}`),
   ].join("\n  ");

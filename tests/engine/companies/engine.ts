@@ -1,5 +1,5 @@
 // Runs a project's rounds on PostgreSQL until nothing is due. The clock is the real one, because a stopped clock would
-// give an order and the instances that it starts the same age. Nothing waits for it: all timers are hours away.
+// give an order and the instances that it starts the same age. Nothing waits for it: all timers are hours away, until `expire`.
 
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { systemClock } from "../../../packages/core/src/kernel/clock.ts";
@@ -32,11 +32,15 @@ const LETTERS = `SELECT id, consumer AS "machineId", subject, envelope_id AS "en
   FROM sagascope.dead_letter WHERE resolved_at IS NULL`;
 /** The worker counts as alive however long the orders take to judge. */
 const STAY_ALIVE = "UPDATE sagascope.worker SET heartbeat_at = now() + interval '1 day'";
+const EXPIRE = "UPDATE sagascope.timer SET due_at = now() WHERE machine_id = $1 AND subject = $2";
+const CALL_ERRORS = `SELECT error ->> 'message' AS message FROM sagascope.effect, json_array_elements(errors) error
+  WHERE machine_id = $1 AND subject = $2`;
 const PROJECTS = "SELECT FROM sagascope.project_revision LIMIT 1";
 const DUE = "SELECT FROM sagascope.delivery LIMIT 1";
 
 /** A partner's event. It has no correlation id, like most webhooks. */
 export interface Message {
+  readonly id?: string;
   readonly type: string;
   readonly subject: string;
   readonly data: JsonObject;
@@ -50,7 +54,7 @@ export interface Rows {
     readonly states: readonly string[];
   })[];
   /** The open dead letters, other than `repeats`. */
-  readonly letters: readonly (Place & { readonly id: string })[];
+  readonly letters: readonly (Place & { readonly id: string; readonly envelopeId?: string })[];
   /** The dead letters of repeated events. */
   readonly repeats: Rows["letters"];
 }
@@ -59,6 +63,9 @@ export interface Engine {
   readonly sql: SqlPool;
   send(messages: readonly Message[]): Promise<void>;
   request(command: object): Promise<void>;
+  /** Make an instance's timers due. */
+  expire(place: Place): Promise<void>;
+  callErrorsOf(place: Place): Promise<readonly string[]>;
   /** Do all the work that is due, and read the result. */
   settle(): Promise<Rows>;
   close(): Promise<void>;
@@ -96,6 +103,13 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
     },
     async request(command) {
       await requestCommand(sql, { ...BY, ...command } as never);
+    },
+    async expire({ machineId, subject }) {
+      await pool.query(EXPIRE, [machineId, subject]);
+    },
+    async callErrorsOf({ machineId, subject }) {
+      const { rows } = await pool.query(CALL_ERRORS, [machineId, subject]);
+      return rows.map(({ message }) => message);
     },
     async settle() {
       for (let isBusy = true; isBusy; ) {

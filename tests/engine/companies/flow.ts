@@ -2,6 +2,7 @@
 
 import { type Company, findAwaitingStep, getMachine, type Machine, type Step } from "./company.ts";
 import {
+  canBeWithdrawn,
   canFail,
   doneEvent,
   failedEvent,
@@ -12,6 +13,7 @@ import {
   retryEvent,
   shopEvent,
   startEvent,
+  WITHDRAWN,
   wiresOf,
 } from "./wiring.ts";
 
@@ -32,6 +34,7 @@ export interface FlowState {
   readonly invoke?: { readonly src: string; readonly onDone: Move };
   readonly defers?: readonly string[];
   readonly isFinal?: true;
+  readonly tags?: readonly string[];
 }
 
 /** The states by name. The first is the initial one. */
@@ -69,12 +72,18 @@ function linearFlow(company: Company, machine: Machine): Flow {
     ...Object.fromEntries(states),
     completed: FINAL,
     ...(canFail(company, machine) && { failed: FINAL }),
+    ...(canBeWithdrawn(machine) && { cancelled: { ...FINAL, tags: ["compensated"] } }),
   };
 }
 
 function stepState(company: Company, machine: Machine, step: Step, next: Move): FlowState {
-  if (step.kind === "call" || step.kind === "child")
-    return { invoke: { src: step.name, onDone: next } };
+  if (step.kind === "call" || step.kind === "child") {
+    const isWithdrawable = step.kind === "call" && canBeWithdrawn(machine);
+    return {
+      invoke: { src: step.name, onDone: next },
+      ...(isWithdrawable && { on: { [WITHDRAWN]: { target: "cancelled" } } }),
+    };
+  }
   const fail = { target: "failed", publishes: failedEvent(machine) };
   const cancellation = findCancellation(company, machine);
   // The cancellation comes first, so that a reader who takes the first event for the expected one is wrong.

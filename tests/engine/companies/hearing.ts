@@ -1,5 +1,6 @@
 import type { Answer } from "./answer.ts";
 import type { Company, Order } from "./company.ts";
+import type { EndingTruth } from "./endings.ts";
 import type { Verdict } from "./judge.ts";
 import type { Variant } from "./styles.ts";
 import type { Truth } from "./truth.ts";
@@ -13,4 +14,6 @@ export interface Hearing extends Verdict {
   readonly round: number;
   readonly truth: Truth;
   readonly answer: Answer;
+  /** Set for one of the further orders, which has ended. */
+  readonly ending?: EndingTruth;
 }

@@ -40,6 +40,7 @@ export function judge(truth: Truth, answer: Answer): Verdict {
     ...diagnosis.causes.flatMap((cause, at) => judgeCause(truth, cause, at === 0)),
     ...judgeRepeats(truth, answer.diagnosis),
     ...judgeLead(diagnosis, verdict.named),
+    ...judgeRepetition(answer, verdict.named),
     ...judgeStory(truth, answer),
     ...judgeChoices(truth, answer),
   ];
@@ -143,6 +144,7 @@ function judgeRepeats({ repeats, carts, order }: Truth, diagnosis: Diagnosis): F
 }
 
 const LEAD_LENGTH_MAX = 160;
+const PROVIDER_ERROR = "the provider cannot serve";
 
 /** The lead is one short sentence about the planted fault, and about no other event of a partner. */
 function judgeLead({ lead = "", causes: [first] }: Diagnosis, named?: Obstacle): Finding[] {
@@ -157,10 +159,17 @@ function judgeLead({ lead = "", causes: [first] }: Diagnosis, named?: Obstacle):
     (above.length === 0 || lead.includes(at.machineId)) &&
     (events.length > 0
       ? events.some((event) => lead.includes(event))
-      : lead.includes(step) && lead.includes("the provider cannot serve")) &&
+      : lead.includes(step) && lead.includes(PROVIDER_ERROR)) &&
     /retrying/i.test(lead) === (kind === "retried") &&
     /waiting|waited/.test(lead) === (kind === "withheld");
   return isTrue ? [] : fail("the lead does not state the planted fault");
+}
+
+/** The lead has stated the planted error or event, so the chain below it only says where each instance is. */
+function judgeRepetition({ chain = [] }: Answer, named?: Obstacle): Finding[] {
+  const stated = [PROVIDER_ERROR, ...(named?.kind === "withheld" ? named.events : [])];
+  const line = chain.find((one) => stated.some((text) => one.includes(text)));
+  return line ? [{ rule: "the chain repeats the lead", detail: line }] : [];
 }
 
 /** The links must be the instances that wait for the obstacle, and all of them if the order itself does. */

@@ -19,7 +19,7 @@ import { nestingOf } from "./write-project.ts";
 
 export interface Partners {
   /** What is sent before any order: the openings of shared instances, and the premature events. */
-  prologue(): Message[];
+  prologue(orders?: readonly Order[]): Message[];
   /** The events that place these orders. A batch is uploaded with its first order. */
   place(orders: readonly Order[]): Message[];
   /** The answers that are due. Each is returned once. */
@@ -102,8 +102,8 @@ export function createPartners(run: Run): Partners {
     return fault === "invalid" && isFirst(subject, fault) ? [{ ...message, data: {} }] : [];
   };
   return {
-    prologue: () =>
-      company.orders.flatMap((order) => [
+    prologue: (orders = company.orders) =>
+      orders.flatMap((order) => [
         ...company.machines.flatMap((one) => (one.isOpenedOutside ? open(one, order, {}) : [])),
         ...(order.fault?.kind === "premature" ? planted(order) : []),
       ]),

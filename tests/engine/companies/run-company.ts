@@ -4,7 +4,7 @@ import type { Cause } from "./answer.ts";
 import type { Company, Order } from "./company.ts";
 import { type Engine, type Message, openEngine, type Rows } from "./engine.ts";
 import { createIds } from "./ids.ts";
-import { createPartners } from "./partners.ts";
+import { createPartners, type Partners } from "./partners.ts";
 import { createProviders } from "./providers.ts";
 import type { Run } from "./run.ts";
 import type { Variant } from "./styles.ts";
@@ -15,7 +15,7 @@ import { writeProject } from "./write-project.ts";
 const ORDERS_PER_WAVE = 2;
 
 /** A company whose orders have gone as far as their faults allow. */
-export interface RunningCompany extends Run, Pick<Engine, "sql" | "close"> {
+export interface RunningCompany extends Run, Omit<Engine, "settle">, Pick<Partners, "makeUp"> {
   truthOf(order: Order): Truth;
   /** The order's instances that are still active, and its open dead letters. */
   leftoversOf(order: Order): readonly string[];
@@ -26,15 +26,22 @@ export interface RunningCompany extends Run, Pick<Engine, "sql" | "close"> {
    */
   undo(order: Order, obstacle: Obstacle, offered?: Cause["actions"][number]): Promise<void>;
   /** Let the orders go on after `undo`. */
-  proceed(): Promise<void>;
+  proceed(): Promise<Rows>;
+  /**
+   * Take further orders as far as their faults allow.
+   *
+   * @returns the events that placed them
+   */
+  add(orders: readonly Order[]): Promise<readonly Message[]>;
 }
 
 /** @param url - an empty, migrated database */
 export async function runCompany(
   url: string,
-  company: Company,
+  generated: Company,
   variant: Variant,
 ): Promise<RunningCompany> {
+  const company = { ...generated, orders: [...generated.orders] };
   const ids = createIds(company, variant.ids);
   const providers = createProviders(company, ids);
   const run = { company, variant, ids, providers };
@@ -58,8 +65,8 @@ export async function runCompany(
   await play(partners.repeat());
   return {
     ...run,
-    sql: engine.sql,
-    close: engine.close,
+    ...engine,
+    makeUp: partners.makeUp,
     truthOf: (order) => truthOf(run, rows, order),
     leftoversOf(order) {
       const { own, order: root } = truthOf(run, rows, order);
@@ -88,6 +95,18 @@ export async function runCompany(
         await engine.request({ kind: "instance", target: at, action: { kind: "retry" } });
       else await onLetters("replay");
     },
-    proceed: () => play([]).then(answerAll),
+    async proceed() {
+      await play([]);
+      await answerAll();
+      return rows;
+    },
+    async add(orders) {
+      company.orders.push(...orders);
+      await play(partners.prologue(orders));
+      const placed = partners.place(orders).map((one) => ({ ...one, id: `open-${one.subject}` }));
+      await play(placed);
+      await answerAll();
+      return placed;
+    },
   };
 }

@@ -4,8 +4,10 @@ import { createTestDatabase } from "../../../packages/core/src/testing/fixtures/
 import { type Answer, ask, type Cause } from "./answer.ts";
 import type { Company, Order } from "./company.ts";
 import { compareVariants } from "./compare-variants.ts";
+import { playEndings } from "./endings.ts";
 import type { Hearing } from "./hearing.ts";
 import { judge } from "./judge.ts";
+import { judgeEnding } from "./judge-ending.ts";
 import { type RunningCompany, runCompany } from "./run-company.ts";
 import { type Variant, variantsOf } from "./styles.ts";
 
@@ -21,7 +23,11 @@ export async function tryCompany(
     const database = await createTestDatabase();
     try {
       const running = await runCompany(database.url, company, variant);
-      hearings.push(...(await hearOrders(running).finally(running.close)));
+      try {
+        hearings.push(...(await hearOrders(running)), ...(await hearEndings(running)));
+      } finally {
+        await running.close();
+      }
     } finally {
       await database.drop();
     }
@@ -81,6 +87,18 @@ async function hear(running: RunningCompany, order: Order, round: number): Promi
       detail: leftovers.join(", "),
     });
   return { ...verdict, findings, company, variant, order, round, truth, answer };
+}
+
+async function hearEndings(running: RunningCompany): Promise<Hearing[]> {
+  const { company, variant, sql } = running;
+  const hearings: Hearing[] = [];
+  for (const ending of await playEndings(running)) {
+    const { order, place } = ending;
+    const answer = await ask(sql, place, "machine");
+    const [truth, findings] = [running.truthOf(order), judgeEnding(ending, answer)];
+    hearings.push({ findings, company, variant, order, round: 0, truth, answer, ending });
+  }
+  return hearings;
 }
 
 function findRepair({ diagnosis }: Answer): Cause["actions"][number] | undefined {

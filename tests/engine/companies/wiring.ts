@@ -19,6 +19,19 @@ export interface Wire {
 }
 
 export const CANCELLED = "customer.cancelled";
+/** Cancels a chart's order during a call. */
+export const WITHDRAWN = "customer.withdrew";
+
+/** A machine that no order uses, and its events. */
+export const PREORDER = {
+  id: "preorder",
+  placed: "customer.preorderPlaced",
+  cancelled: "customer.preorderCancelled",
+} as const;
+
+export function canBeWithdrawn({ role, steps }: Machine): boolean {
+  return role === "order" && steps.some(({ kind }) => kind === "call");
+}
 
 /** What a machine publishes once it has completed that many steps. */
 export function progressEvent({ id, steps }: Machine, stepsDone: number): string {

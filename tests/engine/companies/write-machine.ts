@@ -103,6 +103,7 @@ function configOf({ id }: Machine, flow: Flow, publish: Publish, invoking: objec
     name,
     {
       ...(state.isFinal && { type: "final" }),
+      ...(state.tags && { tags: state.tags }),
       ...(state.defers && { meta: { defer: state.defers } }),
       ...(on && {
         on: Object.fromEntries(Object.entries(on).map(([type, move]) => [type, transition(move)])),

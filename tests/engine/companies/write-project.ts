@@ -5,11 +5,14 @@ import type { Providers } from "./providers.ts";
 import { styleOf, type Variant } from "./styles.ts";
 import {
   CANCELLED,
+  canBeWithdrawn,
   findCancellation,
+  PREORDER,
   partnerEvent,
   releaseEvent,
   shopEvent,
   startEvent,
+  WITHDRAWN,
   type Wire,
   wiresOf,
 } from "./wiring.ts";
@@ -19,6 +22,15 @@ import { sagaExitOf, sagaTypeOf, writeChildSaga, writeSaga } from "./write-saga.
 export const PROJECT = "company";
 export const PARTNER_TOPIC = "partners";
 const RECEIPT = { type: "object", required: ["receipt"] };
+const PREORDER_CHART = {
+  id: PREORDER.id,
+  initial: "new",
+  states: {
+    new: { on: { [PREORDER.placed]: "open" } },
+    open: { on: { [PREORDER.cancelled]: "cancelled" } },
+    cancelled: { type: "final" },
+  },
+};
 
 export function partnerOf(type: string): string {
   return type.replace(/\..*/, "");
@@ -42,11 +54,21 @@ export function writeProject(company: Company, variant: Variant, providers: Prov
     if (style === "json") return writeChart(company, machine, providers);
     return writeXState(company, machine, providers, style === "computed");
   };
-  const outer = company.machines.flatMap((machine) => partnerRoutes(company, machine));
+  const outer: Route[] = [
+    ...company.machines.flatMap((machine) => partnerRoutes(company, machine)),
+    ...company.machines
+      .filter((one) => canBeWithdrawn(one) && styleOf(company, variant, one) !== "saga")
+      .map(({ id }) => ({ topic: PARTNER_TOPIC, type: WITHDRAWN, machine: id })),
+    ...[PREORDER.placed, PREORDER.cancelled].map((type) => ({
+      topic: PARTNER_TOPIC,
+      type,
+      machine: PREORDER.id,
+    })),
+  ];
   const types = outer.map(({ type }) => type);
   return defineProject({
     name: PROJECT,
-    machines: company.machines.map(write),
+    machines: [...company.machines.map(write), { chart: PREORDER_CHART }],
     topics: [{ name: "events", onUnknown: "ignore" }, PARTNER_TOPIC],
     routes: [...outer, ...wiresOf(company).map((wire) => wireRoute(company, variant, wire))],
     schemas: Object.fromEntries(

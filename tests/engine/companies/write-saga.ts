@@ -66,6 +66,8 @@ export function writeSaga(
         event: findAwaited(company, machine, step),
         ...(rejectEvent !== undefined && { rejectEvent }),
         ...(step.hasDeadline && { timeoutMs: DEADLINE_MS }),
+        // A partner's event with a deadline is a payment.
+        ...(step.hasDeadline && step.kind === "outside" && { compensate: async () => null }),
       });
     }
   }
