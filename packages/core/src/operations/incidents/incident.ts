@@ -97,6 +97,8 @@ export interface Finding {
   readonly lastAt?: Date | undefined;
   /** Whether it needs a person even if nothing else has the same cause. */
   readonly isUrgent: boolean;
+  /** Set if it is urgent only because a few calls wait long for their next attempt. It is listed, but raises no alert yet. */
+  readonly isListedOnly?: boolean | undefined;
   /** Whether its share of the machine's sagas rose within the last hour. */
   readonly hasRisen?: boolean | undefined;
   readonly part: Part;

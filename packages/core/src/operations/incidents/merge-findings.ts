@@ -44,6 +44,10 @@ export function mergeFindings(findings: readonly Finding[], now: Date): readonly
         firstAt: times[0],
         lastAt,
         isUrgent: group.some(({ isUrgent }) => isUrgent),
+        isListedOnly:
+          (group.every(({ isUrgent, isListedOnly }) => isListedOnly || !isUrgent) &&
+            group.some(({ isListedOnly }) => isListedOnly)) ||
+          undefined,
         hasRisen: group.some(({ hasRisen }) => hasRisen),
         isGrowing: isRecent && sizeOf(parts) > 1,
       };

@@ -7,6 +7,7 @@ import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import { recommendedOptions } from "../../../sagas/recommended-options.ts";
+import { RetryPolicy } from "../../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../sagas/saga-builder.ts";
 import {
   createTestDatabase,
@@ -29,6 +30,12 @@ const payment = sagaBuilder("payment", recommendedOptions)
     invoke: async () => {
       if (fault) throw fault;
     },
+  })
+  .machine();
+const slowly = sagaBuilder("slowly")
+  .step("send", {
+    invoke: () => Promise.reject(Object.assign(new Error("refused"), { code: "ECONNREFUSED" })),
+    retry: new RetryPolicy({ baseMs: 3_600_000, jitter: "none" }),
   })
   .machine();
 const checkout = sagaBuilder("checkout")
@@ -82,7 +89,7 @@ beforeAll(async () => {
   sql = fromPgPool(database.pool);
   engine = await startTestEngine(
     database,
-    defineProject({ name: "shop", machines: [checkout, payment] }),
+    defineProject({ name: "shop", machines: [checkout, payment, slowly] }),
   );
   client = createPostgresClient({ databaseUrl: database.url });
   channelId = await addChannel("pager");
@@ -173,6 +180,24 @@ it("an erasure removes the customer from the causes in alerts and notifications"
   await runErasure(sql, { id, hash, actor: "mara", reason: "the customer asked" });
   expect(await evaluate()).toMatchObject([{ kind: "recovered" }]);
   expect(await stored()).not.toContain("order-4711");
+});
+
+it("a saga's first retry sends nothing however long it waits, and five sagas send one warning", async () => {
+  const retry = async (numbers: readonly number[]) => {
+    for (const one of numbers) await client.start("slowly", `slow-${one}`, {});
+    const failed =
+      "SELECT FROM sagascope.effect WHERE machine_id = 'slowly' AND errors::text <> '[]'";
+    await expect.poll(() => rows(failed), PATIENT).toHaveLength(numbers.at(-1) ?? 0);
+    return [...(await evaluate()), ...(await evaluate())];
+  };
+  expect(await retry([1])).toEqual([]);
+  expect(await retry([2, 3, 4, 5])).toMatchObject([
+    { kind: "raised", incident: { harm: "retrying", severity: "warning", count: 5 } },
+  ]);
+  await rows("DELETE FROM sagascope.instance WHERE machine_id = 'slowly'");
+  await rows("DELETE FROM sagascope.timer WHERE machine_id = 'slowly'");
+  await rows("DELETE FROM sagascope.effect WHERE machine_id = 'slowly'");
+  expect(await evaluate()).toMatchObject([{ kind: "recovered" }]);
 });
 
 it("10,000 orders with 500 causes send one message, which mutes no unknown charge for either signal", async () => {

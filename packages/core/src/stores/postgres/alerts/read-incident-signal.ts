@@ -34,7 +34,8 @@ export function createIncidentReader(pool: SqlPool): () => Promise<readonly Inci
         ...facts,
         watchedSeconds: watched?.seconds ?? Infinity,
       });
-      return [...incidents.map(incidentReading), ...problems.flatMap(problemReadings)];
+      const due = incidents.filter(({ isListedOnly }) => !isListedOnly);
+      return [...due.map(incidentReading), ...problems.flatMap(problemReadings)];
     });
 }
 

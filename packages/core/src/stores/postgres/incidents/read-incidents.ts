@@ -81,6 +81,7 @@ export function retryFindings(
         ...{ consumer: machineId, name: step, isCompensation, samples: causes },
         varies: causes.some(({ varies }) => varies),
         isUrgent: count >= RETRYING_MIN.count || isSlow || isOutage,
+        isListedOnly: isSlow && count < RETRYING_MIN.count && !isOutage,
         part: {
           ...{ kind: "retrying", count, subject, isLowerBound: isTruncated },
           isOutage: isOutage || undefined,
