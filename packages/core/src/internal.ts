@@ -509,6 +509,7 @@ export {
   isCauseOfStep,
   isEventOfLetter,
   isOnlyCandidate,
+  isProcessedOriginal,
 } from "./stores/postgres/outbox/event-identity.ts";
 export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays.ts";
 export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";

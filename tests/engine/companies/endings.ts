@@ -14,6 +14,7 @@ import type { Message, Rows } from "./engine.ts";
 import type { RunningCompany } from "./run-company.ts";
 import { styleOf } from "./styles.ts";
 import { CANCELLED, findCancellation, PREORDER, WITHDRAWN } from "./wiring.ts";
+import { ACCEPT, hasAcceptStep } from "./write-saga.ts";
 
 /**
  * `pestered`: it completes. Its opening is then repeated with other data, and a cancellation reaches a machine that it never used.
@@ -50,7 +51,8 @@ export interface EndingTruth {
 function stopsOf(company: Company, isSaga: boolean): ReadonlyMap<EndingKind, Fault | undefined> {
   const machine = getMachine(company, ORDER);
   const stops = new Map<EndingKind, Fault | undefined>([["pestered", undefined]]);
-  for (const step of machine.steps.toReversed()) {
+  const first = isSaga && hasAcceptStep(company, machine) ? [ACCEPT] : [];
+  for (const step of [...first, ...machine.steps].toReversed()) {
     const own = { machineId: ORDER, step: step.name };
     if (step.kind === "call")
       stops.set("withdrawn", { ...own, kind: isSaga ? "retried" : "failing" });

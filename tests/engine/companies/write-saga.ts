@@ -40,6 +40,13 @@ export function sagaExitOf(company: Company, machine: Machine, event: string): s
   return findCancellation(company, machine) ?? event;
 }
 
+export const ACCEPT: Step = { kind: "call", name: "accept" };
+
+/** A saga publishes nothing when it starts, so a first step does that. */
+export function hasAcceptStep(company: Company, machine: Machine): boolean {
+  return wiresOf(company).some(({ event }) => event === progressEvent(machine, 0));
+}
+
 export function writeSaga(
   company: Company,
   machine: Machine,
@@ -48,9 +55,8 @@ export function writeSaga(
   let saga = sagaBuilder(machine.id, {
     startEvent: startEvent(company, machine),
   }) as unknown as Builder;
-  // A saga publishes nothing when it starts, so a first step does that.
-  if (wiresOf(company).some(({ event }) => event === progressEvent(machine, 0)))
-    saga = saga.step("accept", { invoke: async () => null, readOnly: true });
+  if (hasAcceptStep(company, machine))
+    saga = saga.step(ACCEPT.name, { ...callOptions(ACCEPT, providers), readOnly: true });
   for (const step of machine.steps) {
     if (step.kind === "call") saga = saga.step(step.name, callOptions(step, providers));
     else if (step.kind === "child") {

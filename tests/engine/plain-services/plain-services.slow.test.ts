@@ -60,6 +60,22 @@ describe("an order in generated plain services", () => {
       }
   });
 
+  it("advises no replay once the order has been cancelled, unless a service has rejected the cancellation", () => {
+    for (const { system, label, causal, diagnose } of runs) {
+      if (!causal.some(({ rejectedBy }) => rejectedBy)) continue;
+      const cancelled = { type: `${system.chain[0]?.name}.cancelled` };
+      const { status, causes = [] } = diagnose([...causal, cancelled]) ?? {};
+      const kinds = new Set(causes.flatMap(({ actions }) => actions.map(({ kind }) => kind)));
+      expect([status, ...kinds], label).toEqual(["unknown", "resolve"]);
+      const rejection = { ...cancelled, rejectedBy: "refunds" };
+      const owed = diagnose([...causal, cancelled, rejection])?.causes ?? [];
+      expect(
+        owed.flatMap(({ actions }) => actions).map(({ kind }) => kind),
+        label,
+      ).toContain("replay");
+    }
+  });
+
   it("with a chart, blames only the sender of the awaited event, also after a deadline", () => {
     for (const { system, label, orderings, diagnose } of runs)
       for (const arrivals of orderings.slice(1, sized(3, 30))) {

@@ -21,7 +21,7 @@ export const paths = {
     withQuery(`/conversations/${segment(correlationId)}`, query),
   choreography: (query: Query = {}) => withQuery("/choreography", query),
   deadLetters: (query: Query = {}) => withQuery("/dead-letters", query),
-  deadLetter: (id: string) => `/dead-letters/${segment(id)}`,
+  deadLetter: (id: string, query: Query = {}) => withQuery(`/dead-letters/${segment(id)}`, query),
   retrying: (query: Query = {}) => withQuery("/retrying", query),
   failedSagas: (query: Query = {}) => withQuery("/failed-sagas", query),
   replayJobs: (query: Query = {}) => withQuery("/replay-jobs", query),

@@ -421,7 +421,7 @@ export function choicesText(
 /** Says that retention has cut a story. */
 export const EXPIRED_STORY_TEXT =
   "Retention has deleted the earliest events or transitions of this story, so parts of it may be missing.";
-export { shownCausesOf, withoutLateCauses } from "./diagnosis/late-events.ts";
+export { noteIdsOf, shownCausesOf, withoutLateCauses } from "./diagnosis/late-events.ts";
 
 /** The name of an action's CLI command and procedure. A termination is stored as `cancel`. */
 export function actionName<Kind extends string>(kind: Kind): Exclude<Kind, "cancel"> | "terminate" {

@@ -17,6 +17,8 @@ export interface KeyFacts {
   /** Undefined for the default. */
   readonly lifetimeMs?: number | undefined;
   readonly hasLookup?: boolean | undefined;
+  /** Set for a service that is declared `readOnly`. */
+  readonly isReadOnly?: true;
 }
 
 /** By the id of a saga's call, or by {@link servicePolicyId}. */
@@ -53,6 +55,10 @@ export function keyFactsByCallOf(version: MachineDefinition): KeyFactsByCall {
   const facts = Object.fromEntries(
     Object.entries(policies).map(([id, one]) => [id, keyFactsOf(one)]),
   );
+  for (const [src, { readOnly }] of Object.entries(version.services ?? {})) {
+    const id = servicePolicyId(src);
+    if (readOnly) facts[id] = { ...facts[id], isReadOnly: true };
+  }
   factsByVersion.set(version, facts);
   return facts;
 }

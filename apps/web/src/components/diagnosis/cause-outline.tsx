@@ -5,9 +5,10 @@ import { paths } from "@/lib/paths.ts";
 import { Link } from "@/ui/link.tsx";
 
 /** What follows a cause's lead: one line for each instance of its chain, and the remaining sentences. */
-export function CauseOutline({ hops, notes }: Omit<Outline, "lead">) {
+export function CauseOutline({ detail, hops, notes }: Omit<Outline, "lead">) {
   return (
     <>
+      {detail && <p className="text-13 text-ink-2 wrap-anywhere">{detail}</p>}
       {hops.length > 0 && (
         <ol aria-label="Chain" className="my-1 grid gap-0.5 border-l-2 border-line pl-2.5 text-13">
           {hops.map(({ at, name, text }) => (

@@ -97,8 +97,13 @@ export function DiagnosisPanel(given: DiagnosisPanelProps) {
     status === "finished" &&
     (hasFailed || causes.some((one) => isInSaga(one) && one.at.ending?.kind === "cancelled"));
   const hasHidden = causes.some((one) => isHidden(one, hiddenMachines));
+  // No ledger lists a payment that its saga never took, so "nothing" would be wrong.
+  const isListed = !causes.some(
+    ({ problem }) => problem.kind === "dead-letter" && problem.isUncompensated,
+  );
   const hasEffects =
-    !isBrief && (chosen !== undefined || isRolledBack || hasHidden || inEffect.length > 0);
+    !isBrief &&
+    ((chosen !== undefined && isListed) || isRolledBack || hasHidden || inEffect.length > 0);
   const isEditing = chosen !== undefined || (repair.draft.reason !== "" && !repair.isBusy);
   const hasForm = isEditing || repair.run.order !== undefined;
   const hasHeadings = isEditing || (hasEffects && inEffect.length > 0);
@@ -275,8 +280,12 @@ function CauseRow(
             </Link>
           )}
           {cause.lateEvents?.slice(0, CAUSES_SHOWN).map((one) => (
-            <Link key={one.letterId} href={paths.deadLetter(one.letterId)} className="link">
-              Open the dead letter for {one.event}
+            <Link
+              key={one.letterId}
+              href={paths.deadLetter(one.letterId, one.isSpent && { act: "resolve" })}
+              className="link"
+            >
+              {one.isSpent ? "Resolve" : "Open"} the dead letter for {one.event}
             </Link>
           ))}
           {cause.otherFailures?.map((one) => (

@@ -11,6 +11,7 @@ import {
   type Call,
   callNameOf,
   callStateOf,
+  findBlockingLetter,
   hasUnstorableResult,
   itemsText,
   lastErrorOf,
@@ -24,12 +25,12 @@ import {
  * The four summary answers about an instance: its state, its last event, the possible next states, and what it is
  * waiting for.
  */
-export function answersOf(moment: Moment, now: Date): Answer[] {
+export function answersOf(moment: Moment, now: Date, noteIds: readonly string[] = []): Answer[] {
   return [
     stateAnswer(moment),
     lastEventAnswer(moment),
     nextStatesAnswer(moment),
-    waitingForAnswer(moment, now),
+    waitingForAnswer(moment, now, noteIds),
   ];
 }
 
@@ -144,7 +145,7 @@ function nextStatesAnswer({ reachability, isLive, instance, chart, graph }: Mome
   };
 }
 
-function waitingForAnswer(moment: Moment, now: Date): Answer {
+function waitingForAnswer(moment: Moment, now: Date, noteIds: readonly string[]): Answer {
   const { instance, isLive } = moment;
   const question = "Waiting for";
   if (!isLive)
@@ -165,7 +166,7 @@ function waitingForAnswer(moment: Moment, now: Date): Answer {
   if (call) return { question, ...blockingCall(call, now) };
   const letter =
     instance.displayStatus !== "completed" && // a late event's dead letter does not block a completed instance
-    instance.letters.find(({ own, resolvedAt }) => own && resolvedAt === null);
+    findBlockingLetter(instance, noteIds);
   if (letter)
     return {
       question,

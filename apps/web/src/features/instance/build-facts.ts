@@ -1,7 +1,13 @@
 import type { Remainder } from "@sagascope/core/internal";
 import type { ChartGraph, Reachability } from "@sagascope/core/internal/charts";
 import { pastTimers } from "./build-past-timers.ts";
-import { type Call, lastErrorOf, type Moment, stateOfCall } from "./instance.ts";
+import {
+  type Call,
+  findBlockingLetter,
+  lastErrorOf,
+  type Moment,
+  stateOfCall,
+} from "./instance.ts";
 import { restartOf } from "./restart-of.ts";
 
 type Undoing = "undone" | "byHand" | "kept" | "skipped" | "incomplete";
@@ -51,9 +57,9 @@ export interface ChartFacts {
 
 /**
  * Builds the data for drawing an instance on its chart. Omits earlier runs of a restarted saga, and everything after
- * the viewed step. Dead letters are shown only in the live view.
+ * the viewed step. Dead letters are shown only in the live view, and not if they are among `noteIds`.
  */
-export function buildFacts(moment: Moment, now: Date): ChartFacts {
+export function buildFacts(moment: Moment, now: Date, noteIds: readonly string[] = []): ChartFacts {
   const { instance, graph, steps, step, isLive, states, reachability } = moment;
   const revision = step?.revision ?? instance.revision;
   const restart = restartOf(moment);
@@ -71,7 +77,7 @@ export function buildFacts(moment: Moment, now: Date): ChartFacts {
       ? instance.timers.map((timer) => ({ ...timer, running: true }))
       : pastTimerFacts(moment),
     effects: calls.flatMap((call) => effectFact(graph, call)),
-    letters: isLive ? deadLetterStates(moment) : [],
+    letters: isLive ? deadLetterStates(moment, noteIds) : [],
     hasUnknownOutcome: instance.phaseDetail === "outcomeUnknown",
     undoings: isLive ? undoingsOf(instance) : undefined,
     now,
@@ -113,9 +119,11 @@ function effectFact(graph: ChartGraph, call: Call): ChartFacts["effects"] {
 }
 
 /** The states to mark with a dead letter: those of dead-lettered calls or, if there are none, the active states. */
-function deadLetterStates({ instance, graph, states }: Moment): string[] {
-  const open = instance.letters.some((letter) => letter.own && letter.resolvedAt === null);
-  if (!open) return [];
+function deadLetterStates(
+  { instance, graph, states }: Moment,
+  noteIds: readonly string[],
+): string[] {
+  if (findBlockingLetter(instance, noteIds) === undefined) return [];
   const dead = instance.calls
     .filter(({ status }) => status === "dead")
     .flatMap((call) => stateOfCall(graph, call) ?? []);

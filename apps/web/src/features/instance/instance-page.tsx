@@ -163,7 +163,11 @@ function InstanceDetails(props: InstanceDetailsProps) {
         : buildMoment(instance, present, { steps, earlier }, undefined),
     [moment, revision, drawn, instance, present, steps, earlier],
   );
-  const facts = useMemo(() => buildFacts(moment, instance.readAt), [moment, instance.readAt]);
+  const { noteIds } = props.diagnosis;
+  const facts = useMemo(
+    () => buildFacts(moment, instance.readAt, noteIds),
+    [moment, instance.readAt, noteIds],
+  );
   const isSaga = sagaModelOf(present.chart) !== undefined;
   const view: SagaViewName = isSaga && !STATECHART_PARAMS.some(url.get) ? "steps" : "statechart";
   const switchTo = (next: SagaViewName) =>
@@ -232,7 +236,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
       {wanted !== undefined && <StepNotice revision={wanted} story={story} />}
       {moment.isLive && <InstanceDiagnosis {...props.diagnosis} isBrief={isSaga} />}
       {notices}
-      <Answers label="Summary" answers={answersOf(moment, instance.readAt)} />
+      <Answers label="Summary" answers={answersOf(moment, instance.readAt, noteIds)} />
       <ChildChoice
         instance={instance}
         chosen={child}

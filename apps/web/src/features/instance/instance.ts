@@ -121,3 +121,13 @@ export function lastErrorOf(call: Call): string | undefined {
   const error = call.errors.at(-1);
   return error && (error.message || error.name);
 }
+
+/** An open dead letter of the instance itself, other than those that its diagnosis only mentions. */
+export function findBlockingLetter(
+  { letters }: Instance,
+  noteIds: readonly string[],
+): Instance["letters"][number] | undefined {
+  return letters.find(
+    ({ id, own, resolvedAt }) => own && resolvedAt === null && !noteIds.includes(id),
+  );
+}

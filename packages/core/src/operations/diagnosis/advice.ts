@@ -252,7 +252,9 @@ function letterActions(
     return [resolve, onLetter("replay", letterId)];
   // Resolving would lose the event, and a program takes the first action.
   if (problem.isStillEarly) return [];
-  if (reason === "possible_duplicate") return [resolve, onLetter("replay", letterId)];
+  if (reason === "possible_duplicate" && !problem.hasMovedOn)
+    return [resolve, onLetter("replay", letterId)];
+  if (problem.isStray) return [resolve, onLetter("replay", letterId)];
   if (UNUSED_REASONS.includes(reason) || problem.hasMovedOn) return [resolve];
   if (source !== "state") return withRetry(problem, onLetter("replay", letterId), [resolve]);
   const resume = onInstance("resume", at, { kind: "resume", letterId });

@@ -47,12 +47,18 @@ function rateText({ limit, perMs }: CallRate): string {
   return `${limit} per ${perMs === unitMs ? unit : `${perMs / unitMs} ${unit}s`}`;
 }
 
-/** A retry as a clause: `charge failed (503), and attempt 3 is due at …`. */
-export function retryClause(retry: RetryInProgress, when?: (time: Date) => string): string {
-  const { items, error, attempt, limits, progress } = retry;
-  const next = limits
+/** `attempt 3 is due at …` */
+export function nextAttemptText(retry: RetryInProgress, when?: (time: Date) => string): string {
+  const { attempt, limits } = retry;
+  return limits
     ? `attempt ${attempt} is waiting for ${awaitedLimits(limits)}`
     : attemptText(retry, when);
+}
+
+/** A retry as a clause: `charge failed (503), and attempt 3 is due at …`. */
+export function retryClause(retry: RetryInProgress, when?: (time: Date) => string): string {
+  const { items, error, progress } = retry;
+  const next = nextAttemptText(retry, when);
   const before = progress === undefined ? "" : `${progressText(progress)}, `;
   const scope = items === undefined ? "" : ` for ${items} ${items === 1 ? "item" : "items"}`;
   return `${before}${retriedName(retry)} failed${scope} (${error}), and ${next}`;

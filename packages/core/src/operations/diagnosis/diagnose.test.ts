@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createRedactor } from "../../kernel/redaction/redactor.ts";
+import { servicePolicyId } from "../../sagas/key-lifetime.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { diagnose } from "./diagnose.ts";
 import { headlineOf } from "./diagnosis-text.ts";
@@ -671,7 +672,7 @@ describe("an event that found no instance", () => {
       letters,
     });
     expect(diagnosis?.summary).toBe(
-      "payment has an open dead letter: pay arrived before the instance had started.",
+      "payment is in capturing: the call to capturePayment is in flight. payment (order-42) has an open dead letter for pay: it arrived before the start. A replay would change nothing, so it can be resolved.",
     );
     const active = instances.map((one) => ({ ...one, displayStatus: "active" as const }));
     expect(overallStatusOf(active, diagnosis)).toEqual({ displayStatus: "active" });
@@ -722,4 +723,67 @@ it("leads with a paused child and its doubt, in the summary as in the headline",
   expect(diagnosis?.summary).toBe(
     `${answer} order has stopped at step pay: it waits for its child saga payment (order/42/pay/1).`,
   );
+});
+
+describe("a dead letter leads only if the order needs it, or if money is in doubt", () => {
+  const over = at("warehouse", "over", { status: "done", phase: "completed" });
+  const call = { machineId: "warehouse", eventType: "invoke.pack", reason: "max_attempts" };
+  const event = { source: "envelope", effectId: undefined, machineId: "order" };
+  const stray = { ...event, machineId: "payment", eventType: "pay", reason: "no_instance" };
+  const unrouted = { ...event, machineId: undefined, eventType: "paid", reason: "unknown_event" };
+  const conflict = { ...event, eventType: "payment.captured", reason: "idempotency_mismatch" };
+  const readOnly = {
+    current: { [servicePolicyId("pack")]: { isReadOnly: true } },
+    previous: {},
+  } as const;
+
+  it.each<[string, InstanceFacts, Partial<LetterFacts>, boolean, typeof readOnly?]>([
+    ["an abandoned call", over, call, false],
+    ["an abandoned call in doubt", over, { ...call, isInDoubt: true }, true],
+    ["a read-only call in doubt", over, { ...call, isInDoubt: true }, false, readOnly],
+    ["an action", over, { ...call, eventType: "action.mail" }, false],
+    ["a relay's event", over, { ...unrouted, source: "relay", reason: "max_attempts" }, true],
+    ["a reused id of an awaited event", PAYING, conflict, true],
+    ["a reused id of a past event", at("order", "packing"), conflict, false],
+    ["an early event for a producer", PAYING, stray, true],
+    ["an event for a machine that never started", over, stray, false],
+    ["an unrouted event while the order waits", PAYING, unrouted, true],
+    ["an unrouted event after its end", over, unrouted, false],
+  ])("%s", (_name, instance, letter, leads, keys) => {
+    const machines = Object.entries(CHARTS).map(([machineId, chart]) => ({
+      machineId,
+      chart,
+      topic: "events",
+      hasWorker: true,
+      keys,
+    }));
+    const { diagnosis } = diagnosed([instance], { letters: [{ ...LETTER, ...letter }], machines });
+    expect(diagnosis).toMatchObject({ status: "blocked", causes: [{ letterId: LETTER.id }] });
+    expect(diagnosis?.causesWithoutLateEvents === undefined).toBe(leads);
+  });
+});
+
+describe("an order that has not succeeded", () => {
+  const order = at("order", "over", {
+    ...{ status: "done", phase: "compensated", revision: 3, endReason: "too slow" },
+    endedBy: { kind: "event", event: "payment.refunded" },
+    turnedBy: { kind: "event", event: "cancel", revision: 2, id: "e-1", seq: "1" },
+  });
+  const end = { seq: "2", id: "e-2", topic: "events", type: "order.cancelled" };
+  const rest = {
+    events: [{ ...end, subject: SUBJECT, machineId: "order", revision: 2 }],
+    routes: [...ROUTES, { ...end, machineId: "payment", event: end.type, isKeyed: false }],
+    observers: [{ name: "bank", topic: "events", types: ["pay"] }],
+  };
+
+  it("leads with its business reason, and mentions a machine that still waits", () => {
+    const { diagnosis } = diagnosed([order, at("payment", "idle")], rest);
+    expect(diagnosis?.lead).toBe("Over: cancel (too slow), then payment.refunded.");
+    expect(diagnosis?.summary).toContain("payment (order-42) is still waiting in idle.");
+  });
+
+  it("is not over while a machine that has reacted to its end waits for an answer", () => {
+    const { diagnosis } = diagnosed([order, at("payment", "idle", { consumed: ["2 e-2"] })], rest);
+    expect(diagnosis?.lead).toBe("payment is waiting for bank to send pay.");
+  });
 });

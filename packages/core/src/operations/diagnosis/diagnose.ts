@@ -11,11 +11,13 @@ import {
   toDiagnosis,
 } from "./diagnosis.ts";
 import { endedCauses, leftOpen } from "./ended-causes.ts";
-import type { Situation } from "./explanation.ts";
+import type { LateEvent, Situation } from "./explanation.ts";
+import { failedOrdersOf, isLeftWaiting, isUnfinishedWork } from "./failed-order.ts";
 import { followCauses, requestsOf } from "./follow-causes.ts";
 import { hasIdleChildren, hiddenBelow } from "./hidden-children.ts";
-import { isLate, toLateEvent, withLateCauses } from "./late-events.ts";
-import { earlyEventStanding, letterCause } from "./letter-causes.ts";
+import { withLateCauses } from "./late-events.ts";
+import { asideStanding, letterCause, toLateEvent } from "./letter-causes.ts";
+import { findUnpaidWait, roleOf } from "./letter-role.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
@@ -32,6 +34,8 @@ const UNSHOWN = [
   "wakeAt",
   "round",
   "consumed",
+  "turnedBy",
+  "endReason",
   "ledger",
   "reading",
   "lastLookups",
@@ -55,7 +59,7 @@ export interface SubjectDiagnosis {
 
 /** Diagnose a subject and each of its instances. The console's pages and the CLI all show this result. */
 export function diagnose(read: SubjectFacts): SubjectDiagnosis {
-  const late = read.letters.filter((letter) => isLate(letter, read.instances));
+  const late = read.letters.filter((letter) => roleOf(read, letter) !== "lead");
   const answer = search(read, late);
   if (late.length === 0) return answer;
   const noisy = search(read, []);
@@ -84,10 +88,17 @@ function search(read: SubjectFacts, late: readonly LetterFacts[]): SubjectDiagno
       found: causesOf(inquiry, instance),
       below: lettersBelow(inquiry, instance),
     }));
-  const causes = own.flatMap(({ found }) => found);
+  const sources = own.map(({ instance }) => instance);
+  const orders = failedOrdersOf(facts, sources);
+  const left = leftWaitingBy(inquiry, orders, sources);
+  // A failed order is the outcome, whatever its parts have made of that.
+  const isOutcome = ({ status, links, at }: FoundCause): boolean =>
+    status === "finished"
+      ? orders.length === 0 || orders.some(isAt(at))
+      : !left.some(isAt(links[0]?.at ?? at));
+  const causes = own.flatMap(({ found }) => found).filter(isOutcome);
   // Report a dead letter that blocks no instance as a cause only if no instance is blocked.
   const isBlocked = causes.some(({ status }) => status === "blocked");
-  const sources = own.map(({ instance }) => instance);
   const pending = own.length > 0 ? [] : queued(facts, subject);
   const hasInstance = facts.instances.some((one) => one.subject === subject);
   const direct = [
@@ -106,30 +117,36 @@ function search(read: SubjectFacts, late: readonly LetterFacts[]): SubjectDiagno
     facts.story?.coincident?.some(isAt(instance)) ? [...found, ...below] : [],
   );
   const certain = direct.filter((cause) => !byChance.includes(cause));
-  const elsewhere = causesElsewhere(inquiry, certain);
+  const further = causesElsewhere(inquiry, certain);
+  const elsewhere = further.filter((cause) => cause.isAside || isOutcome(cause));
   // An instance that the subject's events have reached says more than the last of them.
   const known = certain.filter(
     ({ problem }) => problem.kind !== "last-seen" || elsewhere.length === 0,
   );
-  const all = [...known, ...elsewhere, ...byChance];
-  const continuesIn = findContinuation(facts, elsewhere);
+  const all = [
+    ...known,
+    ...elsewhere,
+    ...byChance.filter((cause) => cause.isAside || isOutcome(cause)),
+  ];
+  const continuesIn = findContinuation(facts, further);
   const withContinuation = (cause: FoundCause): FoundCause =>
     continuesIn && cause.status === "finished" && certain.includes(cause)
       ? { ...cause, continuesIn }
       : cause;
+  const toNote = (letter: LetterFacts): LateEvent => toLateEvent(letter, roleOf(read, letter));
   const instances = own.map(({ instance, found, below }) => ({
     ...omit(instance, UNSHOWN),
     diagnosis: toDiagnosis(
       facts,
       [...found.map(withContinuation), ...lateHarmOf(inquiry, instance), ...below],
       effectsOf(facts, [instance, ...blockedElsewhere(facts, found)]),
-      late.filter((letter) => isBelow(facts, instance, letter)).map(toLateEvent),
+      late.filter((letter) => isBelow(facts, instance, letter)).map(toNote),
     ),
   }));
   const consequences = facts.letters.filter(
     (one) => one.subject !== subject && isConsequence(facts, one),
   );
-  const reported = withOtherFailures(mostUrgent(all), [...letters, ...consequences]);
+  const reported = withOtherFailures(facts, mostUrgent(all), [...letters, ...consequences]);
   const isReported = (letter: LetterFacts): boolean =>
     isOwn(letter) ||
     isConsequence(facts, letter) ||
@@ -142,11 +159,26 @@ function search(read: SubjectFacts, late: readonly LetterFacts[]): SubjectDiagno
             facts,
             reported,
             effectsOf(facts, [...sources, ...blockedElsewhere(facts, all)]),
-            late.filter(isReported).map(toLateEvent),
+            late.filter(isReported).map(toNote),
+            left.map((one) => situationOf(facts, one)),
           ),
     instances,
     letters: read.letters.filter(isOwn),
   };
+}
+
+/** The subject's instances, and those that it has started, whose waits have outlived one of these failed orders. */
+function leftWaitingBy(
+  facts: Inquiry,
+  orders: readonly InstanceFacts[],
+  own: readonly InstanceFacts[],
+): InstanceFacts[] {
+  return facts.instances.filter(
+    (one) =>
+      one.status === "active" &&
+      (own.includes(one) || isStarted(facts, one)) &&
+      orders.some((order) => isLeftWaiting(facts, order, one, causesOf(facts, one))),
+  );
 }
 
 function isBelow(facts: SubjectFacts, parent: InstanceFacts, letter: LetterFacts): boolean {
@@ -249,14 +281,6 @@ function isIdle({ deliveries }: SubjectFacts, instance: InstanceFacts): boolean 
     !deliveries.some(isAt(instance)) &&
     states.every((state) => initial.includes(state))
   );
-}
-
-/** An instance that only listens for a further event does not keep a story open. */
-function isUnfinishedWork({ status, problem }: FoundCause): boolean {
-  if (status === "finished") return false;
-  if (problem.kind === "awaits-event")
-    return ["external", "missed"].includes(problem.producer) || problem.step !== undefined;
-  return problem.kind !== "unexplained" && problem.kind !== "stuck";
 }
 
 /** The instances under other subjects whose families need the repair, so that their effects are shown with it. */
@@ -377,9 +401,15 @@ function asides(
     .map((letter) => aside(facts, letter));
 }
 
-/** The late answers that have undone or doubled a step of a running saga, which need not have stopped yet. */
+/**
+ * The late answers that have undone or doubled a step of a running saga, which need not have stopped yet, or the payments
+ * that an ended one has missed.
+ */
 function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
-  if (instance.status !== "active") return [];
+  if (instance.status !== "active")
+    return facts.letters
+      .filter((letter) => isAt(instance)(letter) && findUnpaidWait(letter, instance, facts.routes))
+      .map((letter) => aside(facts, letter));
   return leftOpen(facts, situationOf(facts, instance), instance)
     .filter(({ status, links }) => status === "blocked" && links.length === 0)
     .filter(
@@ -420,9 +450,15 @@ function aside(facts: SubjectFacts, letter: LetterFacts): FoundCause {
   const instance = machineId === undefined ? undefined : facts.instances.find(isAt(key));
   const at = instance === undefined ? notStarted(key) : situationOf(facts, instance);
   const cause = letterCause(letter, instance);
-  const standing = instance && earlyEventStanding(facts.routes, letter, instance);
+  const problem =
+    cause.problem.kind === "dead-letter"
+      ? {
+          ...cause.problem,
+          ...asideStanding(facts.routes, letter, instance, roleOf(facts, letter)),
+        }
+      : cause.problem;
   return {
-    ...locate(at, { ...cause, problem: { ...cause.problem, ...standing } }),
+    ...locate(at, { ...cause, problem }),
     machineId,
     isAside: true,
   };

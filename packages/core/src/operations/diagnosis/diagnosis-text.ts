@@ -1,12 +1,21 @@
 // The wording of a diagnosis, for the console and the CLI. Nothing reads these sentences back. Browser-safe.
 
 import { reasonTextsOf, UNMARKED_REFUSAL } from "../../dead-letters/reasons.ts";
+import { defaultEventName } from "../../envelope/event-names.ts";
 import { plural } from "../../kernel/plural.ts";
 import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, nextRoundText, timerStartsRound } from "../../sagas/round-standing.ts";
 import { comparisonSentences } from "./comparison-text.ts";
-import type { Exits, Explanation, Link, ProblemOf, SentEvent, Situation } from "./explanation.ts";
+import type {
+  Exits,
+  Explanation,
+  LateEvent,
+  Link,
+  ProblemOf,
+  SentEvent,
+  Situation,
+} from "./explanation.ts";
 import {
   briefEndedSentences,
   compensationAdvice,
@@ -122,23 +131,49 @@ export function closingSentences(cause: Explanation, wording: Wording): readonly
     ...doubtSentences(cause),
     cause.problem.kind === "last-seen" ? "" : silenceSentence(cause),
     ...(cause.otherFailures ?? []).map(
-      ({ service, event }) => `${service} has an open dead letter${event && ` for ${event}`}.`,
+      ({ service, event, endedBy }) =>
+        `${service} has an open dead letter${event && ` for ${event}`}${endedBy ? `, but ${endedBy} has followed, so check that a replay is still wanted` : ""}.`,
     ),
+    ...leftSentences(cause),
     ...lateSentences(cause),
   ];
 }
 
 const LATE_EVENTS_MAX = 3;
 
+function leftSentences({ leftWaiting = [] }: Explanation): string[] {
+  const named = leftWaiting
+    .slice(0, LATE_EVENTS_MAX)
+    .map((at) => `${fullNameOf(at)} is still waiting ${whereText(at)}.`);
+  const more = leftWaiting.length - named.length;
+  return more > 0 ? [...named, `${plural(more, "further instance")} still waiting.`] : named;
+}
+
+function noteSentence(note: LateEvent): string {
+  const { machineId, subject, event, reason, isSpent } = note;
+  if (reason === "no_instance" && !isSpent)
+    return `${event} is an open dead letter: it was routed to the machine ${machineId}, which has no instance for ${subject}.`;
+  const why =
+    reason === "no_instance" ? "it arrived before the start" : reasonTextsOf(reason).label;
+  return `${fullNameOf(note)} has an open dead letter for ${event}: ${why}.`;
+}
+
 function lateSentences({ lateEvents = [] }: Explanation): string[] {
-  const all = new Set(
-    lateEvents.map(
-      (one) =>
-        `${fullNameOf(one)} has an open dead letter for ${one.event}: ${reasonTextsOf(one.reason).label}.`,
-    ),
-  );
+  const all = new Set(lateEvents.map(noteSentence));
   const named = [...all].slice(0, LATE_EVENTS_MAX);
-  return all.size > named.length ? [...named, "Further events came too late as well."] : named;
+  const spent = lateEvents.filter(({ isSpent }) => isSpent);
+  const isOne = spent.length === 1;
+  const which =
+    spent.length < lateEvents.length
+      ? `For ${[...new Set(spent.map(({ event }) => event))].join(" and ")}, a`
+      : "A";
+  return [
+    ...named,
+    all.size > named.length ? "There are further dead letters as well." : "",
+    spent.length > 0
+      ? `${which} replay would change nothing, so ${isOne ? "it" : "they"} can be resolved.`
+      : "",
+  ];
 }
 
 function silenceSentence({ silent = [] }: Explanation): string {
@@ -240,11 +275,18 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
   const { isBrief } = wording;
   const name = nameAt(cause, links.length);
   const last = links.at(-1);
-  if (isLeftInChild(cause) && !isBrief) return leftInChild(cause);
+  const isUncompensated = problem.kind === "dead-letter" && problem.isUncompensated;
+  if (isLeftInChild(cause) && !isBrief && !isUncompensated) return leftInChild(cause);
   if (problem.kind === "last-seen")
     return [silenceSentence(cause), ...lastSeenSentences(at, problem)];
   if (problem.kind === "dead-letter" && problem.source === "external")
     return [`${at.machineId} failed on ${problem.work || "a message"}${because(problem.error)}.`];
+  if (isUncompensated)
+    return [
+      uncompensatedSentence(name, problem),
+      "Undo it by hand, as by refunding a payment, then resolve its dead letter.",
+      at.ending && !isBrief ? `${name} ${endClause(at, at.ending)}.` : "",
+    ];
   if (isAside && !(isBrief && problem.kind !== "dead-letter"))
     return [`${name} has an open dead letter: ${clauseOf(problem, wording)}.`];
   switch (problem.kind) {
@@ -290,6 +332,11 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
     problem.kind === "dead-letter" && problem.isEarly ? "Its dead letter can be replayed now." : "",
     isBrief ? "" : cancellationNote(at, last),
   ];
+}
+
+function uncompensatedSentence(name: string, problem: ProblemOf<"dead-letter">): string {
+  const event = defaultEventName(problem.work);
+  return `${event} reached ${name}, but step ${problem.step} never took it, so it was not compensated.`;
 }
 
 function leadOf(name: string, at: Situation, status: string | undefined): string {

@@ -1,7 +1,7 @@
 import { actionsOf, onLetter, type SuggestedAction } from "./advice.ts";
 import { contradictionActions } from "./contradiction-advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
-import type { Explanation, LateEvent } from "./explanation.ts";
+import type { Explanation, LateEvent, Situation } from "./explanation.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
@@ -67,7 +67,7 @@ export interface Diagnosis {
   readonly isAmbiguous: boolean;
   /** At least one cause, in the order in which to deal with them; several only if `isAmbiguous` is set. */
   readonly causes: readonly DiagnosedCause[];
-  /** Set if `causes` are only the dead letters of late events: the causes that `lead` and `summary` describe. */
+  /** Set if `causes` are only dead letters that hold nothing up: the causes that `lead` and `summary` describe. */
   readonly causesWithoutLateEvents?: readonly DiagnosedCause[];
   /** For a saga that has failed, was cancelled or has a dead letter: the steps of its family that are or may be in effect. */
   readonly inEffect: readonly RemainingEffect[];
@@ -100,9 +100,14 @@ export function toDiagnosis(
   found: readonly FoundCause[],
   { areChildrenIdle, ...effects }: FamilyEffects,
   lateEvents: readonly LateEvent[],
+  leftWaiting: readonly Situation[] = [],
 ): Diagnosis {
+  const notes = {
+    ...(lateEvents.length > 0 && { lateEvents }),
+    ...(leftWaiting.length > 0 && { leftWaiting }),
+  };
   const causes = mostUrgent(found).map((cause, at, all) =>
-    at === all.length - 1 && lateEvents.length > 0 ? { ...cause, lateEvents } : cause,
+    at === all.length - 1 ? { ...cause, ...notes } : cause,
   );
   const [first] = causes;
   const hidden = areChildrenIdle ? undefined : effects.hiddenMachines;
@@ -123,7 +128,7 @@ function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {
   const actions = offer(facts, contradictionActions(facts, cause, usual) ?? usual);
   // While a cause blocks the subject, a program must not take another service's repair for that of the cause.
   const others = (cause.status === "blocked" ? [] : (cause.otherFailures ?? [])).flatMap((one) => [
-    onLetter("replay", one.letterId),
+    ...(one.endedBy ? [] : [onLetter("replay", one.letterId)]),
     onLetter("resolve", one.letterId),
   ]);
   return {

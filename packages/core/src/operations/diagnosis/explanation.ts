@@ -34,7 +34,11 @@ export interface Ending {
   readonly tolerated?: readonly ToleratedStep[] | undefined;
   /** What took a machine that is not a saga to its final state, unless that has expired. */
   readonly endedBy?: EndedBy | undefined;
-  /** If that was an event from a saga that has failed: the saga's failure. */
+  /** An earlier transition after which it could no longer succeed, such as a cancellation that a refund then followed. */
+  readonly turnedBy?: EndedBy | undefined;
+  /** The field `reason` in the data of the event of `turnedBy`, or else of `endedBy`. */
+  readonly reason?: string | undefined;
+  /** If `endedBy` was an event from a saga that has failed: the saga's failure. */
   readonly failedSender?: (Position & Pick<Ending, "failedAt" | "error">) | undefined;
 }
 
@@ -183,6 +187,10 @@ interface OpenLetter {
   readonly hasMovedOn?: true;
   /** Set if a machine no longer waits for the call, which may have taken effect. */
   readonly isInDoubt?: true;
+  /** Set if its saga has ended without this event, which the wait `step` would have compensated. */
+  readonly isUncompensated?: true;
+  /** Set for an event that found no instance, if the order has no part that could still need it. */
+  readonly isStray?: true;
   /** Set for an event that found no instance, if the instance has started since. */
   readonly isEarly?: true;
   /** Set for an early event that its instance does not take yet, so that a replay would fail again. */
@@ -316,16 +324,27 @@ export interface Explanation {
   /** Set for an imported dead letter if nothing shows whether the subject depends on its service. */
   readonly doubt?: Doubt | undefined;
   /** On the last cause: the subject's imported dead letters that, by its documents or chart, do not hold it up. */
-  readonly otherFailures?: readonly (ServiceEvent & { readonly letterId: string })[] | undefined;
-  /** On the last cause: the dead letters of events that came too late. They need an operator, but hold nothing up. */
+  readonly otherFailures?: readonly OtherFailure[] | undefined;
+  /** On the last cause: the dead letters that are only notes. They need an operator, but hold nothing up. */
   readonly lateEvents?: readonly LateEvent[] | undefined;
+  /** On the last cause: the instances that still wait, although the order has ended without success. */
+  readonly leftWaiting?: readonly Situation[] | undefined;
 }
 
-/** An event that its instance could no longer take. `reason` is that of its dead letter. */
+/** An imported dead letter that is no cause. */
+export interface OtherFailure extends ServiceEvent {
+  readonly letterId: string;
+  /** The event with which the order has ended since, so that a replay is not advised. */
+  readonly endedBy?: string;
+}
+
+/** An event or call that the order does not need. `event` is a call's service, and `reason` is that of its dead letter. */
 export interface LateEvent extends Position {
   readonly event: string;
   readonly reason: string;
   readonly letterId: string;
+  /** Set if a replay would change nothing. */
+  readonly isSpent?: true;
 }
 
 /** Why it is unknown whether a subject depends on a service, and which of the subject's events have been seen. */

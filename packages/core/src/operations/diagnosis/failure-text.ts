@@ -16,6 +16,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
+import type { EndedBy } from "./subject-facts.ts";
 
 /** How an instance ended, as a clause to follow its name: `failed at step charge (card answered 503)`. */
 export function endClause(
@@ -63,9 +64,15 @@ export function failedClause({
   return `failed at step ${failedAt.map(stepText).join(" › ")}${details}`;
 }
 
-function endedByText({ endedBy }: Ending): string {
-  if (endedBy === undefined) return "";
-  const { kind, event } = endedBy;
+function endedByText({ endedBy, turnedBy, reason }: Ending): string {
+  const last = endedBy === undefined ? "" : causeText(endedBy);
+  const first = turnedBy === undefined ? "" : causeText(turnedBy);
+  return first === ""
+    ? last + because(reason)
+    : `${first}${because(reason)}${last && `, and then${last}`}`;
+}
+
+function causeText({ kind, event }: EndedBy): string {
   if (event.startsWith("after.")) return " when its timer fired";
   if (kind === "effect") return event.startsWith("error.") ? " after a call failed" : "";
   if (event.startsWith("sagascope.")) return "";
@@ -74,6 +81,22 @@ function endedByText({ endedBy }: Ending): string {
     : kind === "command"
       ? " after an operator's action"
       : "";
+}
+
+/** A machine's outcome with its business reason: `Cancelled: payment.declined (card expired)`. Undefined if no event or timer decided it. */
+export function outcomeText({
+  states: [state = "", ...others],
+  ending,
+}: Situation): string | undefined {
+  const nameOf = (cause: EndedBy | undefined): string | undefined => {
+    if (cause?.event.startsWith("after.")) return "its timer fired";
+    const isEvent = cause?.kind === "event" || cause?.kind === "command";
+    return isEvent && !cause.event.startsWith("sagascope.") ? cause.event : undefined;
+  };
+  const [first, then] = [ending?.turnedBy, ending?.endedBy].flatMap((one) => nameOf(one) ?? []);
+  if (first === undefined || others.length > 0 || state === "completed") return undefined;
+  const outcome = state.replace(/^./, (letter) => letter.toUpperCase());
+  return `${outcome}: ${first}${because(ending?.reason)}${then ? `, then ${then}` : ""}`;
 }
 
 function hasFailed({ kind, failedCompensation, effects }: Ending): boolean {

@@ -1,22 +1,6 @@
-// The dead letters of events that came too late for their instance. They need an operator, but say nothing about where it is.
+// The dead letters that are only notes, by the rule in `letter-role.ts`. They need an operator, but say nothing about where the order is.
 
 import type { Diagnosis } from "./diagnosis.ts";
-import type { LateEvent } from "./explanation.ts";
-import { isAt, type Position } from "./place.ts";
-import type { LetterFacts } from "./subject-facts.ts";
-
-/** Without its instance, such a dead letter is all that is known. After a restart, the instance may need the event. */
-export function isLate(
-  letter: LetterFacts,
-  instances: readonly (Position & { readonly status: string })[],
-): boolean {
-  const instance = instances.find((one) => isAt(one)(letter));
-  if (instance === undefined) return false;
-  if (letter.reason === "too_late" || letter.reason === "start_conflict") return true;
-  return (
-    ["instance_done", "unused_event"].includes(letter.reason ?? "") && instance.status !== "active"
-  );
-}
 
 /**
  * A program repairs the causes while the status is `blocked`. So once nothing else needs an operator, the late events' dead
@@ -52,13 +36,9 @@ export function shownCausesOf(diagnosis: Diagnosis | null | undefined): Diagnosi
   return diagnosis?.causesWithoutLateEvents ?? diagnosis?.causes ?? [];
 }
 
-export function toLateEvent(letter: LetterFacts): LateEvent {
-  const { id: letterId, consumer, machineId = consumer, subject, eventType, reason = "" } = letter;
-  return {
-    machineId,
-    subject,
-    event: eventType.replace(`xsm.${machineId}.`, ""),
-    reason,
-    letterId,
-  };
+/** The ids of the dead letters that hold nothing up, so that a page does not draw them as the order's failure. */
+export function noteIdsOf(diagnosis: Diagnosis | null | undefined): readonly string[] {
+  return shownCausesOf(diagnosis).flatMap(({ lateEvents = [], otherFailures = [] }) =>
+    [...lateEvents, ...otherFailures.filter(({ endedBy }) => endedBy)].map((one) => one.letterId),
+  );
 }

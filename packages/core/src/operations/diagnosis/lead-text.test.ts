@@ -43,7 +43,7 @@ it("names NonRetryableError below the lead of a step that has paused on an unmar
 });
 
 it("outlines a chain from the order down, and mentions a late event last", () => {
-  const { lead, hops, notes } = outlineOf(
+  const { lead, detail, hops, notes } = outlineOf(
     paused("bank answered 503", {
       links: [{ kind: "awaits-event", at: order, event: "payout.sent" }],
       lateEvents: [{ ...order, event: "CANCEL", reason: "too_late", letterId: "l-2" }],
@@ -52,7 +52,8 @@ it("outlines a chain from the order down, and mentions a late event last", () =>
   expect(lead).toBe("payout-9 is paused at charge: bank answered 503 (2 attempts).");
   expect(hops).toMatchObject([
     { at: order, name: "order", text: "order is waiting for payout.sent from payout." },
-    { at: payout, name: "payout-9", text: expect.stringContaining("may have taken effect") },
+    { at: payout, name: "payout-9", text: "payout-9 has stopped at step charge." },
   ]);
+  expect(detail).toBe("The step may have taken effect.");
   expect(notes).toBe("order-4 has an open dead letter for CANCEL: the cancellation came too late.");
 });

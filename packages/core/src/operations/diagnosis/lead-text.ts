@@ -3,6 +3,7 @@
 import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { plural } from "../../kernel/plural.ts";
+import { nextAttemptText } from "./call-waits.ts";
 import { comparisonSentences } from "./comparison-text.ts";
 import {
   closingSentences,
@@ -14,7 +15,7 @@ import {
   waitSentence,
 } from "./diagnosis-text.ts";
 import type { ProblemOf, Situation } from "./explanation.ts";
-import { endClause, withFailedItem } from "./failure-text.ts";
+import { endClause, outcomeText, withFailedItem } from "./failure-text.ts";
 import {
   capitalised,
   doubtNote,
@@ -39,6 +40,8 @@ export interface Hop {
 /** A cause, laid out for a page that shows a saga's path, effects, times and repairs itself. */
 export interface Outline {
   readonly lead: string;
+  /** With `hops`: the sentences that continue the lead. */
+  readonly detail: string;
   /** From the diagnosed instance to the one that has the problem. Empty if they are in one family. */
   readonly hops: readonly Hop[];
   /** The remaining sentences. */
@@ -59,28 +62,54 @@ export function outlineOf(cause: Worded, given: Wording = {}): Outline {
       ? { at: link.at, name: nameAt(cause, index), text: waitSentence(cause, link, index) }
       : [],
   );
-  if (waits.length === 0 && !isElsewhere)
-    return { lead, hops: [], notes: join(sentencesAfter(lead, cause, wording)) };
+  const [first = "", ...rest] = problemSentences(cause, wording).filter(Boolean);
+  const hasChain = waits.length > 0 || isElsewhere === true;
+  const addition = additionTo(lead, cause, wording, hasChain) ?? first;
+  if (!hasChain) {
+    const all = sentencesOf(cause, wording).map((one) => (one === first ? addition : one));
+    return { lead, detail: "", hops: [], notes: join(all) };
+  }
   const name = nameAt(cause, links.length);
-  const sentences = problemSentences(cause, wording).filter(Boolean);
-  // A second sentence refers to the first, even if that is the lead.
-  const own = sentences.length > 1 ? sentences.join(" ") : join(sentences);
+  // If the lead is about a dead end, the wait has not been stated yet.
+  const own = deadEnd ? [first, ...rest].join(" ") : "";
   const text = own.startsWith(`${name} `) ? own : `${name} ${standingText(cause)}. ${own}`.trim();
   const stranded = deadEnd ? sentencesOf(deadEnd, wording) : [];
   const notes = join([...stranded, ...closingSentences(cause, wording)]);
-  return { lead, hops: [...waits, { at, name, text }], notes };
+  const detail = deadEnd ? "" : join([addition, ...rest]);
+  return { lead, detail, hops: [...waits, { at, name, text }], notes };
 }
 
-/** A cause's sentences, without the failure of a stopped step if the lead has stated all of it. */
-function sentencesAfter(lead: string, cause: Worded, wording: Wording): readonly string[] {
+/** What a problem's first sentence adds to a lead that has stated its failure or ending in full; otherwise undefined. */
+function additionTo(
+  lead: string,
+  cause: Worded,
+  wording: Wording,
+  hasChain: boolean,
+): string | undefined {
   const { at, problem } = cause;
-  const sentences = sentencesOf(cause, wording);
-  if (problem.kind !== "stopped" || !wording.isBrief || at.ending || at.round) return sentences;
   const { error, thrownAt, progress } = problem;
-  if (!error || !lead.includes(error.replace(/\.$/, "")) || thrownAt || progress) return sentences;
-  const [stated] = problemSentences(cause, wording);
-  const note = doubtNote(problem, wording).replace(/^\. /, "");
-  return sentences.map((one) => (one === stated ? note && `${note}.` : one));
+  if (problem.kind === "ended") return lead === `${outcomeText(at)}.` ? "" : undefined;
+  if (!error || !lead.includes(error.replace(/\.$/, "")) || thrownAt || progress || at.round)
+    return undefined;
+  switch (problem.kind) {
+    case "stopped": {
+      if (at.ending || (problem.letterId === undefined && !wording.isBrief)) return undefined;
+      const note = doubtNote(problem, wording).replace(/^\. /, "");
+      return note && `${note}.`;
+    }
+    case "dead-letter": {
+      const hasAdvice =
+        problem.isInDoubt || problem.reason === "foreign_subject" || problem.source === "state";
+      return hasAdvice || problem.isUncompensated ? undefined : "";
+    }
+    case "retries": {
+      const [retry, ...others] = problem.retries;
+      if (!hasChain || !retry || others.length > 0 || retry.items !== undefined) return undefined;
+      return `${nextAttemptText(retry, wording.when).replace(/^a/, "A")}.`;
+    }
+    default:
+      return undefined;
+  }
 }
 
 /** The answer in one short sentence: `Paused at charge: bank answered 503 (2 attempts).` */
@@ -99,7 +128,12 @@ export function leadOf(cause: Worded, wording: Wording = {}): string {
 function standingText({ at, status, isAside, problem }: Worded): string {
   if (problem.kind === "last-seen") return `has sent ${problem.event}`;
   if (problem.letterId && (isAside || !at.isStarted)) return "has an open dead letter";
-  if (at.ending) return endClause(at, { ...at.ending, error: undefined, round: undefined }, true);
+  if (at.ending)
+    return endClause(
+      at,
+      { ...at.ending, error: undefined, round: undefined, reason: undefined },
+      true,
+    );
   if (!at.isStarted) return "has not started";
   return `${status === "blocked" ? "has stopped" : "is"} ${whereText(at)}`;
 }
@@ -134,7 +168,15 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
       return failure(head, problem.error);
     }
     case "dead-letter":
+      if (problem.isUncompensated) break;
       return letterSentence(cause, name, problem);
+    case "ended": {
+      const isOwnEnd =
+        links.length === 0 && !isElsewhere && at.ending?.kind !== "dead-letter-state";
+      const outcome = isOwnEnd && namesItsMachine(at) ? outcomeText(at) : undefined;
+      if (outcome === undefined) break;
+      return `${outcome}.`;
+    }
     case "unknown-outcome":
       return problem.step === undefined || needsReport(problem)
         ? `${name} needs an operator to check ${problem.step ? stepText(problem) : problem.src}.`
@@ -199,7 +241,12 @@ function withShortErrors(cause: Worded, length: number): Worded {
     problem: { ...problem, error: shorten(problem.error, length) },
     at: {
       ...at,
-      ending: ending && { ...ending, failedItem: undefined, error: shorten(ending.error, length) },
+      ending: ending && {
+        ...ending,
+        failedItem: undefined,
+        error: shorten(ending.error, length),
+        reason: shorten(ending.reason, length),
+      },
     },
   };
 }

@@ -5,7 +5,6 @@ import { awaitsDecision, remainsInEffect } from "../../ledger/ledger-standing.ts
 import { reports } from "../../ledger/outcome-reports.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
-import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { allows } from "../findings.ts";
 import { successorOf } from "../ledger/answer-findings.ts";
@@ -20,7 +19,8 @@ import {
 import { isUndoneAgain, undoFindings } from "../letters/undo-findings.ts";
 import { awaitedRoutes } from "./awaited-events.ts";
 import type { FoundCause } from "./diagnosis.ts";
-import type { Problem, ProblemOf } from "./explanation.ts";
+import type { LateEvent, Problem, ProblemOf } from "./explanation.ts";
+import { findUnpaidWait, isPastReplay, type LetterRole } from "./letter-role.ts";
 import { placeOfCall } from "./situation.ts";
 import type { InstanceFacts, LetterFacts, RouteFacts } from "./subject-facts.ts";
 
@@ -43,13 +43,43 @@ export function letterCause(letter: LetterFacts, instance: InstanceFacts | undef
   return { status: "blocked", root, problem };
 }
 
+/** What its role adds to a dead letter that blocks no instance. */
+export function asideStanding(
+  routes: readonly RouteFacts[],
+  letter: LetterFacts,
+  instance: InstanceFacts | undefined,
+  role: LetterRole,
+): Partial<ProblemOf<"dead-letter">> {
+  if (instance === undefined)
+    return role === "optional" && letter.reason === "no_instance" ? { isStray: true } : {};
+  if (role === "spent") return { hasMovedOn: true };
+  const step = findUnpaidWait(letter, instance, routes);
+  return step === undefined
+    ? earlyEventStanding(routes, letter, instance)
+    : { step, isUncompensated: true };
+}
+
+/** A dead letter as a note. */
+export function toLateEvent(letter: LetterFacts, role: LetterRole): LateEvent {
+  const { id: letterId, consumer, machineId = consumer, subject, reason = "" } = letter;
+  const event = workOf(letter).replace(`xsm.${machineId}.`, "");
+  return {
+    machineId,
+    subject,
+    event,
+    reason,
+    letterId,
+    ...(role === "spent" && { isSpent: true }),
+  };
+}
+
 /** Why an early event cannot be replayed now: its instance has yet to reach the state that takes it, or never will. */
-export function earlyEventStanding(
+function earlyEventStanding(
   routes: readonly RouteFacts[],
   { reason, eventType }: LetterFacts,
   instance: InstanceFacts,
 ): Pick<ProblemOf<"dead-letter">, "isStillEarly" | "hasMovedOn"> {
-  if (reason !== "early_event") return {};
+  if (reason !== "early_event" && reason !== "no_instance") return {};
   const { machineId, status, chart, states } = instance;
   if (status !== "active") return { hasMovedOn: true };
   const own = routes.filter((route) => route.machineId === machineId && route.type === eventType);
@@ -68,10 +98,6 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
   const { id, source, reason, attempts, error, errorName, thrown, effectId } = letter;
   const ref = instance?.calls.find((call) => call.id === effectId)?.ref;
   const hasMoved = instance !== undefined && letter.revision !== instance.revision;
-  const isSecondReply =
-    reason === "idempotency_mismatch" &&
-    instance !== undefined &&
-    replyTypesOf(requestsOf(instance.chart)).includes(letter.eventType);
   const isPast = instance !== undefined && isPastReplay(letter, instance);
   const isTitle = reason === "dead_letter_state" && errorName === undefined;
   return {
@@ -84,7 +110,7 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     ref,
     attempts,
     error: isTitle ? undefined : (thrown ?? error),
-    ...(((reason === "dead_letter_state" && hasMoved) || isSecondReply || isPast) && {
+    ...(((reason === "dead_letter_state" && hasMoved) || isPast) && {
       hasMovedOn: true,
     }),
     ...(isPast && source === "effect" && letter.isInDoubt && { isInDoubt: true }),
@@ -92,17 +118,6 @@ function plain(letter: LetterFacts, instance: InstanceFacts | undefined): Proble
     ...(reason === "instance_done" && instance?.status === "active" && { isFromEarlierRun: true }),
     ...(source === "envelope" && letter.isRetryRefused && { isRetryRefused: true }),
   };
-}
-
-/** Whether a machine that is not a saga no longer waits for a dead letter's call, or has ended without its event. */
-function isPastReplay(
-  { source, reason, eventType, effectId }: LetterFacts,
-  { chart, status, calls }: InstanceFacts,
-): boolean {
-  if (sagaModelOf(chart) !== undefined) return false;
-  if (source === "envelope") return status !== "active" && reason !== "foreign_subject";
-  const isCall = source === "effect" && eventType.startsWith("invoke.");
-  return isCall && (status !== "active" || !calls.some(({ id }) => id === effectId));
 }
 
 function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined): Problem {

@@ -16,7 +16,10 @@ export function overallStatusOf(
   diagnosis: Diagnosis | undefined,
   story: readonly (StoryInstance & StatusFacts)[] = [],
 ): StatusFacts | undefined {
-  const own = withoutListeners(instances);
+  const left = shownCausesOf(diagnosis).flatMap(({ leftWaiting = [] }) => leftWaiting);
+  const own = withoutListeners(instances).filter(
+    (one) => shownStatusOf(one) !== "active" || !left.some(isAt(one)),
+  );
   const listeners = instances.filter((one) => !own.includes(one));
   const causes = shownCausesOf(diagnosis).filter(
     ({ links, at }) => !listeners.some(isAt(links[0]?.at ?? at)),

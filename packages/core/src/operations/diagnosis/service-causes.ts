@@ -82,8 +82,11 @@ export function observedCauses(facts: SubjectFacts, letters: readonly LetterFact
   // The newest of the events that a limited role can see need not be the last.
   if (facts.isPartial)
     return imported.map((letter) => ({ ...failureOf(letter), doubt: doubtOf(facts, []) }));
-  const stopping = imported.filter((one) => isStopping(flow, one) || !isCleared(facts, flow, one));
-  const silent = silentOf(flow, imported);
+  const stopping = imported
+    .filter((one) => findEndSince(facts, one) === undefined)
+    .filter((one) => isStopping(flow, one) || !isCleared(facts, flow, one));
+  const hasEnded = imported.some((one) => findEndSince(facts, one));
+  const silent = hasEnded ? [] : silentOf(flow, imported);
   if (stopping.length > 0) {
     const isNeeded = ({ consumer }: LetterFacts): boolean =>
       flow.services.some((one) => one.name === consumer && isAwaited(flow, one));
@@ -114,6 +117,29 @@ export function observedCauses(facts: SubjectFacts, letters: readonly LetterFact
       ...(silent.length > 0 && { silent }),
     },
   ];
+}
+
+/**
+ * The event with which a subject has ended since a service rejected an earlier one: a type in `finalTypes`, or the
+ * cancellation of what its first event was about, as `order.cancelled` is after `order.placed`.
+ */
+function findEndSince(
+  facts: SubjectFacts,
+  { subject, eventType }: LetterFacts,
+): string | undefined {
+  const types = flowOf(facts, subject).events.map(({ type }) => type);
+  const rejectedAt = types.indexOf(eventType);
+  if (facts.isPartial || rejectedAt < 0) return undefined;
+  const isEnd = (type: string): boolean => {
+    const [, noun] = /^(.+)cancell?ed$/i.exec(type) ?? [];
+    return (
+      facts.observers.some(({ finalTypes }) => finalTypes?.includes(type)) ||
+      (noun !== undefined && types[0]?.startsWith(noun) === true)
+    );
+  };
+  // A service that has rejected the end itself, or what followed it, may owe a refund.
+  const endAt = types.findIndex(isEnd);
+  return endAt > rejectedAt ? types[endAt] : undefined;
 }
 
 /** The imported dead letters of a subject that waits for an event of an unknown sender, which may be any of their services. */
@@ -207,15 +233,25 @@ function isStopping(flow: Flow, { consumer, eventType }: LetterFacts): boolean {
 
 /** Name, after the last cause, the imported dead letters that none of the causes reports. */
 export function withOtherFailures(
+  facts: SubjectFacts,
   causes: readonly FoundCause[],
   letters: readonly LetterFacts[],
 ): readonly FoundCause[] {
   const reported = letters.filter(({ id }) =>
     causes.some(({ problem }) => problem.letterId === id),
   );
-  const otherFailures = importedOf(letters)
-    .filter((letter) => !reported.some((one) => isRepeat(one, letter)))
-    .map((one) => ({ service: rejecterOf(one), event: one.eventType, letterId: one.id }));
+  const others = importedOf(letters).filter(
+    (letter) => !reported.some((one) => isRepeat(one, letter)),
+  );
+  const otherFailures = others.map((one) => {
+    const endedBy = facts.instances.length === 0 ? findEndSince(facts, one) : undefined;
+    return {
+      service: rejecterOf(one),
+      event: one.eventType,
+      letterId: one.id,
+      ...(endedBy && { endedBy }),
+    };
+  });
   return causes.map((cause, at) =>
     at === causes.length - 1 && otherFailures.length > 0 ? { ...cause, otherFailures } : cause,
   );

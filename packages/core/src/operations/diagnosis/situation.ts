@@ -77,7 +77,7 @@ function cancellationOf(instance: InstanceFacts): Situation["cancellation"] {
 }
 
 function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
-  const { failure, cancellation, tolerated } = instance;
+  const { failure, cancellation, tolerated, turnedBy, endReason: reason } = instance;
   const known = failure ?? cancellation;
   const endedBy = sagaModelOf(instance.chart) ? undefined : instance.endedBy;
   return {
@@ -97,6 +97,11 @@ function endingOf(facts: SubjectFacts, instance: InstanceFacts): Ending {
       ]),
     tolerated,
     endedBy,
+    ...(turnedBy &&
+      turnedBy.revision < instance.revision && {
+        turnedBy: { kind: turnedBy.kind, event: turnedBy.event },
+      }),
+    ...(reason && { reason }),
     failedSender: endedBy?.kind === "event" ? failedSenderOf(facts, instance) : undefined,
   };
 }

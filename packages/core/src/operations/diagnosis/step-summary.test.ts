@@ -212,7 +212,7 @@ describe("a join that gives its output the time of its later input", () => {
   it("claims no order without evidence", () => {
     for (const seed of seeds) {
       expect(run(seed, { stockLast: 0 }).text).toMatch(
-        /since (confirmed and paid|cancelled and unpaid)\./,
+        /reached (confirmed and paid|cancelled and unpaid) \d/,
       );
       expect(run(seed, { stockLast: 0 }, "paid").text).toMatch(
         /confirmed with paid \(\d+\) or cancelled with unpaid \(\d+\) usually follows/,
@@ -278,7 +278,7 @@ describe("the sentences", () => {
     ],
     [
       times(20, BEGUN),
-      `${WAITING} Usually nothing follows: none of 21 ${WENT_ON} in up to 9 days.`,
+      `order-42 reached paid 3 h ago. Usually nothing follows: none of 21 ${WENT_ON} in up to 9 days.`,
     ],
     [
       [...times(15, BEGUN), ...times(15, on("picked"))],

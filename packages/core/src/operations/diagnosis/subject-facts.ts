@@ -50,6 +50,10 @@ export interface InstanceFacts extends Position {
   readonly consumed: readonly string[] | undefined;
   /** For an instance that has reached a final state: the cause of its last transition, unless that has expired. */
   readonly endedBy?: EndedBy | undefined;
+  /** For such an instance, unless it is a saga: the transition that decided how it would end. */
+  readonly turnedBy?: RecordedCause | undefined;
+  /** The field `reason` in the data of that transition's event. */
+  readonly endReason?: string | undefined;
   /** Why the worker that owns the instance has no code for the instance's version. */
   readonly heldBecause?: string | undefined;
   /** Whether the instance is an active saga that has accepted a cancellation. */
@@ -81,6 +85,13 @@ export interface InstanceFacts extends Position {
 export interface EndedBy {
   readonly kind: "event" | "effect" | "timer" | "command";
   readonly event: string;
+}
+
+/** The cause of a transition. `id` and `seq` identify an event. */
+export interface RecordedCause extends EndedBy {
+  readonly revision: number;
+  readonly id: string;
+  readonly seq: string | null;
 }
 
 /** A `forEach` that succeeded although items did not. */
@@ -258,6 +269,8 @@ export interface SubjectFacts {
     readonly type: string;
     readonly source?: string;
     readonly machineId?: string | null;
+    /** The revision of the instance that published it. */
+    readonly revision?: number | null;
   }[];
   readonly routes: readonly RouteFacts[];
   /** The instances that need the result of a failed saga and are not among `instances`. Never shown. */

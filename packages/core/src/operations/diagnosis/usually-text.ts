@@ -19,6 +19,11 @@ export const UNCONFIRMED_TEXT =
 export function usuallySentences(subject: string, usually: Usually): readonly string[] {
   const { verdict, waitedMs, hasRepeats, isUnconfirmed } = usually;
   if (verdict === "final") return [usualText(usually)];
+  if (verdict === "usual-end")
+    return [
+      `${subject} reached ${afterText(usually)} ${spanText(waitedMs, Math.floor)} ago.`,
+      usualText(usually),
+    ];
   const wait = `for ${spanText(waitedMs, Math.floor)}, since ${afterText(usually)}`;
   const state = verdict === "quiet" ? "been quiet" : "had no event";
   const doubt = isUnconfirmed ? ", but opening hours are not known yet" : "";

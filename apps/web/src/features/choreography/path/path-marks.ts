@@ -1,6 +1,6 @@
 import type { DiagnosedCause } from "@sagascope/core/internal";
 import { SHOWN_STATUS_TEXTS, shownStatusOf } from "@sagascope/core/internal/status";
-import { isSerial, shownCausesOf, stepText } from "@sagascope/core/internal/words";
+import { isSerial, noteIdsOf, shownCausesOf, stepText } from "@sagascope/core/internal/words";
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import type { GlyphName } from "@/ui/glyph-shapes.tsx";
 import type { Outline, Tone } from "@/ui/state-table.ts";
@@ -68,7 +68,7 @@ export function pathMarks(path: SubjectPath, traced: TracedPath): PathMarks {
   const [cause] = shownCausesOf(path.diagnosis);
   return {
     nodes: nodeMarks(path, traced),
-    arrows: arrowMarks(traced),
+    arrows: arrowMarks(traced, noteIdsOf(path.diagnosis)),
     stopId: cause && nodeOf(cause),
   };
 }
@@ -113,8 +113,11 @@ function nodeMarks(
         isCallout: true,
       });
   }
-  for (const { to, outcome } of receivers) if (outcome === "failed") marks.set(to, FAILED);
-  for (const { machineId, source, consumer, rejectedBy } of letters) {
+  const notes = noteIdsOf(diagnosis);
+  for (const { to, outcome, letterId } of receivers)
+    if (outcome === "failed" && !notes.includes(letterId ?? "")) marks.set(to, FAILED);
+  for (const { id, machineId, source, consumer, rejectedBy } of letters) {
+    if (notes.includes(id)) continue;
     if (machineId) marks.set(`machine:${machineId}`, FAILED);
     else if (source === "external") marks.set(`service:${rejectedBy?.name ?? consumer}`, FAILED);
   }
@@ -140,7 +143,10 @@ function nameOf({ subject, path }: DiagnosedCause, machineId: string): string {
   return isSerial(subject) ? `${machineId} ${subject}` : elideMiddle(subject);
 }
 
-function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
+function arrowMarks(
+  { steps, expected }: TracedPath,
+  notes: readonly string[],
+): PathMarks["arrows"] {
   const marks = new Map<string, ArrowMark>();
   const mark = (id: string, style: ArrowMark): void => {
     if (marks.get(id) !== "failed") marks.set(id, style);
@@ -152,7 +158,8 @@ function arrowMarks({ steps, expected }: TracedPath): PathMarks["arrows"] {
     failed: "failed",
   } as const;
   for (const { from, receivers } of steps)
-    for (const { to, outcome } of receivers) mark(arrowId({ from, to }), styles[outcome]);
+    for (const { to, outcome, letterId } of receivers)
+      mark(arrowId({ from, to }), notes.includes(letterId ?? "") ? "taken" : styles[outcome]);
   for (const { from, to } of expected) if (from && to) mark(arrowId({ from, to }), "expected");
   return marks;
 }

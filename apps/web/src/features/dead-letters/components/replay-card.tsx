@@ -43,9 +43,12 @@ export function ReplayCard({
   roleName,
   family,
   isUnadvised,
+  wantsResolve,
 }: LetterCardProps & {
   /** Whether the operator has turned down the advised repair. */
   readonly isUnadvised?: boolean;
+  /** Whether the operator has followed a link to resolve it. */
+  readonly wantsResolve?: boolean;
 }) {
   const may = (permission: string): boolean => permissions?.includes(permission) ?? false;
   const { id, subject, source, reason, instance, resolvedAt } = letter;
@@ -57,8 +60,8 @@ export function ReplayCard({
   const [chosen, setAction] = useState<OperatorAction>();
   // An undo may refund a charge that never happened.
   const mustChoose = isUnadvised || main === "undo";
-  const usual =
-    ["too_late", "start_conflict"].includes(reason) && may("resolve") ? "resolve" : main;
+  const isSpent = wantsResolve || ["too_late", "start_conflict"].includes(reason);
+  const usual = isSpent && may("resolve") ? "resolve" : main;
   const action = chosen ?? (mustChoose ? undefined : usual);
   const [force, setForce] = useState(false);
   const [found, setFound] = useState<Answer>();

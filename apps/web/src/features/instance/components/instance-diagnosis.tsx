@@ -1,4 +1,6 @@
 import type { Diagnosis } from "@sagascope/core/internal";
+import { noteIdsOf } from "@sagascope/core/internal/words";
+import { useMemo } from "react";
 import { DiagnosisPanel } from "@/components/diagnosis/diagnosis-panel.tsx";
 import type { SagaRun } from "@/server/reads/sagas/saga-run.ts";
 import { messageOf } from "@/trpc/query-view.tsx";
@@ -14,6 +16,8 @@ export interface DiagnosisScope extends InstanceKey {
 export interface FoundDiagnosis extends InstanceKey {
   readonly diagnosis: Diagnosis | undefined;
   readonly error: unknown;
+  /** The subject's dead letters that hold nothing up. */
+  readonly noteIds?: readonly string[];
 }
 
 export function useInstanceDiagnosis(scope: DiagnosisScope): FoundDiagnosis {
@@ -23,7 +27,14 @@ export function useInstanceDiagnosis(scope: DiagnosisScope): FoundDiagnosis {
     deadLetters: true,
   });
   const own = data?.instances.find((one) => one.machineId === machineId);
-  return { machineId, subject, error, diagnosis: (diagnosesSubject ? data : own)?.diagnosis };
+  const noteIds = useMemo(() => noteIdsOf(data?.diagnosis), [data]);
+  return {
+    machineId,
+    subject,
+    error,
+    noteIds,
+    diagnosis: (diagnosesSubject ? data : own)?.diagnosis,
+  };
 }
 
 /** Explains why the instance is in its current state, tracing the cause across machines. */

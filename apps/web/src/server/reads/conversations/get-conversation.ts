@@ -1,5 +1,6 @@
 import {
   isEventOfLetter,
+  isProcessedOriginal,
   letterIdsOf,
   type Story,
   withDisplayStatus,
@@ -177,7 +178,8 @@ async function listWaiting(
 
 /**
  * A conversation's open dead letters. `envelope_id` is returned as null if the conversation has an event with that id
- * that is not known to be the dead letter's event. $3 and $4 are a story's subjects and dead letters, and $5 and $6 its namesakes.
+ * that is not known to be the dead letter's event, or that was processed before a repeat with other data: only the first is drawn.
+ * $3 and $4 are a story's subjects and dead letters, and $5 and $6 its namesakes.
  */
 const LIST_LETTERS = `
   SELECT d.id, d.consumer, d.source, d.cause_title AS "causeTitle", d.attempts, d.total, e.seq,
@@ -188,7 +190,8 @@ const LIST_LETTERS = `
         ORDER BY captured_at LIMIT ${LETTERS_MAX}) d
   LEFT JOIN LATERAL (
     SELECT e.seq, ${isEventOfLetter("e", "d")} IS TRUE AS is_own FROM sagascope.event e
-    WHERE e.id = d.envelope_id AND ${isInScope("e")} ORDER BY is_own DESC, e.seq LIMIT 1) e ON true
+    WHERE e.id = d.envelope_id AND ${isInScope("e")}
+    ORDER BY ${isProcessedOriginal("e", "d")} DESC, is_own DESC, e.seq LIMIT 1) e ON true
   ORDER BY d.captured_at`;
 
 async function listLetters(

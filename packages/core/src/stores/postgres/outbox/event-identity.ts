@@ -39,9 +39,16 @@ export function isDeliveredAs(event: string, letter: string): string {
     AND (${letter}.subject = ${event}.subject OR NOT starts_with(${event}.topic, '@')))`;
 }
 
+/** Whether `letter` is that of a later event with the same id and other data, and its machine has processed `event` itself. */
+export function isProcessedOriginal(event: string, letter: string): string {
+  return `CASE WHEN ${letter}.reason = 'idempotency_mismatch' THEN EXISTS (
+    SELECT FROM sagascope.history taken
+    WHERE taken.machine_id = ${letter}.machine_id AND taken.subject = ${letter}.subject AND taken.cause_seq = ${event}.seq) ELSE false END`;
+}
+
 /** Whether the dead letter `letter` belongs to `event` itself, or to a call, timer or state that the event caused. */
 export function isEventOfLetter(event: string, letter: string): string {
-  return `(${letter}.envelope_id = ${event}.id AND (${isDeliveredAs(event, letter)}
+  return `(${letter}.envelope_id = ${event}.id AND NOT ${isProcessedOriginal(event, letter)} AND (${isDeliveredAs(event, letter)}
     OR (${letter}.source <> 'envelope' AND EXISTS (
       SELECT FROM sagascope.history own
       WHERE own.machine_id = ${letter}.machine_id AND own.subject = ${letter}.subject AND ${isCauseOfStep(event, "own")}))

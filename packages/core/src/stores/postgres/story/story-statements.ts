@@ -5,7 +5,7 @@ import { STORY_LIMITS } from "../../../operations/story/story.ts";
 import { childOfCall, parentOfRow } from "../instances/family-sql.ts";
 import { isOwnEvent, lifeStart, lifeStartOf } from "../instances/life-sql.ts";
 import { VERSION_COLUMNS } from "../instances/read-charts.ts";
-import { isRepeat } from "../outbox/event-identity.ts";
+import { isProcessedOriginal, isRepeat } from "../outbox/event-identity.ts";
 import { sentAtOf } from "../outbox/event-rows.ts";
 
 const ENVELOPES = STORY_LIMITS.envelopes + 1;
@@ -176,7 +176,8 @@ const CONSUMERS = `
   UNION ALL
   (SELECT l.consumer, l.machine_id IS NOT NULL, l.subject, 'failed', l.id, NULL
    FROM (SELECT * FROM sagascope.dead_letter WHERE envelope_id = e.id OFFSET 0) l
-   WHERE l.resolved_at IS NULL AND (e.is_unique OR l.subject = e.subject) LIMIT ${MACHINES_MAX})`;
+   WHERE l.resolved_at IS NULL AND (e.is_unique OR l.subject = e.subject) AND NOT ${isProcessedOriginal("e", "l")}
+   LIMIT ${MACHINES_MAX})`;
 
 /** The data is read only for an event from outside that has a number as its subject, and has started another subject. */
 const SUBJECT_PATHS = `

@@ -3,7 +3,7 @@ import { maskError } from "../../../dead-letters/letter-display.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { sendsKey } from "../../../ledger/key-facts.ts";
-import { isLate } from "../../../operations/diagnosis/late-events.ts";
+import { roleOf } from "../../../operations/diagnosis/letter-role.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import {
@@ -22,9 +22,11 @@ import type {
   InstanceFacts,
   LetterFacts,
   MachineFacts,
+  RecordedCause,
   RouteFacts,
   SubjectFacts,
 } from "../../../operations/diagnosis/subject-facts.ts";
+import { findTurningStep } from "../../../operations/diagnosis/turning-step.ts";
 import type { Story } from "../../../operations/story/story.ts";
 import {
   arrivalsOf,
@@ -48,6 +50,7 @@ import { listReceivers, listUnnamedSenders } from "../projects/receivers.ts";
 import { type StoredRetry, toRetry } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChildren } from "./read-children.ts";
+import { withEndReasons } from "./read-end-reasons.ts";
 import { type FailedRow, readLetterOwners, withSagaFacts } from "./read-saga-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
@@ -72,6 +75,9 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "isCancelling"
       | "wakeAt"
       | "round"
+      | "endedBy"
+      | "turnedBy"
+      | "endReason"
       | "failure"
       | "cancellation"
       | "isChild"
@@ -81,6 +87,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "effects"
     >
   > & {
+    readonly lastSteps: readonly (RecordedCause & { readonly states: readonly string[] })[];
     readonly chartId: number;
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
@@ -175,27 +182,12 @@ export async function readSubjectFacts(
   const parents = new Map(children.map(({ child, parent }) => [child.subject, parent.subject]));
   const isWithin = (inner: string | undefined, outer: string): boolean =>
     inner !== undefined && (inner === outer || isWithin(parents.get(inner), outer));
-  const instances: InstanceFacts[] = [];
-  for (const { chartId, failed, isFollowing: _own, ...stored } of row.instances) {
+  const plain = row.instances.flatMap(({ chartId, failed, isFollowing: _own, ...stored }) => {
     const version = versions.get(chartId);
-    if (version === undefined) continue;
-    const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
-    const parent = children.find(({ child }) => isAt(child)(instance))?.parent;
-    const isOwn =
-      instance.subject === subject ||
-      (parent === undefined &&
-        (instance.subject !== story.startedBy || story.subjects.has(instance.subject)));
-    const isInvoked = parent !== undefined && !isSaga(parent);
-    const family = letters.filter(
-      (letter) => isWithin(letter.subject, instance.subject) && !isLate(letter, row.instances),
-    );
-    const isFollowing = row.instances.some(
-      (one) => one.isFollowing && isWithin(one.subject, instance.subject),
-    );
-    const shown = { letters: family, isOwn, isInvoked, isFollowing };
-    instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
-  }
-  return {
+    if (version === undefined) return [];
+    return { failed, instance: toInstanceFacts(stored, version, redaction.of(stored.machineId)) };
+  });
+  const facts = {
     subject,
     story: {
       subject: story.subject,
@@ -208,9 +200,8 @@ export async function readSubjectFacts(
       exchanges: exchangesOf(story),
       consequences: consequencesOf(story, subject),
     },
-    instances,
+    instances: plain.map(({ instance }) => instance),
     children,
-    letterOwners: await readLetterOwners(sql, instances),
     letters,
     sharedLetters: allLetters.filter((letter) => !isRelevant(letter)),
     events: row.events,
@@ -230,6 +221,34 @@ export async function readSubjectFacts(
       waitingTimer: delivery.waitingTimer ?? undefined,
       error: thrownText(errors, redaction.of(delivery.machineId)),
     })),
+  };
+  const leading = letters.filter((letter) => roleOf(facts, letter) === "lead");
+  const instances: InstanceFacts[] = [];
+  for (const { instance, failed } of plain) {
+    const parent = children.find(({ child }) => isAt(child)(instance))?.parent;
+    const isOwn =
+      instance.subject === subject ||
+      (parent === undefined &&
+        (instance.subject !== story.startedBy || story.subjects.has(instance.subject)));
+    const isInvoked = parent !== undefined && !isSaga(parent);
+    const family = leading.filter((letter) => isWithin(letter.subject, instance.subject));
+    const isFollowing = row.instances.some(
+      (one) => one.isFollowing && isWithin(one.subject, instance.subject),
+    );
+    const shown = { letters: family, isOwn, isInvoked, isFollowing };
+    instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
+  }
+  // Only a ledger distinguishes a late payment from a repeat, for which the steps of a completed saga are not listed.
+  const causes = leading.filter((letter) => roleOf({ ...facts, instances }, letter) === "lead");
+  const isUntroubled = ({ phase, subject }: InstanceFacts): boolean =>
+    phase === "completed" &&
+    leading.some((letter) => isWithin(letter.subject, subject)) &&
+    !causes.some((letter) => isWithin(letter.subject, subject));
+  const listed = instances.map((one) => (isUntroubled(one) ? { ...one, effects: undefined } : one));
+  return {
+    ...facts,
+    instances: await withEndReasons(sql, listed, subject, redaction.shared),
+    letterOwners: await readLetterOwners(sql, instances),
   };
 }
 
@@ -273,10 +292,16 @@ async function hasChildren(sql: Sql, { instances, versions }: Row): Promise<bool
 }
 
 function toInstanceFacts(
-  { snapshot, ...instance }: Omit<Row["instances"][number], "chartId" | "failed" | "isFollowing">,
+  {
+    snapshot,
+    lastSteps,
+    ...instance
+  }: Omit<Row["instances"][number], "chartId" | "failed" | "isFollowing">,
   version: Pick<InstanceFacts, "version" | "chart">,
   redactor: Redactor,
 ): InstanceFacts {
+  const last = lastSteps.findLast(({ revision }) => revision === instance.revision);
+  const isMachine = last !== undefined && sagaModelOf(version.chart) === undefined;
   return {
     ...instance,
     ...version,
@@ -287,7 +312,8 @@ function toInstanceFacts(
     round: currentRoundOf({ ...instance, ...version }, snapshot, redactor),
     consumed: instance.consumed ?? undefined,
     tolerated: instance.tolerated ?? undefined,
-    endedBy: instance.endedBy ?? undefined,
+    endedBy: last && { kind: last.kind, event: last.event },
+    turnedBy: isMachine ? findTurningStep(version.chart, lastSteps) : undefined,
     heldBecause: instance.heldBecause ?? undefined,
     isCancelling: (sagaModelOf(version.chart) && hasAcceptedCancellation(snapshot)) || undefined,
     retries: instance.retries?.map((one) => ({

@@ -14,6 +14,7 @@ import { workerIsAlive } from "../workers/worker-is-alive.ts";
 const INSTANCES_MAX = 200;
 const ROWS_MAX = 100;
 const EVENTS_MAX = 500;
+const LAST_STEPS_MAX = 20;
 
 const list = (query: string): string => `(SELECT coalesce(json_agg(r), '[]') FROM (${query}) r)`;
 
@@ -62,6 +63,12 @@ const FAILED_CALLS = `
 
 const STEPS = `FROM sagascope.history h WHERE ${isOwnStep("h", "i")}`;
 
+/** The last transition of an instance that has ended, and some before it if it did not succeed. */
+const LAST_STEPS = `
+  SELECT h.cause_kind AS kind, h.event, h.revision, h.cause_id AS id, h.cause_seq::text AS seq, h.states ${STEPS}
+    AND i.status = 'done' AND h.revision > i.revision - CASE i.phase WHEN 'compensated' THEN ${LAST_STEPS_MAX} ELSE 1 END
+  ORDER BY h.revision, h.at`;
+
 /**
  * Reads the subject's instances. A snapshot is returned only if it may hold a cancellation, the end of a sleep, a step's
  * round or the failure of a saga.
@@ -71,8 +78,7 @@ const INSTANCES = `
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause", (${TOLERATED}) AS tolerated,
          EXISTS (${FOLLOW_UPS}) AS "isFollowing",
-         (SELECT json_build_object('kind', h.cause_kind, 'event', h.event) ${STEPS}
-          AND i.status = 'done' AND h.revision = i.revision ORDER BY h.at DESC LIMIT 1) AS "endedBy",
+         ${list(LAST_STEPS)} AS "lastSteps",
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
             AND s.snapshot::text LIKE ANY (ARRAY['%"cancellation"%', '%"wakeAt"%', '%"rounds"%'])) AS snapshot,
@@ -121,7 +127,7 @@ const IS_EARLIER_EVENT = `(
 
 const EVENTS = `
   SELECT e.* FROM subjects s CROSS JOIN LATERAL (
-    SELECT seq::text, id, subject, topic, type, source, machine_id AS "machineId" FROM (
+    SELECT seq::text, id, subject, topic, type, source, machine_id AS "machineId", revision FROM (
       SELECT * FROM sagascope.event WHERE subject = s.subject ORDER BY seq DESC LIMIT ${EVENTS_MAX}) e
     WHERE ${IS_EARLIER_EVENT} IS NOT TRUE) e`;
 

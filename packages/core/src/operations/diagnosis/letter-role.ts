@@ -1,0 +1,126 @@
+// The one rule for a diagnosis's lead: a dead letter leads only if the order cannot go on without it, or if money is in doubt.
+
+import { hasTransitionOn, isEarlyEvent } from "../../charts/reachability.ts";
+import { UNUSED_REASONS } from "../../dead-letters/reasons.ts";
+import { CANCEL_EVENT, defaultEventName } from "../../envelope/event-names.ts";
+import { replyTypesOf, requestsOf } from "../../sagas/chart-requests.ts";
+import { servicePolicyId } from "../../sagas/key-lifetime.ts";
+import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { isNamesake } from "../story/story-members.ts";
+import { linkedMachines } from "./machine-links.ts";
+import { isAt, type Position } from "./place.ts";
+import type { InstanceFacts, LetterFacts, RouteFacts, SubjectFacts } from "./subject-facts.ts";
+
+/**
+ * `lead`: it may be a cause. The others are only notes. `spent`: a replay would change nothing. `optional`: a replay may
+ * still do its work, but the order does not wait for that.
+ */
+export type LetterRole = "lead" | "spent" | "optional";
+
+type Facts = Omit<SubjectFacts, "isPartial">;
+
+export function roleOf(facts: Facts, letter: LetterFacts): LetterRole {
+  const instance = facts.instances.find((one) => isAt(one)(letter));
+  if (instance === undefined) return isStray(facts, letter) ? "optional" : "lead";
+  if (letter.isRetrying || isMoneyInDoubt(facts, letter, instance)) return "lead";
+  if (isPastReplay(letter, instance, facts.routes)) return "spent";
+  // No instance waits for an action.
+  return letter.source === "effect" && letter.eventType.startsWith("action.") ? "optional" : "lead";
+}
+
+function isMoneyInDoubt(facts: Facts, letter: LetterFacts, instance: InstanceFacts): boolean {
+  if (letter.source !== "effect")
+    return findUnpaidWait(letter, instance, facts.routes) !== undefined;
+  const { keys } = facts.machines.find(({ machineId }) => machineId === instance.machineId) ?? {};
+  const service = servicePolicyId(letter.eventType.replace(/^(invoke|action)\./, ""));
+  const { isReadOnly } = (keys?.previous[instance.version] ?? keys?.current)?.[service] ?? {};
+  return letter.reason === "unknown_outcome" || (letter.isInDoubt === true && !isReadOnly);
+}
+
+/**
+ * The wait of an ended saga that would have compensated a dead letter's event, such as a payment, but has taken none.
+ * After it has taken one, a further event counts as a repeat.
+ */
+export function findUnpaidWait(
+  letter: LetterFacts,
+  { chart, status, ledger = [] }: InstanceFacts,
+  routes: readonly RouteFacts[],
+): string | undefined {
+  if (letter.source !== "envelope" || status === "active") return undefined;
+  const event = chartEventOf(letter, routes);
+  return sagaModelOf(chart)?.steps.find(
+    (step) =>
+      step.kind === "wait" &&
+      step.compensation !== undefined &&
+      step.events.includes(event) &&
+      !ledger.some((entry) => entry.step === step.name && !entry.isSuperseded),
+  )?.name;
+}
+
+/**
+ * Whether an instance has ended, or has gone on without a dead letter's work for good.
+ *
+ * @param routes - without them, an active instance is assumed to be able to take an event
+ */
+export function isPastReplay(
+  letter: LetterFacts,
+  { chart, status, phase, states, revision, calls }: InstanceFacts,
+  routes?: readonly RouteFacts[],
+): boolean {
+  const { source, reason, eventType, effectId } = letter;
+  const hasEnded = status !== "active";
+  const isSaga = sagaModelOf(chart) !== undefined;
+  if (source === "state") {
+    const hasLeft = reason === "dead_letter_state" && letter.revision !== revision;
+    return !isSaga && phase !== "failed" && (hasEnded || hasLeft);
+  }
+  if (source === "effect") {
+    if (!eventType.startsWith("invoke.") || reason === "unknown_outcome") return false;
+    if (isSaga) return hasEnded && phase !== "failed";
+    return hasEnded || !calls.some(({ id }) => id === effectId);
+  }
+  if (source !== "envelope" || reason === "foreign_subject") return false;
+  if (reason === "too_late" || reason === "start_conflict") return true;
+  // After a restart, the instance may need the event.
+  if (UNUSED_REASONS.includes(reason)) return hasEnded;
+  const isConflict = reason === "idempotency_mismatch";
+  // A saga acts on a reply, and a child on its parent's cancellation, even after its end.
+  if (replyTypesOf(requestsOf(chart)).includes(eventType)) return isConflict;
+  const event = chartEventOf(letter, routes ?? []);
+  if (hasEnded) return isConflict || !(isSaga && event === CANCEL_EVENT);
+  if (routes === undefined || (!isConflict && (isSaga || !hasTransitionOn(chart, event))))
+    return false;
+  return !hasTransitionOn(chart, event, states) && !isEarlyEvent(chart, states, event);
+}
+
+function chartEventOf(
+  { machineId, eventType }: LetterFacts,
+  routes: readonly RouteFacts[],
+): string {
+  const route = routes.find((one) => one.machineId === machineId && one.type === eventType);
+  return route?.event ?? defaultEventName(eventType);
+}
+
+/**
+ * Whether an event has reached no instance, and the order has no part that could still need it. If the subject has no
+ * instance at all, such a dead letter is all that is known.
+ */
+function isStray(facts: Facts, { source, reason, machineId }: LetterFacts): boolean {
+  const { story, instances, letters, deliveries } = facts;
+  const isOwn = (one: Position): boolean =>
+    story === undefined || !(isNamesake(story, one) || story.shared.some(isAt(one)));
+  const own = instances.filter(isOwn);
+  if (source !== "envelope" || !own.some(({ subject }) => subject === facts.subject)) return false;
+  const unfinished = [
+    ...[...own.filter(({ status }) => status === "active"), ...deliveries.filter(isOwn)],
+    // A start that has failed is still to be replayed.
+    ...letters.filter(
+      (one) => one.reason !== "no_instance" && !instances.some((each) => isAt(each)(one)),
+    ),
+  ].flatMap((one) => one.machineId ?? []);
+  // An event without a route may be a misspelling of any that is awaited.
+  if (machineId === undefined) return reason === "unknown_event" && unfinished.length === 0;
+  if (reason !== "no_instance") return false;
+  const linked = linkedMachines(facts, machineId, "either");
+  return !unfinished.some((one) => linked.has(one));
+}
