@@ -217,7 +217,8 @@ function appearanceOf(
   glyph: GlyphName;
   box: string;
 } {
-  if (status === "finished" && causes.some(({ isFailedSaga }) => isFailedSaga)) return SAGA_FAILED;
+  const isUndone = causes.some((one) => one.isFailedSaga || one.at.ending?.kind === "unsuccessful");
+  if (status === "finished" && isUndone) return SAGA_FAILED;
   const isStuck =
     status === "blocked" &&
     causes.every(({ problem }) =>

@@ -106,7 +106,7 @@ export function diagnosisText(diagnosis: Diagnosis): string {
     ),
     ...(cause.lateEvents ?? [])
       .slice(0, LATE_LETTERS_MAX)
-      .map((one) => `late event: sagascope dlq show ${one.letterId}`),
+      .map((one) => `also open: sagascope dlq show ${one.letterId}`),
   ]);
   return [...answerLines(diagnosis), ...commands].join("\n");
 }

@@ -672,7 +672,7 @@ describe("an event that found no instance", () => {
       letters,
     });
     expect(diagnosis?.summary).toBe(
-      "payment is in capturing: the call to capturePayment is in flight. payment (order-42) has an open dead letter for pay: it arrived before the start. A replay would change nothing, so it can be resolved.",
+      "payment is in capturing: the call to capturePayment is in flight. payment (order-42) has an open dead letter for pay: it arrived before the start. A replay would change nothing, so resolve it once nothing is left to do by hand.",
     );
     const active = instances.map((one) => ({ ...one, displayStatus: "active" as const }));
     expect(overallStatusOf(active, diagnosis)).toEqual({ displayStatus: "active" });

@@ -171,7 +171,7 @@ function lateSentences({ lateEvents = [] }: Explanation): string[] {
     ...named,
     all.size > named.length ? "There are further dead letters as well." : "",
     spent.length > 0
-      ? `${which} replay would change nothing, so ${isOne ? "it" : "they"} can be resolved.`
+      ? `${which} replay would change nothing, so resolve ${isOne ? "it" : "them"} once nothing is left to do by hand.`
       : "",
   ];
 }

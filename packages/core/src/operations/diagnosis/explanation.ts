@@ -332,7 +332,7 @@ export interface Explanation {
 }
 
 /** An imported dead letter that is no cause. */
-export interface OtherFailure extends ServiceEvent {
+interface OtherFailure extends ServiceEvent {
   readonly letterId: string;
   /** The event with which the order has ended since, so that a replay is not advised. */
   readonly endedBy?: string;
