@@ -47,7 +47,7 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   use: {
     baseURL: SAGASCOPE_E2E_URL,
-    viewport: { width: 1440, height: 900 },
+    viewport: { width: 1280, height: 800 }, // a small laptop
     launchOptions: {
       executablePath: process.env.CHROMIUM_PATH ?? "/usr/bin/chromium",
       args: CHROMIUM_ARGS,

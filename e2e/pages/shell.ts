@@ -11,6 +11,12 @@ export type Place =
   | "Runtime"
   | "Settings";
 
+const CUT_OFF = `[...document.querySelectorAll("main, main table")].flatMap((element) => {
+  const { scrollWidth, clientWidth, scrollHeight, clientHeight } = element.parentElement;
+  if (element.caption) return scrollWidth > clientWidth + 1 ? [element.caption.textContent] : [];
+  return getComputedStyle(element).overflowY === "auto" && scrollHeight > clientHeight ? ["page"] : [];
+})`;
+
 /** The frame around every page: the navigation rail, search palette, keyboard shortcuts and banners. */
 export function shell(page: Page) {
   const rail = page.getByRole("navigation", { name: "Main" });
@@ -51,6 +57,8 @@ export function shell(page: Page) {
     /** How far the document itself can scroll, in pixels. It should be 0, because only the content area may scroll. */
     documentScroll: () =>
       page.evaluate<number>("document.documentElement.scrollHeight - innerHeight"),
+    /** The tables that are wider than their card, and "page" if a page whose panels scroll is taller than the window. */
+    cutOff: () => page.evaluate<readonly string[]>(CUT_OFF),
     theme: page.locator("html"),
     chooseTheme: (name: "Light" | "Dark") =>
       page.getByRole("group", { name: "Theme" }).getByRole("button", { name }).click(),

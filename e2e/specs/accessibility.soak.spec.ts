@@ -169,7 +169,7 @@ test.describe("accessibility", () => {
   });
 
   for (const { address, themes } of CHECKS) {
-    test(`${address} has no serious violations in the ${themes.join(" or ")} theme`, async ({
+    test(`${address} fits the window, and has no serious violations in the ${themes.join(" or ")} theme`, async ({
       page,
       shell,
       asyncapi,
@@ -178,6 +178,7 @@ test.describe("accessibility", () => {
       if (address.includes("/import/")) await importOnce(asyncapi);
       await page.goto(address);
       await checkThemes(page, shell, themes, PAGES_WITHOUT_SHELL.includes(address));
+      expect(await shell.cutOff(), "what does not fit the window").toEqual([]);
       expect(refused, "what the page's own policy keeps from it").toEqual([]);
     });
   }

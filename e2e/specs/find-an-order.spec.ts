@@ -37,7 +37,7 @@ test.describe("finding an order", () => {
     });
 
     await test.step("search and the subject page work on a phone", async () => {
-      const desktop = page.viewportSize() ?? { width: 1440, height: 900 };
+      const desktop = page.viewportSize() ?? { width: 1280, height: 800 };
       await page.setViewportSize({ width: 390, height: 844 });
       await shell.searchButton.click();
       await shell.paletteBox.fill("#42");

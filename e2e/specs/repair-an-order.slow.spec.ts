@@ -87,6 +87,8 @@ test("a grandchild's failed refund is repaired from the order, and shown when it
   await expect(form().getByRole("button", { name: "Retry the compensation" })).toBeInViewport({
     ratio: 1,
   });
+  // A laptop shows the repair without scrolling, and a larger screen the whole diagram too.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await expect(page.getByRole("figure", { name: "Saga diagram" })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("main").getByText("the bank refused to refund it")).toHaveCount(1);
   await expect(page.getByRole("navigation", { name: "Subject" })).toContainText("Dead letters 1");

@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { ADMIN } from "../fixtures/people.ts";
 import { expect, test } from "../fixtures/test.ts";
-import { CARD_NUMBER } from "../fixtures/till.ts";
+import { CARD_NUMBER, tillEvent } from "../fixtures/till.ts";
 
 const ORDER = "order-4711";
 const REASON = "the card company is back";
@@ -68,7 +68,8 @@ test.describe("replaying a dead letter", () => {
 
     await test.step("the replay is processed and the dead letter is resolved", async () => {
       await letter.reason.fill(REASON);
-      await letter.replay.click();
+      await expect(letter.replay).toBeInViewport({ ratio: 1 });
+      await letter.replay.dblclick();
       await expect(letter.outcome).toContainText("Processed.");
       await expect(letter.resolved).toBeVisible();
       await expect(letter.history).toContainText(REASON);
@@ -100,6 +101,40 @@ test.describe("replaying a dead letter", () => {
 
     expect((await bodies()).filter((body) => body.includes(CARD_NUMBER))).toEqual([]);
     expect(await page.content()).not.toContain(CARD_NUMBER);
+  });
+
+  test("a list that fills the screen keeps its actions in view, and a double click starts one job", async ({
+    page,
+    shell,
+    letters,
+    bulk,
+    job,
+    till,
+  }) => {
+    const subjects = Array.from({ length: 20 }, (_, at) => `unrouted-${at}`);
+    await till.postBatch(subjects.map((subject) => tillEvent("shop.order.wrap", subject, {})));
+    await letters.open("?q=unrouted-");
+    await expect(letters.links).toHaveCount(subjects.length);
+    await expect(letters.links.last()).not.toBeInViewport();
+    await letters.chooseEverything();
+    await expect(page.getByRole("button", { name: "Replay…" })).toBeInViewport({ ratio: 1 });
+    expect(await shell.cutOff()).toEqual([]);
+
+    await letters.act("Resolve…");
+    await bulk.reason.fill("nobody wraps orders");
+    await page.keyboard.press("Escape");
+    await bulk.confirm(/^Keep editing$/).click();
+    const starts: string[] = [];
+    page.on("request", (request) =>
+      starts.push(...(request.url().match(/replayJobs\.resolve/g) ?? [])),
+    );
+    await bulk.confirm(/^Resolve 20/).dblclick();
+    await expect(job.state("Done")).toBeVisible();
+    expect(starts).toHaveLength(1);
+
+    await page.goBack();
+    await expect(bulk.dialog).toContainText("has run this job already");
+    await expect(bulk.reason).toHaveCount(0);
   });
 });
 
