@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { queueOf } from "../../projects/service-limits.ts";
 import {
   createTestDatabase,
@@ -205,6 +205,58 @@ describe("queries for due work", () => {
       expect((await rowsRead("effect")) - before).toBeLessThan(WAITING / 10);
     },
   );
+
+  describe("with a backlog behind many finished calls and calls in flight", () => {
+    const [FINISHED, IN_FLIGHT] = [3_000, 500];
+
+    async function openBacklog() {
+      const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now());
+      onTestFinished(() => clock.mockRestore());
+      await database.pool.query(`TRUNCATE sagascope.effect; ${WRITE_CALLS};
+        UPDATE sagascope.effect SET due_at = due_at - interval '2 days'`);
+      const store = postgresEffectStore(sql, OWNER);
+      const claim = async (slots: number) => {
+        const due = (await store.listDueCalls?.(SHARDS, slots + 1)) ?? [];
+        const only = due.map((kind) => ({ ...kind, count: slots }));
+        const calls = await store.claimEffects(SHARDS, slots, [], undefined, slots, only);
+        return calls.map(({ subject }) => Number(subject.slice("order-".length)));
+      };
+      await claim(FINISHED);
+      await database.pool.query(
+        "UPDATE sagascope.effect SET status = 'done' WHERE leased_by IS NOT NULL",
+      );
+      await claim(IN_FLIGHT);
+      await claim(1);
+      return { claim, clock };
+    }
+
+    const expireFirstLease = () =>
+      database.pool.query(
+        `UPDATE sagascope.effect SET leased_until = now() WHERE subject = 'order-${FINISHED + 1}'`,
+      );
+
+    it("claim calls one at a time, in order, without reading those before them", async () => {
+      const { claim } = await openBacklog();
+      const before = await rowsRead("effect");
+      for (let n = 2; n < 10; n += 1) expect(await claim(1)).toEqual([FINISHED + IN_FLIGHT + n]);
+      expect((await rowsRead("effect")) - before).toBeLessThan(IN_FLIGHT / 2);
+    });
+
+    it("claim a call whose lease has expired within a second", async () => {
+      const { claim, clock } = await openBacklog();
+      await expireFirstLease();
+      clock.mockReturnValue(performance.now() + 1_000);
+      expect(await claim(1)).toEqual([FINISHED + 1]);
+    });
+
+    it("claim such a call at once if there is room for it", async () => {
+      const { claim } = await openBacklog();
+      await expireFirstLease();
+      const claimed = await claim(WAITING);
+      expect(claimed).toHaveLength(WAITING - FINISHED - IN_FLIGHT);
+      expect(claimed).toContain(FINISHED + 1);
+    });
+  });
 
   it("page through many due timers without rescanning earlier ones", async () => {
     await sql.query(

@@ -1,5 +1,6 @@
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import type { DueCalls } from "../../../ports/due-calls.ts";
+import type { DueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 
@@ -14,50 +15,94 @@ export function kindKeyOf({ isLarge, retryOf }: DueCalls): string {
   return `${isLarge ? LARGE_QUEUE : ""}${retryOf === undefined ? "" : `/${retryOf}`}`;
 }
 
+/** The due time from which the kind `k.kind` is read: the `DueFloor`, which does not cover large calls. */
+export const floorOfKindSql = (floor: string): string =>
+  `CASE WHEN starts_with(k.kind, '${LARGE_QUEUE}') THEN '-infinity' ELSE ${floor}::timestamptz END`;
+
+/** The head of the machine `k.machine_id` and the kind `k.kind` in {@link DueCallList.heads}, or null. */
+export const headOfKindSql = (heads: string): string =>
+  `(${heads}::jsonb ->> (k.machine_id || ' ' || k.kind))::timestamptz`;
+
 /**
  * Selects the claimable calls of the machine `k.machine_id` and the kind `k.kind`, earliest first. $3 is the project and $4
- * its shards. The `DueFloor` does not cover large calls.
+ * its shards.
+ *
+ * @param range - a condition on `due_at`
  */
-export const callsOfKindSql = (floor: string): string => `
+export const callsOfKindSql = (range: string): string => `
   SELECT id, queue, due_at FROM sagascope.effect
-  WHERE ${IS_UNLIMITED} AND project = $3 AND machine_id = k.machine_id AND ${KIND} = k.kind
-    AND due_at >= CASE WHEN starts_with(k.kind, '${LARGE_QUEUE}') THEN '-infinity' ELSE ${floor}::timestamptz END
+  WHERE ${IS_UNLIMITED} AND project = $3 AND machine_id = k.machine_id AND ${KIND} = k.kind AND ${range}
     AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp()) AND shard = ANY ($4::smallint[])
   ORDER BY due_at`;
 
+/** Scans backwards, because the entries of a kind's finished calls precede its backlog until the next vacuum. */
 const nextKind = (condition: string): string => `
   SELECT machine_id, ${KIND} AS kind, queue, src FROM sagascope.effect
-  WHERE ${IS_UNLIMITED} AND project = $3 AND ${condition} ORDER BY machine_id, ${KIND} LIMIT 1`;
+  WHERE ${IS_UNLIMITED} AND project = $3 AND ${condition} ORDER BY machine_id DESC, ${KIND} DESC LIMIT 1`;
 
 const anyDue = (condition: string): string => `(
   SELECT true FROM sagascope.effect WHERE project = $3 AND status = 'pending' AND ${condition} AND due_at <= ${NOW}
     AND (leased_until IS NULL OR leased_until <= clock_timestamp()) ORDER BY due_at LIMIT 1)`;
 
+const HEAD = headOfKindSql("$5");
+
 /**
  * A skip scan, so that no kind's backlog is read beyond $1 calls. It cannot start at the floor $2, and therefore runs only
- * if a call is due.
+ * if a call is due or just was ($6). The calls before a kind's head are read only if there are too few from there on.
  */
 const LIST_DUE = `
   WITH RECURSIVE kinds AS (
-    (${nextKind(`(${anyDue("queue = '' AND due_at >= $2::timestamptz")} OR ${anyDue(`queue = '${LARGE_QUEUE}'`)})`)})
+    (${nextKind(`($6::boolean OR ${anyDue("queue = '' AND due_at >= $2::timestamptz")} OR ${anyDue(`queue = '${LARGE_QUEUE}'`)})`)})
     UNION ALL
-    SELECT next.* FROM kinds k CROSS JOIN LATERAL (${nextKind(`(machine_id, ${KIND}) > (k.machine_id, k.kind)`)}) next
+    SELECT next.* FROM kinds k CROSS JOIN LATERAL (${nextKind(`(machine_id, ${KIND}) < (k.machine_id, k.kind)`)}) next
   )
-  SELECT k.machine_id AS "machineId", CASE WHEN k.kind <> k.queue THEN k.src END AS "retryOf", k.queue <> '' AS "isLarge", own.count
+  SELECT k.machine_id AS "machineId", CASE WHEN k.kind <> k.queue THEN k.src END AS "retryOf", k.queue <> '' AS "isLarge", own.count,
+         k.machine_id || ' ' || k.kind AS name, own.since::text AS head
   FROM kinds k CROSS JOIN LATERAL (
-    SELECT count(*)::int, min(due_at) AS since FROM (${callsOfKindSql("$2")} LIMIT $1) due) own
-  WHERE own.count > 0 ORDER BY own.since`;
+    SELECT count(*)::int, min(due_at) AS since FROM (
+      (${callsOfKindSql(`due_at >= ${HEAD}`)} LIMIT $1)
+      UNION ALL
+      (${callsOfKindSql(`due_at >= ${floorOfKindSql("$2")} AND due_at < coalesce(${HEAD}, 'infinity')`)} LIMIT $1)
+      LIMIT $1) due) own
+  WHERE own.count > 0 ORDER BY own.since, k.machine_id, k.kind`;
 
-/** `EffectStore.listDueCalls`, from the `DueFloor` on. */
-export async function listDueCalls(
-  sql: Sql,
-  request: { project: string; shards: readonly number[]; countMax: number; floor: string },
-): Promise<readonly DueCalls[]> {
-  const { project, shards, countMax, floor } = request;
-  const rows = await sql.query<Omit<DueCalls, "retryOf"> & { retryOf: string | null }>(
-    "list due service calls",
-    LIST_DUE,
-    [countMax, floor, project, shards],
-  );
-  return rows.map((row) => ({ ...row, retryOf: row.retryOf ?? undefined }));
+/** How long a backlog can overtake a call that becomes claimable before its head, such as one whose lease has expired. */
+const RESCAN_MS = 1_000;
+
+interface Row extends Omit<DueCalls, "retryOf">, Record<"name" | "head", string> {
+  readonly retryOf: string | null;
+}
+
+/**
+ * Lists a worker's due calls, and caches the head of each kind: the due time of its first claimable call. All calls in
+ * flight precede the head, so a scan that started earlier would read them again for every free slot.
+ */
+export interface DueCallList {
+  /** `EffectStore.listDueCalls`, from the `DueFloor` on. */
+  list(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
+  /** The heads that the last list found, as JSON. */
+  heads(): string;
+}
+
+export function createDueCallList(sql: Sql, project: string, floor: DueFloor): DueCallList {
+  let heads: Readonly<Record<string, string>> = {};
+  let rescanAtMs = 0;
+
+  return {
+    heads: () => JSON.stringify(heads),
+    async list(shards, countMax) {
+      const wasDue = Object.keys(heads).length > 0;
+      if (!wasDue || performance.now() >= rescanAtMs) {
+        heads = {};
+        rescanAtMs = performance.now() + RESCAN_MS;
+      }
+      const values = [countMax, floor.current(), project, shards, JSON.stringify(heads), wasDue];
+      const rows = await sql.query<Row>("list due service calls", LIST_DUE, values);
+      heads = Object.fromEntries(rows.map(({ name, head }) => [name, head]));
+      return rows.map(({ machineId, retryOf, isLarge, count }) => ({
+        ...{ machineId, isLarge, count },
+        retryOf: retryOf ?? undefined,
+      }));
+    },
+  };
 }

@@ -14,7 +14,7 @@ import {
 import { postgresAbandonedCalls } from "./abandoned-call-store.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
-import { callsOfKindSql, kindKeyOf, listDueCalls } from "./due-calls.ts";
+import { callsOfKindSql, createDueCallList, floorOfKindSql, headOfKindSql, kindKeyOf } from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import {
@@ -34,7 +34,7 @@ const IN_ORDER = `
 /**
  * Claims calls without a limit, up to $10 large ones, and those in the queue ranges $6 to $7: withdrawn calls, and calls
  * whose limit was removed or changed. $8 is the `DueFloor`. If $11 is not null, it and the next two arrays choose the calls
- * without a limit.
+ * without a limit, from the heads $14 on.
  */
 const CLAIM_EFFECTS = `
   WITH unlimited AS MATERIALIZED (
@@ -47,7 +47,9 @@ const CLAIM_EFFECTS = `
     ORDER BY due_at LIMIT $10 FOR UPDATE SKIP LOCKED
   ), in_turn AS MATERIALIZED (
     SELECT c.* FROM unnest($11::text[], $12::text[], $13::int[]) AS k (machine_id, kind, count)
-    CROSS JOIN LATERAL (${callsOfKindSql("$8")} LIMIT k.count FOR UPDATE SKIP LOCKED) c
+    CROSS JOIN LATERAL (
+      ${callsOfKindSql(`due_at >= coalesce(${headOfKindSql("$14")}, ${floorOfKindSql("$8")})`)}
+      LIMIT k.count FOR UPDATE SKIP LOCKED) c
   ), stranded AS MATERIALIZED (
     SELECT c.* FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
       SELECT id, queue, due_at FROM sagascope.effect
@@ -149,6 +151,7 @@ export function postgresEffectStore(
   owner: EffectOwner,
   floor = createDueFloor(sql, "effect", owner.project),
 ): EffectStore {
+  const due = createDueCallList(sql, owner.project, floor);
   return {
     ...postgresItemStore(sql),
 
@@ -180,12 +183,12 @@ export function postgresEffectStore(
         only?.map(({ machineId }) => machineId) ?? null,
         only?.map(kindKeyOf) ?? null,
         only?.map(({ count }) => count) ?? null,
+        due.heads(),
       ]);
       return rows.map(toEffect);
     },
 
-    listDueCalls: (shards, countMax) =>
-      listDueCalls(sql, { project: owner.project, shards, countMax, floor: floor.current() }),
+    listDueCalls: due.list,
 
     deferCalls: async (calls) => {
       await sql.query("defer service calls", DEFER_CALLS, [
