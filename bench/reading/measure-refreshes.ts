@@ -5,6 +5,8 @@ import { actorAs, callerAs } from "../../apps/web/src/server/trpc/testing/caller
 import { captureStatements } from "./captured-statements.ts";
 
 const REFRESH_MS = 1_000;
+/** The console reuses no read for this long. */
+const SHARED_MAX_MS = 60_000;
 
 const BUFFERS_SO_FAR = `
   SELECT sum(pg_stat_get_blocks_fetched(oid))::float8 AS buffers FROM pg_class
@@ -63,6 +65,12 @@ export function openFirstScreen(connectionString: string, { tabs, machines }: Vi
 
   return {
     read,
+    /** The buffers of one request, which shares nothing with earlier ones. */
+    measureOne(request: (caller: typeof api, pool: pg.Pool) => Promise<unknown>): Promise<number> {
+      nowMs += SHARED_MAX_MS;
+      reads.clear();
+      return buffersOf(() => request(api, pool));
+    },
     /** The buffers of each refresh: the first tab's opening, and then one second of all tabs. */
     async measure(refreshes: number): Promise<number[]> {
       const buffers = [await buffersOf(read)];

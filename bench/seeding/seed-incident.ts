@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createClient, defineProject, sagaBuilder } from "@sagascope/core";
 import type pg from "pg";
 import { openBenchEngine } from "../contenders/bench-engine.ts";
+import { copyRows, renamed } from "./copy-rows.ts";
 
 /** Of 100 paused sagas, 20 are children. Beside them, one saga ends with an unknown outcome and 99 complete. */
 const MODEL_OF_COPY = `CASE WHEN n % 200 = 1 THEN 'model-lost' WHEN n % 2 = 1 THEN 'model-done'
@@ -66,17 +67,18 @@ export async function runModels(databaseUrl: string): Promise<void> {
 /** Copy the models until `paused` more sagas are paused. It adds 2.2 instances for each. */
 export async function seedIncident(pool: pg.Pool, paused: number): Promise<void> {
   const count = 2 * paused;
+  const copies = { copies: COPIES, count };
   const stopped = "model <> 'model-done'";
-  await copyRows(pool, "instance", count, `${stopped} OR machine_id = 'order'`, {
+  await copyRows(pool, "instance", copies, `${stopped} OR machine_id = 'order'`, {
     snapshot: `CASE WHEN ${stopped} THEN ${renamed("snapshot")} ELSE '{}' END::json`,
     correlation_id: "name",
   });
-  await copyRows(pool, "effect", count, stopped, {
+  await copyRows(pool, "effect", copies, stopped, {
     id: "n * 100 + id",
     shard: `sagascope.shard_of(${renamed("subject")})`,
     due_at: "due_at",
   });
-  await copyRows(pool, "dead_letter", count, stopped, {
+  await copyRows(pool, "dead_letter", copies, stopped, {
     id: "md5(id || n)::uuid",
     work_key: "work_key || '-' || n",
     effect_id: "n * 100 + effect_id",
@@ -104,37 +106,6 @@ export async function seedCompleted(pool: pg.Pool, count: number): Promise<void>
        WHERE subject = 'model-done' RETURNING finished_at)
      INSERT INTO sagascope.work_count (grain, at, project, machine_id, started, completed)
      SELECT 'hour', date_trunc('hour', finished_at), 'bench', 'order', count(*), count(*) FROM added GROUP BY 2`,
-    [count],
-  );
-}
-
-function renamed(column: string): string {
-  return `replace(replace(${column}::text, model, name), 'Acme', customer)`;
-}
-
-/** Copy the models' rows of a table, with each copy's names and times in every column that `overrides` lacks. */
-async function copyRows(
-  pool: pg.Pool,
-  table: string,
-  count: number,
-  condition: string,
-  overrides: Readonly<Record<string, string>>,
-): Promise<void> {
-  const { rows } = await pool.query<{ name: string; type: string }>(
-    `SELECT column_name AS name, udt_name AS type FROM information_schema.columns
-     WHERE table_schema = 'sagascope' AND table_name = $1 AND is_generated = 'NEVER'`,
-    [table],
-  );
-  const values = rows.map(({ name, type }) => {
-    if (name in overrides) return overrides[name];
-    if (type === "timestamptz") return `${name} - age`;
-    return type === "text" || type === "json" ? `${renamed(name)}::${type}` : name;
-  });
-  await pool.query(
-    `WITH models AS MATERIALIZED (SELECT * FROM sagascope.${table} WHERE subject LIKE '%model-%')
-     INSERT INTO sagascope.${table} (${rows.map(({ name }) => name)}) OVERRIDING SYSTEM VALUE
-     SELECT ${values} FROM (${COPIES} OFFSET 0) copies
-     CROSS JOIN LATERAL (SELECT * FROM models WHERE strpos(subject, model) > 0 AND (${condition}) OFFSET 0) own`,
     [count],
   );
 }

@@ -6,6 +6,7 @@ import {
   type StepOutcome,
 } from "../../../operations/incidents/failing-step.ts";
 import { betweenStepsOf, SAGA_STATES } from "../../../sagas/saga-names.ts";
+import { byStartSql } from "../instances/by-start-sql.ts";
 import type { Sql } from "../sql.ts";
 
 /** The most sagas that are examined for a sample. Some skip the step, or have not left it. */
@@ -93,7 +94,8 @@ const OUTCOMES = {
 
 /**
  * The sagas of the anchor's version and of the current one, by their start. Each branch reads `instance_list_idx` in order,
- * so the merge stops as soon as the sample is full. $1 the machine, $2 and $3 the anchor, $4 the step.
+ * so the merge stops as soon as the sample is full. Its outer condition shows the planner that the rows need no sort.
+ * $1 the machine, $2 and $3 the anchor, $4 the step.
  */
 function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): string {
   const [isOnSide, order, size] =
@@ -101,12 +103,12 @@ function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): strin
   const current =
     "(SELECT chart_id FROM sagascope.machine WHERE machine_id = $1 AND chart_id <> $2::int)";
   const branches = ["$2::int", current].flatMap((chart) =>
-    PHASES.map(
-      ([status, phase]) => `
-      (SELECT machine_id, subject, phase, states, started_at, resumed_at FROM sagascope.instance
-       WHERE chart_id = ${chart} AND status = '${status}' AND phase = '${phase}' AND started_at ${isOnSide} $3::timestamptz
-       ORDER BY started_at ${order} LIMIT ${EXAMINED_MAX})`,
-    ),
+    PHASES.map(([status, phase]) => {
+      const condition = `status = '${status}' AND phase = '${phase}' AND started_at ${isOnSide} $3::timestamptz`;
+      return `
+      (SELECT * FROM (${byStartSql(chart, condition, order)} LIMIT ${EXAMINED_MAX}) own
+       WHERE chart_id = ${chart} ORDER BY started_at ${order})`;
+    }),
   );
   return `
     SELECT o.outcome, i.subject, i.started_at AS "startedAt"
@@ -114,6 +116,11 @@ function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): strin
     CROSS JOIN LATERAL (${OUTCOMES[kind]} OFFSET 0) o
     WHERE o.outcome IS NOT NULL ORDER BY i.started_at ${order} LIMIT ${size}`;
 }
+
+const IS_COMPLETED = "status = 'done' AND phase = 'completed'";
+
+const FAILED_MEANWHILE = `status = 'done' AND phase = 'compensated' AND started_at > last.started_at
+  AND started_at <= coalesce((SELECT failed_at FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = $2), 'infinity')`;
 
 /**
  * The newest saga that has failed at the step. Sagas that run together end in any order, so it may have started at any time
@@ -124,13 +131,9 @@ const FIND_ANCHOR = `
   FROM sagascope.instance last LEFT JOIN LATERAL (
     SELECT i.chart_id, i.started_at
     FROM (SELECT last.chart_id UNION SELECT chart_id FROM sagascope.machine WHERE machine_id = $1) v CROSS JOIN LATERAL (
-      SELECT chart_id, started_at FROM (
-        SELECT chart_id, subject, started_at FROM sagascope.instance
-        WHERE chart_id = v.chart_id AND status = 'done' AND phase = 'compensated' AND started_at > last.started_at
-          AND started_at <= coalesce((SELECT failed_at FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = $2), 'infinity')
-        ORDER BY started_at DESC LIMIT ${EXAMINED_MAX}) ended
+      SELECT chart_id, started_at FROM (${byStartSql("v.chart_id", FAILED_MEANWHILE, "DESC")} LIMIT ${EXAMINED_MAX}) ended
       WHERE (SELECT step FROM sagascope.saga_failure WHERE machine_id = $1 AND subject = ended.subject) IN ($3, ${waitOf("$3")})
-      ORDER BY started_at DESC LIMIT 1) i
+      ORDER BY chart_id DESC, started_at DESC LIMIT 1) i
     ORDER BY i.started_at DESC LIMIT 1) newer ON true
   WHERE last.machine_id = $1 AND last.subject = $2`;
 
@@ -148,18 +151,14 @@ const LIST_EARLIER = `
   SELECT DISTINCT last.chart_id AS "chartId", last.started_at::text AS at
   FROM unnest(ARRAY['0', '1 hour', '1 day', '7 days']::interval[]) AS ago CROSS JOIN LATERAL (
     SELECT i.* FROM sagascope.machine_version v CROSS JOIN LATERAL (
-      SELECT chart_id, started_at FROM sagascope.instance
-      WHERE chart_id = v.id AND status = 'done' AND phase = 'completed' AND started_at < $2::timestamptz - ago
-      ORDER BY started_at DESC LIMIT 1) i
+      ${byStartSql("v.id", `${IS_COMPLETED} AND started_at < $2::timestamptz - ago`, "DESC")} LIMIT 1) i
     WHERE v.machine_id = $1 ORDER BY i.started_at DESC LIMIT 1) last`;
 
 /** Sagas that survive a failure complete during its outage, so in a young machine only the first ones show what is usual. */
 const LIST_EARLIER_OR_FIRST = `${LIST_EARLIER} UNION ALL (
   SELECT i.chart_id, i.started_at::text FROM sagascope.machine_version v CROSS JOIN LATERAL (
-    SELECT chart_id, started_at FROM sagascope.instance
-    WHERE chart_id = v.id AND status = 'done' AND phase = 'completed'
-      AND started_at BETWEEN $2::timestamptz - interval '7 days' AND $2::timestamptz
-    ORDER BY started_at OFFSET ${LATER_MAX - 1} LIMIT 1) i
+    ${byStartSql("v.id", `${IS_COMPLETED} AND started_at BETWEEN $2::timestamptz - interval '7 days' AND $2::timestamptz`, "ASC")}
+    OFFSET ${LATER_MAX - 1} LIMIT 1) i
   WHERE v.machine_id = $1 ORDER BY i.started_at LIMIT 1)`;
 
 /** Judge a step by the sagas that started around the newest one that failed there. */

@@ -1,5 +1,6 @@
 import type { RefusedStep } from "../../../alerts/engine-facts.ts";
 import { readCallErrors } from "../effects/read-call-errors.ts";
+import { byStartSql } from "../instances/by-start-sql.ts";
 import { listSurvivableSteps, type SurvivableStep } from "../instances/chart-traits.ts";
 import type { Sql } from "../sql.ts";
 import { RECENT_MS } from "./find-failure-groups.ts";
@@ -9,13 +10,14 @@ const COUNT_WAITING = `
   SELECT count(*)::int AS count, max(started_at) AS "lastAt", (array_agg(subject ORDER BY started_at DESC))[1] AS subject
   FROM sagascope.instance WHERE machine_id = $1 AND status = 'active' AND phase = 'running' AND states[1] = $2 HAVING count(*) > 0`;
 
+const IS_RECENT =
+  "status = s.status AND phase = s.phase AND started_at > statement_timestamp() - $2::float8 * interval '1 ms'";
+
 /** $2: how old it may be. */
 const FIND_NEWEST = `
   SELECT i.subject
   FROM sagascope.machine_version v, (VALUES ('active', 'running'), ('done', 'completed')) AS s (status, phase), LATERAL (
-    SELECT subject, started_at FROM sagascope.instance
-    WHERE chart_id = v.id AND status = s.status AND phase = s.phase AND started_at > statement_timestamp() - $2::float8 * interval '1 ms'
-    ORDER BY started_at DESC LIMIT 1) i
+    ${byStartSql("v.id", IS_RECENT, "DESC")} LIMIT 1) i
   WHERE v.machine_id = $1 ORDER BY i.started_at DESC LIMIT 1`;
 
 interface Found extends Pick<RefusedStep, "sequel"> {

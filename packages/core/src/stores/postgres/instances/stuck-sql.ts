@@ -1,5 +1,5 @@
 // These queries read each table once, however many instances are stuck. An incident makes the planner's statistics
-// wrong, so they combine rows only by grouping and by `FULL JOIN`, which it cannot turn into a lookup per instance.
+// wrong, so they combine many rows only by grouping and by `FULL JOIN`, which it cannot turn into a lookup per instance.
 import {
   displayStatusSql,
   HAS_NO_TIMER,
@@ -17,6 +17,20 @@ const OPEN_CALLS = `
     SELECT machine_id, subject, false FROM sagascope.effect e WHERE ${IS_PENDING_WORK}) calls
   GROUP BY 1, 2`;
 
+/** The active instances with neither a timer nor a pending call. It reads `instance_active_idx`, and not their rows. */
+const IDLE_KEYS = `
+  SELECT machine_id, subject, is_dead IS TRUE AS is_dead FROM (
+    SELECT * FROM (
+      SELECT machine_id, subject, true AS is_active FROM sagascope.instance i WHERE status = 'active' AND ${HAS_NO_TIMER}) i
+    FULL JOIN (${OPEN_CALLS}) calls USING (machine_id, subject) OFFSET 0) i
+  WHERE is_active AND is_dead IS NOT FALSE`;
+
+/** A lookup by key reads about as many blocks as a scan does for this many instances. */
+const SCANNED_PER_LOOKUP = 12;
+
+const COLUMNS =
+  "machine_id, subject, project, chart_id, revision, status, phase, states, started_at, resumed_at, updated_at";
+
 /**
  * A query for the instances with the status `stuck`. `is_dead` is true for those with a dead-lettered call.
  *
@@ -24,11 +38,15 @@ const OPEN_CALLS = `
  */
 export const stuckInstancesSql = (traits: string): string => `
   SELECT * FROM (
-    SELECT * FROM (
-      SELECT machine_id, subject, project, chart_id, revision, status, phase, states, started_at, resumed_at, updated_at
-      FROM sagascope.instance i WHERE status = 'active' AND ${HAS_NO_TIMER}) i
-    FULL JOIN (${OPEN_CALLS}) calls USING (machine_id, subject) OFFSET 0) i
-  WHERE i.status = 'active' AND i.is_dead IS NOT FALSE
+    WITH idle AS MATERIALIZED (${IDLE_KEYS}), is_few AS (
+      SELECT count(*) = 0 OR ${SCANNED_PER_LOOKUP} * count(*) < (SELECT count(*) FROM sagascope.instance WHERE status = 'active') FROM idle)
+    SELECT i.*, k.is_dead FROM idle k CROSS JOIN LATERAL (
+      SELECT ${COLUMNS} FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i
+    WHERE (TABLE is_few)
+    UNION ALL
+    SELECT * FROM (SELECT ${COLUMNS} FROM sagascope.instance WHERE status = 'active') i FULL JOIN idle USING (machine_id, subject)
+    WHERE NOT (TABLE is_few) OFFSET 0) i
+  WHERE i.status = 'active' AND i.is_dead IS NOT NULL
     AND ${displayStatusSql(traits, { hasNoPendingWork: "true", hasDeadCall: "i.is_dead" })} = 'stuck'`;
 
 /** A query that counts the stuck instances by chart and states, the longest stuck first. */
