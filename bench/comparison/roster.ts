@@ -40,6 +40,12 @@ const OURS = [
     kind: "variant",
     figures: WORKFLOWS,
   },
+  {
+    variant: "with two workers",
+    file: "sagascope-two-workers.ts",
+    kind: "variant",
+    figures: WORKFLOWS,
+  },
 ] as const;
 const PEERS: readonly {
   readonly package: string;
