@@ -14,7 +14,13 @@ import {
 import { postgresAbandonedCalls } from "./abandoned-call-store.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
-import { callsOfKindSql, createDueCallList, floorOfKindSql, headOfKindSql, kindKeyOf } from "./due-calls.ts";
+import {
+  callsOfKindSql,
+  createDueCallList,
+  floorOfKindSql,
+  headOfKindSql,
+  kindKeyOf,
+} from "./due-calls.ts";
 import { CLAIMED_COLUMNS, type EffectRow, toEffect } from "./effect-row.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import {

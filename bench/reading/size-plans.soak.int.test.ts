@@ -2,9 +2,9 @@ import { countStuck } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { checkEngine } from "../apps/worker/src/services/doctor/check-engine.ts";
-import { openFirstScreen } from "./reading/measure-refreshes.ts";
-import { seedShop } from "./seeding/seed-shop.ts";
+import { checkEngine } from "../../apps/worker/src/services/doctor/check-engine.ts";
+import { seedShop } from "../seeding/seed-shop.ts";
+import { openFirstScreen } from "./measure-refreshes.ts";
 
 const [SMALL, LARGE] = [3_000, 30_000];
 /** Leaves room for the indexes and timers of the sleeping sagas, but not for their rows. */
