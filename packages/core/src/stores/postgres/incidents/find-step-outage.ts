@@ -99,7 +99,7 @@ const OUTCOMES = {
  */
 function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): string {
   const [isOnSide, order, size] =
-    side === "before" ? ["<=", "DESC", SAMPLE_SIZE] : [">", "ASC", LATER_MAX];
+    side === "before" ? (["<=", "DESC", SAMPLE_SIZE] as const) : ([">", "ASC", LATER_MAX] as const);
   const current =
     "(SELECT chart_id FROM sagascope.machine WHERE machine_id = $1 AND chart_id <> $2::int)";
   const branches = ["$2::int", current].flatMap((chart) =>
