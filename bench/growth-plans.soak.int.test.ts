@@ -35,6 +35,7 @@ beforeAll(async () => {
     ${insertInstances("completed", COMPLETED, 20, "'done', 'completed', '{completed}'")}
     ${insertInstances("asleep", ASLEEP, 10, "'active', 'running', '{asleep}'")}
     UPDATE sagascope.saga_failure SET fingerprint = 'declined', step = 'charge', reason = 'error', error = 'card declined';
+    TRUNCATE sagascope.left_effect_change;
     INSERT INTO sagascope.timer (machine_id, subject, ref, project, shard, revision, event, label, state, cause_event_id, cause_depth, due_at)
     SELECT 'order', subject, 'after', 'shop', 0, 1, 'after', 'after', 'asleep', 'e', 0, now() + interval '1 year'
     FROM sagascope.instance WHERE status = 'active'`);
