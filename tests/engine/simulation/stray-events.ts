@@ -1,8 +1,9 @@
 // Routed events that reach a machine before its start, or without one, while workers crash and are replaced.
 
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
+import type { Envelope } from "../../../packages/core/src/envelope/envelope.ts";
 import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
-import type { Backend } from "./worker.ts";
+import type { Access } from "./world.ts";
 
 export const CLAIM: MachineDefinition = {
   logic: {},
@@ -35,7 +36,10 @@ const HISTORIES = [
 const historyOf = (tick: number) => HISTORIES[tick % HISTORIES.length] ?? HISTORIES[0];
 
 /** Send the events of this tick's claim. */
-export async function sendClaim({ publish }: Backend, tick: number): Promise<void> {
+export async function sendClaim(
+  { publish }: { publish(topic: string, envelopes: readonly Envelope[]): Promise<unknown> },
+  tick: number,
+): Promise<void> {
   const subject = `claim-${tick}`;
   const envelopes = historyOf(tick).events.map((event) =>
     createEnvelope({
@@ -49,7 +53,7 @@ export async function sendClaim({ publish }: Backend, tick: number): Promise<voi
 }
 
 /** Judge the claims of all ticks up to `lastTick`. */
-export async function findClaimViolations(backend: Backend, lastTick: number): Promise<string[]> {
+export async function findClaimViolations(backend: Access, lastTick: number): Promise<string[]> {
   const open = await backend.openLetters();
   const violations: string[] = [];
   for (let tick = 0; tick <= lastTick; tick += 1) {
