@@ -1,3 +1,4 @@
+import { shownCausesOf } from "@sagascope/core/internal/words";
 import { AttemptsList } from "@/components/diagnosis/attempts-list.tsx";
 import { backgroundOf, pathText } from "@/components/diagnosis/cause-words.ts";
 import { InEffectList } from "@/components/diagnosis/in-effect-list.tsx";
@@ -16,8 +17,12 @@ export function FamilyCard({
 }) {
   if (root === undefined || diagnosis === undefined) return null;
   const cause = diagnosis.causes.find((one) => one.letterId === letterId);
-  // Without a failure or a dead letter, the diagnosis does not read the ledger.
-  if (cause === undefined && diagnosis.inEffect.length === 0) return null;
+  // An empty list means "nothing" only for a step's problem. The diagnosis does not read the ledger for a dead letter
+  // that holds nothing up, and no ledger lists an event, such as a payment, that its saga never took.
+  const isComplete = shownCausesOf(diagnosis).some(
+    (one) => one.letterId === letterId && one.problem.kind !== "dead-letter",
+  );
+  if (!isComplete && diagnosis.inEffect.length === 0) return null;
   const note = cause && backgroundOf(cause);
   return (
     <Card label="What is still in effect" className="flex-none">
