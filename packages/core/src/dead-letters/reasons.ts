@@ -18,7 +18,7 @@ const RETRIED = { isFailure: true, advice: null, replay: null, resolving: null }
 const INSTANCE_ENDED = {
   situation: "an instance that has ended cannot take this event",
   action:
-    "handle the event manually, for example by refunding a payment, then resolve this dead letter",
+    "first check whether the event repeats one that the instance has already taken, even with another id. If so, just resolve this dead letter. Otherwise handle the event manually, for example by refunding a payment, then resolve it",
 } as const;
 
 export const REASON_TEXTS = {
@@ -32,7 +32,7 @@ export const REASON_TEXTS = {
     advice: {
       situation: "the event arrived early, and was not processed",
       action:
-        "if its instance can still reach the state that takes it, replay it in that state. If the instance has ended or moved on, rewind it and replay, or handle the event manually, for example by refunding a payment, then resolve this dead letter. If the event is a repeat, just resolve",
+        "first check whether the event repeats one that the instance has already taken. If so, just resolve this dead letter. Otherwise, if its instance can still reach the state that takes it, replay it in that state. If the instance has ended or moved on, rewind it and replay, or handle the event manually, for example by refunding a payment, then resolve this dead letter",
     },
     replay: null,
     resolving: {

@@ -45,3 +45,12 @@ it.each([true, undefined])(
     );
   },
 );
+
+it.each(["instance_done", "unused_event", "early_event"])(
+  "ReasonAdvice asks to rule out a repeat before it suggests a refund: %s",
+  (reason) => {
+    const letter = { reason, resolvedAt: null, errors: [], instance: { status: "done" } };
+    renderWithMockServer(<ReasonAdvice letter={letter as never} mayOperate />, {});
+    expect(document.body.textContent).toMatch(/First check whether the event repeats.*refunding/);
+  },
+);

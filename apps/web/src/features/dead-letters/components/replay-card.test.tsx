@@ -78,6 +78,19 @@ describe("ReplayCard", () => {
     expect(await screen.findByRole("button", { name: "Resolve 1 dead letter" })).toBeDefined();
   });
 
+  it.each([
+    ["instance_done", "done", "Resolve"],
+    ["unused_event", "done", "Resolve"],
+    ["instance_done", "active", "Replay"],
+  ])("for %s and an instance that is %s, preselects %s", async (reason, status, verb) => {
+    const letter = { ...LETTER, reason, instance: { status } } as typeof LETTER;
+    renderWithMockServer(
+      <ReplayCard letter={letter} permissions={RESPONDER} roleName="responder" />,
+      { "deadLetters.dryRun": () => answer({ report: report({ outcome: "failed" }) }) },
+    );
+    expect(await screen.findByRole("button", { name: `${verb} 1 dead letter` })).toBeDefined();
+  });
+
   it("explains that a replay runs the compensation, not a retry, when a saga step's outcome is unknown", async () => {
     const checks = [{ name: "Compensation", ok: true, detail: "the call succeeded late" }];
     const effects = [{ kind: "action", src: "refund", ref: "compensate_charge" }];

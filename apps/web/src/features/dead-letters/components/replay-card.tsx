@@ -1,4 +1,5 @@
 import type { Answer } from "@sagascope/core";
+import { UNUSED_REASONS } from "@sagascope/core/internal/reasons";
 import { hasFailedToCompensate, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { actionWords, type OperatorAction, replayActionOf } from "@sagascope/core/internal/words";
 import { useState } from "react";
@@ -60,7 +61,12 @@ export function ReplayCard({
   const [chosen, setAction] = useState<OperatorAction>();
   // An undo may refund a charge that never happened.
   const mustChoose = isUnadvised || main === "undo";
-  const isSpent = wantsResolve || ["too_late", "start_conflict"].includes(reason);
+  // Read once, so that a replay that ends the instance does not change the action.
+  const [hadEnded] = useState(instance !== undefined && instance.status !== "active");
+  const isSpent =
+    wantsResolve ||
+    ["too_late", "start_conflict"].includes(reason) ||
+    (hadEnded && UNUSED_REASONS.includes(reason));
   const usual = isSpent && may("resolve") ? "resolve" : main;
   const action = chosen ?? (mustChoose ? undefined : usual);
   const [force, setForce] = useState(false);
