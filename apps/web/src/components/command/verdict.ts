@@ -18,6 +18,12 @@ export function withRepair(verdict: Verdict, { repair }: Pick<CommandAnswer, "re
     const detail = "Nothing is compensated until the step that has stopped is retried or settled.";
     return { title: "Cancellation recorded", detail, tone: "amber", glyph: "st-stuck" };
   }
+  if (repair.isCancelledInDoubt)
+    return {
+      title: "Applied, but needs a check",
+      detail: sentence(repair.detail ?? ""),
+      ...STANDING_STYLES.warning,
+    };
   if (repair.isLeftOpen) {
     const detail = `${sentence(repair.detail ?? "")}.`;
     return { title: "Needs a check", detail, ...STANDING_STYLES.warning };

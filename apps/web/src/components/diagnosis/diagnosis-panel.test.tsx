@@ -213,26 +213,29 @@ it.each([
   screen.getByText((text) => text.endsWith(`compensations ${end}`));
 });
 
-it("reports a cancellation that waits for a paused step as recorded", async () => {
+it.each([
+  ["waits for a paused step", { isDeferred: true }, /^Cancellation recorded/],
+  ["leaves a step in doubt", { isCancelledInDoubt: true }, /^Applied, but needs a check: cancel/],
+])("does not report a cancellation that %s as a failure", async (_, result, title) => {
   const request = { kind: "instance", target: AT, action: { kind: "compensate" } };
   const cause = {
     ...unknownItem(0),
     problem: { kind: "stopped", step: "pay" },
     actions: [{ kind: "compensate", request }],
   };
-  const deferred = ({ dryRun = false }) =>
-    answer(dryRun, dryRun ? undefined : { status: "failed", isDeferred: true });
+  const cancelled = ({ dryRun = false }) =>
+    answer(dryRun, dryRun ? undefined : { status: "failed", ...result });
   renderWithMockServer(
     <DiagnosisPanel diagnosis={{ ...DIAGNOSIS, causes: [cause] } as unknown as Diagnosis} />,
     {
       "instances.saga": () => null,
       "session.me": () => ({ role: "tester", permissions: ["operate"] }),
-      "operations.compensate": deferred,
-      "deadLetters.command": deferred,
+      "operations.compensate": cancelled,
+      "deadLetters.command": cancelled,
     },
   );
   await confirm("Cancel and compensate", "Cancel and compensate");
-  await screen.findByText(/^Cancellation recorded/);
+  await screen.findByText(title);
   expect(document.body.textContent).not.toContain("Did not succeed");
 });
 

@@ -10,9 +10,9 @@ import type { Repair } from "./use-repair.ts";
 
 /** How the last repair ended. A later step's failure is never reported as that of the repaired step. */
 export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Repair }) {
-  const { status, error, isLeftOpen, paths = [] } = run.answer?.repair ?? {};
+  const { status, error, isLeftOpen, isCancelledInDoubt, paths = [] } = run.answer?.repair ?? {};
   const next = paths[0]?.at(-1);
-  if (intent && next?.step && !paths.flat().some(isSameStep(intent.place))) {
+  if (!isCancelledInDoubt && intent && next?.step && !paths.flat().some(isSameStep(intent.place))) {
     const step = stepText(next);
     return (
       <Note kind="bad" title={`Stopped at another step after ${intent.action}.`}>

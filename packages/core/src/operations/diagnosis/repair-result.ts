@@ -17,6 +17,8 @@ export interface RepairResult {
   readonly isDeferred?: true | undefined;
   /** Set if a replayed compensation succeeded, but left its dead letter open because the step may have taken effect after it. */
   readonly isLeftOpen?: true | undefined;
+  /** Set if a cancellation has ended its saga, and only steps with an unknown outcome are left to settle. */
+  readonly isCancelledInDoubt?: true | undefined;
   /** If the work that followed the command failed: the path to each problem, starting with that of `error`. */
   readonly paths?: readonly (readonly PathLevel[])[] | undefined;
 }

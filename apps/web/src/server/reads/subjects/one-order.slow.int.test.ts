@@ -105,5 +105,6 @@ it("does not report a paused charge's error as that of its cancellation", async 
     return answer.repair?.detail?.startsWith("gift was cancelled") && answer.repair;
   });
   expect(repair.error).toBeUndefined();
+  expect(repair.isCancelledInDoubt).toBe(true);
   expect(repair.detail).toContain("step charge may have taken effect (bank answered 503)");
 });

@@ -145,7 +145,15 @@ async function explain(
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
   const paths = diagnosis && shownCausesOf(diagnosis).map(({ path }) => path);
   const isEarlier = isCancellation && problem?.kind === "unknown-outcome";
+  const isCancelledInDoubt =
+    isEarlier &&
+    shownCausesOf(diagnosis).every(
+      (cause) =>
+        cause.problem.kind === "unknown-outcome" &&
+        [cause, ...cause.links].some((one) => one.at.ending?.kind === "cancelled"),
+    );
   return {
+    ...(isCancelledInDoubt && { isCancelledInDoubt }),
     error: ofReplay ?? (isEarlier ? undefined : problem?.error),
     detail: diagnosis?.summary,
     paths,
