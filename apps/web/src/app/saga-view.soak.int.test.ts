@@ -226,12 +226,12 @@ it.each([
       ({ value }) => stateLabels.find((one) => one.value === value)?.label ?? value,
     );
     expect(new Set(options).size).toBe(states.length);
-    const { labelled } = await api().subjects.diagnosis({ subject });
+    const { labelled, diagnosis } = await api().subjects.diagnosis({ subject });
     const { entries } = await api().subjects.timeline({ subject });
     expect(labelled.instances[0]?.states).toEqual([expect.stringMatching(label)]);
     const shown = [
       ...options,
-      labelled.summary,
+      diagnosis?.summary,
       ...entries.flatMap(({ title, detail }) => [title, detail]),
     ];
     expect(shown.join("\n")).not.toMatch(/forEach_|compensate_|(steps|compensating)\.\w/);

@@ -26,6 +26,7 @@ export {
   headlineOf,
   hiddenText,
   namesItsMachine,
+  summaryOf,
 } from "./diagnosis/diagnosis-text.ts";
 export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { type Outline, outlineOf } from "./diagnosis/lead-text.ts";

@@ -6,8 +6,11 @@ import {
   headlineOf as causeText,
   endClause,
   fullNameOf,
+  hiddenText,
   type Outline,
+  shownCausesOf,
   stepText,
+  summaryOf,
   type Wording,
   withFailedItem,
 } from "@sagascope/core/internal/words";
@@ -65,6 +68,12 @@ export function outlineOf(
   return isOwnCancellation(cause)
     ? { ...outline, lead: cancelledText(cause.at.machineId, cancellation ?? {}) }
     : outline;
+}
+
+/** A diagnosis's `summary`, with times as the console shows them. */
+export function summaryText(diagnosis: Diagnosis, now = new Date()): string {
+  const summary = summaryOf(shownCausesOf(diagnosis), wordingAt(now));
+  return diagnosis.hiddenMachines ? `${summary} ${hiddenText(diagnosis.hiddenMachines)}` : summary;
 }
 
 function isOwnCancellation(cause: Cause): boolean {

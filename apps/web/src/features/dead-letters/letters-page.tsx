@@ -169,6 +169,8 @@ function LettersPane(props: {
     >
       <Card label="Dead letters" className="flex min-h-0 flex-col overflow-clip">
         <CardHeader
+          // A cause's title shrinks, so that its count and the export button stay whole.
+          className={cause && "[&>h2]:min-w-0 [&>h2]:shrink [&>span]:shrink-0"}
           title={
             <span className="block max-w-[min(52ch,100%)] truncate drawer:max-w-[min(52ch,26vw)]">
               {cause ? splitTitle(cause.title).text : "Dead letters"}

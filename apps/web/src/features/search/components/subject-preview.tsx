@@ -1,5 +1,6 @@
 import { choicesText } from "@sagascope/core/internal/words";
 import { useQuery } from "@tanstack/react-query";
+import { summaryText } from "@/components/diagnosis/cause-words.ts";
 import { OverallStatus } from "@/components/overall-status.tsx";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -13,14 +14,14 @@ export function SubjectPreview(key: SubjectKey) {
   const query = useQuery(trpc.subjects.diagnosis.queryOptions(subjectKeyOf(key)));
   return (
     <QueryView query={query} what="the subject" consequence="It may still exist." rows={4}>
-      {({ overall, choices, labelled }) => (
+      {({ overall, choices, labelled, diagnosis }) => (
         <>
           <div className="flex items-start gap-2">
             <b className="mono min-w-0 flex-1 truncate text-16 font-semibold">{subject}</b>
             <OverallStatus overall={overall} />
           </div>
           <p className="mt-2 text-12 wrap-anywhere">
-            {choices ? choicesText(subject, choices) : labelled.summary}
+            {choices ? choicesText(subject, choices) : diagnosis && summaryText(diagnosis)}
           </p>
           <KeyValues
             className="mt-3 border-t border-line-strong pt-2.5"
