@@ -26,11 +26,13 @@ export interface PaletteGroup {
   readonly items: readonly PaletteItem[];
   /** Whether an item matches the query exactly, rather than by its beginning or its text. */
   readonly hasExact?: boolean;
+  /** Whether there are more matches than its items. */
+  readonly hasMore?: boolean;
 }
 
 export interface PaletteResults {
   readonly groups: readonly PaletteGroup[];
-  /** The total number of matches, which may exceed those shown. */
+  /** The number of matches that are listed. A group may have more. */
   readonly found: number;
   readonly tookMs?: number;
   /** Why there may be no matches. */

@@ -27,12 +27,8 @@ const GROUPS = {
   machine: { title: "Machines", glyph: "map" },
 } as const satisfies Record<Hit["kind"], { title: string; glyph: GlyphName }>;
 
-export interface HitGroup extends PaletteGroup {
-  readonly hasMore?: boolean;
-}
-
 /** Convert a search response to palette groups, with one row for each subject. */
-export function toGroups({ groups }: Answer): HitGroup[] {
+export function toGroups({ groups }: Answer): PaletteGroup[] {
   return withoutRepeats(groups).map((group) => ({
     title: GROUPS[group.kind].title,
     note: group.more ? `first ${group.hits.length}` : undefined,

@@ -63,21 +63,23 @@ describe("SearchPage", () => {
     }
   });
 
-  it("appends each page's new matches, until there are no more", async () => {
+  it("starts with three pages, and appends each further page's new matches until there are no more", async () => {
     const page = (ids: string[], more: boolean) => {
       const hits = ids.map((id) => ({ kind: "subject", id, title: id, subtitle: "", href: "/" }));
       return { groups: [{ kind: "subject", more, hits }] };
     };
-    const pages = [page(["a", "b"], true), page(["c"], false)];
+    const pages = [["a", "b"], ["c"], ["d"], ["e"], ["f"]].map((ids, at) => page(ids, at < 4));
     renderWithMockServer(<SearchPage text="Berg" />, {
       "search.all": (input: { page?: number }) => pages[input.page ?? -1] ?? page(["b"], true),
       "search.siblings": () => [],
     });
-    for (const next of ["a", "c"]) {
+    await screen.findByText("d");
+    for (const next of ["e", "f"]) {
+      expect(screen.queryByText(next)).toBeNull();
       fireEvent.click(await screen.findByRole("button", { name: "Show more" }));
       await screen.findByText(next);
     }
-    expect(screen.getAllByRole("link").map((link) => link.textContent)).toEqual(["b", "a", "c"]);
+    expect(screen.getAllByRole("link").map((link) => link.textContent)).toEqual([..."bacdef"]);
     expect(screen.queryByRole("button")).toBeNull();
   });
 

@@ -4,6 +4,9 @@ import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 
 type Answer = RouterOutputs["search"]["all"];
 
+/** How many pages are loaded without a click, if there are that many. */
+const PAGES_AT_FIRST = 3;
+
 interface MoreHits {
   /** The best matches, followed by the others of the pages that have been loaded. */
   readonly answer: Answer | undefined;
@@ -23,6 +26,8 @@ export function useMoreHits(text: string, best: Answer | undefined): MoreHits {
     ),
   });
   const last = pages.at(-1);
+  const latest = last ? last.data : best;
+  if (count < PAGES_AT_FIRST && latest?.groups.some(({ more }) => more)) setCount(count + 1);
   const loadMore = (): void => (last?.isError ? void last.refetch() : setCount(count + 1));
   return {
     answer: best && pages.flatMap(({ data }) => data ?? []).reduce(merged, best),

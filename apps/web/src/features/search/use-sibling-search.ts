@@ -64,11 +64,11 @@ function toSiblingGroups(
   text: string,
   answer: RouterOutputs["search"]["all"],
 ): PaletteGroup[] {
-  return toGroups(answer).map(({ hasMore, ...group }) => ({
+  return toGroups(answer).map((group) => ({
     ...group,
     title: `${group.title} on ${name}`,
     note: group.note === undefined ? "sibling console" : `sibling console, ${group.note}`,
-    items: [...group.items, ...(hasMore ? [moreItem(group, text)] : [])].map((item) => ({
+    items: [...group.items, ...(group.hasMore ? [moreItem(group, text)] : [])].map((item) => ({
       ...item,
       id: `sibling ${name} ${item.id}`,
     })),

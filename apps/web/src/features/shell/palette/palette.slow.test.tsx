@@ -146,6 +146,16 @@ describe("Palette", () => {
     expect(push).not.toHaveBeenCalled();
   });
 
+  it.each([
+    [false, "2 found, 38 ms"],
+    [true, "2+ found, 38 ms"],
+  ])("gives a total only if no group has more matches: %s", async (hasMore, text) => {
+    const groups = RESULTS.groups.map((group) => ({ ...group, hasMore }));
+    const box = open(async () => ({ ...RESULTS, groups }));
+    fireEvent.change(box, { target: { value: "y" } });
+    expect(await screen.findByText(text)).toBeDefined();
+  });
+
   it("shows no result count when the search fails", async () => {
     const box = open(async () => {
       throw new Error("the database did not answer");

@@ -265,9 +265,14 @@ function SearchNote(props: { readonly query: string; readonly state: PaletteSear
   const { results, busy, failed } = props.state;
   if (props.query.trim() === "") return null;
   const took = results.tookMs === undefined ? "" : `, ${Math.round(results.tookMs)} ms`;
+  const more = results.groups.some(({ hasMore }) => hasMore) ? "+" : "";
   return (
     <span role="status" className="whitespace-nowrap text-ink-3">
-      {busy ? "searching" : failed ? "not known" : `${formatCount(results.found)} found${took}`}
+      {busy
+        ? "searching"
+        : failed
+          ? "not known"
+          : `${formatCount(results.found)}${more} found${took}`}
     </span>
   );
 }
