@@ -175,6 +175,10 @@ describe("an event that only a later state takes", () => {
 describe("a routed event without an instance", () => {
   const first = (more: object) => ({ ...ORDER, new: { ...ORDER.new, ...more } });
   const saga = defineSaga("order", { startEvent: "placed" }).waitFor("pay", { event: "paid" });
+  const bare = defineSaga("order")
+    .step("reserve", { invoke: async () => null, readOnly: true })
+    .waitFor("pay", { event: "paid" })
+    .machine();
 
   it.each<[string, () => ReturnType<typeof openShop>, string | undefined, string[]]>([
     ["only a later state takes it", () => openShop(ORDER), undefined, ["no_instance"]],
@@ -189,6 +193,8 @@ describe("a routed event without an instance", () => {
     ["the first state defers it", () => openShop(first({ meta: { defer: ["paid"] } })), "new", []],
     ["the first state ignores it", () => openShop(first({ on: { paid: {} } })), "new", []],
     ["a saga keeps it", () => openShop({}, {}, saga.machine()), "idle", []],
+    ["a saga would run without input", () => openShop({}, {}, bare), undefined, ["no_instance"]],
+    ["its route starts that saga", () => openShop({}, { starts: true }, bare), "completed", []],
   ])("if %s", async (_why, open, state, reasons) => {
     const shop = open();
     for (const _delivery of [1, 2]) await shop.send("paid", 0, "p-1");

@@ -3,6 +3,7 @@ import { parseChart } from "../charts/parse-chart.ts";
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
+import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { outboundTopicOf } from "./machine-names.ts";
 import { previousOf, versionsOf } from "./machine-versions.ts";
@@ -45,7 +46,7 @@ export function withDefaults(options: ProjectOptions<MachineOptions>): ProjectDe
     )
     .flatMap((machine) => defaultRoutes(machine, inbound))
     .filter((route) => !isReplaced(route));
-  const routes = [...(given ?? []), ...added];
+  const routes = [...(given ?? []).map((route) => withStarts(route, machines)), ...added];
   const topics =
     options.topics ?? withOutboundTopics([...new Set(routes.map(({ topic }) => topic))], machines);
   const lacksInbound = added.length > 0 && !topics.some((topic) => nameOf(topic) === inbound);
@@ -54,6 +55,15 @@ export function withDefaults(options: ProjectOptions<MachineOptions>): ProjectDe
     previousOf(machine).filter((one) => outboundTopicOf(one) !== outboundTopicOf(machine)),
   );
   return { ...options, machines, routes, topics: withOutboundTopics(listed, previous) };
+}
+
+/** A saga without a `startEvent` runs its first step when it is created, so any event but its start would run it without input. */
+function withStarts(route: Route, machines: readonly MachineDefinition[]): Route {
+  if (route.starts !== undefined || (route.event ?? defaultEventName(route.type)) === START_EVENT)
+    return route;
+  const { logic } = machines.find(({ chart }) => valueAt(chart, "/id") === route.machine) ?? {};
+  const lacksInput = logic !== undefined && hasSagaLogic(logic) && logic.startEvent === undefined;
+  return lacksInput ? { ...route, starts: false } : route;
 }
 
 /** Give each version without `logic` an empty one. Compiling its chart then reports any code that the chart names. */

@@ -128,8 +128,8 @@ export interface Route {
   /** Like a topic's `keyFrom`, for this route only. The field is required: there is no fallback to the subject. */
   readonly keyFrom?: string;
   /**
-   * Whether this route may start an instance whose initial states take or defer its event; default true. Any other event
-   * whose subject has no instance becomes a dead letter.
+   * Whether this route may start an instance whose initial states take or defer its event. Default: true, unless a saga
+   * would then run without its input. Any other event whose subject has no instance becomes a dead letter.
    */
   readonly starts?: boolean;
   /** What becomes of an event that only a later state of its instance takes; default `dead_letter`. */
