@@ -82,7 +82,7 @@ export function callService(
 
 let lastTurn: Promise<unknown> = Promise.resolve();
 
-/** Calls start two microtasks apart, so that a result that is ready at once is garbage before the next one is built. */
+/** Calls with long results start two microtasks apart, so that a result that is ready at once is garbage before the next is built. */
 function takeTurn(): Promise<unknown> {
   const turn = lastTurn;
   lastTurn = turn.then().then();
@@ -94,7 +94,8 @@ async function invokeService(
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectOutcome> {
-  await takeTurn(); // also lets the runner register the call before any user code runs
+  // Always yield, so that the runner registers the call before any user code runs.
+  await (useOf(effect).isLong ? takeTurn() : undefined);
   const { machines, host } = deps;
   try {
     const service = deps.code ?? findService(machines, effect);

@@ -14,6 +14,8 @@ const COPIES_AFTER_READ = 64;
 /** What one service's earlier results say about its next. */
 export interface ResultUse {
   copiesLeft: number;
+  /** Whether any has been held as text. */
+  isLong?: boolean;
 }
 
 interface Held {
@@ -40,6 +42,7 @@ export function holdAsText(output: unknown, use: ResultUse): JsonObject | undefi
     ([key, part], at) =>
       [key, (counts[at] as number) < VALUES_MIN ? toJsonValue(part) : undefined] as const,
   );
+  use.isLong = true;
   const held = { text, members, use };
   const result = Object.freeze(objectOf(held, false));
   heldResults.set(result, held);

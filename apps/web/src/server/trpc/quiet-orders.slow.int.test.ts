@@ -223,7 +223,7 @@ describe("an order's history", () => {
     const { envelopes, diagnosis } = await viewer().choreography.path({ subject });
     expect(envelopes.map(({ type }) => type)).toEqual(types.toReversed());
     expect(diagnosis?.summary).toMatch(
-      /^Seen: stock.picked .*, and order.shipped .*since order.shipped\./,
+      /^Seen: stock.picked .*, and order.shipped .*reached order.shipped /,
     );
     const { entries } = await viewer().subjects.timeline({ subject });
     expect(entries.map(({ title }) => title)).toEqual(types.toReversed());

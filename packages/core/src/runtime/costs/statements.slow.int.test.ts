@@ -361,7 +361,8 @@ describe("one saga of three steps, from the client's start to its result", () =>
     const step = "end service calls, move instances, write history, write events";
     const start = "end deliveries, write receipts, create instances, check key tags, write history";
     expect({ ...roundTrips, rows: await rowsAdded(database, before) }).toEqual({
-      client: [["publish events"], ["read instances"]],
+      // The test database stores even the shortest result as a reference.
+      client: [["publish events"], ["read instances"], ["read results"]],
       worker: {
         ...polls(1),
         "hold deliveries": 1,
