@@ -53,7 +53,7 @@ const company: Company = {
 it("lets only the order that waits behind a failed call in a shared instance name that call", async () => {
   const hearings = await tryCompany(company, [{ ids: "named", machines: "json" }]);
   expect(hearings.filter(({ findings }) => findings.length > 0).map(describeHearing)).toEqual([]);
-  const first = hearings.filter(({ round }) => round === 0);
+  const first = hearings.filter(({ round, ending }) => round === 0 && ending === undefined);
   expect(first.map(({ named, exemption }) => [named?.kind, exemption])).toEqual([
     ["withheld", undefined],
     [undefined, undefined],
@@ -99,6 +99,6 @@ it("does not call a completed order finished while its follower waits in a share
   };
   const hearings = await tryCompany(held, [{ ids: "named", machines: "json" }]);
   expect(hearings.filter(({ findings }) => findings.length > 0).map(describeHearing)).toEqual([]);
-  const first = hearings.filter(({ round }) => round === 0);
+  const first = hearings.filter(({ round, ending }) => round === 0 && ending === undefined);
   expect(first.map(({ answer }) => answer.diagnosis?.status)).toEqual(["waiting", "waiting"]);
 });

@@ -120,7 +120,7 @@ describe("an input schema", () => {
     sagaBuilder("order", { input: schema }).waitFor("go", { event: "GO" }).machine();
 
   it("is not bypassed by a route that starts the saga with another event", async () => {
-    const routes = [{ topic: "in", type: "go", machine: "order", event: "GO" }];
+    const routes = [{ topic: "in", type: "go", machine: "order", event: "GO", starts: true }];
     const engine = createMemoryEngine(
       defineProject({ name: "bank", machines: [sagaWith(input)], routes }),
     );

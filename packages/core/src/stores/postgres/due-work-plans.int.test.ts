@@ -71,6 +71,8 @@ describe("queries for due work", () => {
   /** The number of rows and index entries read from a table so far. */
   async function rowsRead(table: string): Promise<number> {
     await sql.query("flush session statistics", "SELECT pg_stat_force_next_flush()::text");
+    // The setup's session too, because its reads would otherwise be counted up to a second later.
+    await database.pool.query("SELECT pg_stat_force_next_flush()");
     const { rows } = await database.pool.query<{ read: string }>(
       `SELECT t.seq_tup_read + sum(i.idx_tup_read) AS read
        FROM pg_stat_user_tables t JOIN pg_stat_user_indexes i USING (relid)
