@@ -1,7 +1,7 @@
 import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { copyResults } from "../kernel/text-result.ts";
+import { copyResults } from "../kernel/own-copy.ts";
 import { progressOf } from "../ledger/entries/saga-progress.ts";
 import {
   awaitsOperator,

@@ -4,6 +4,7 @@ import { isJsonObject } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { type LossLog, loggingLosses, toStoredResult } from "../kernel/lost-values.ts";
 import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
+import { ownCopy } from "../kernel/own-copy.ts";
 import { resultText } from "../kernel/result-texts.ts";
 import { type ProgressSaver, SAVE_PROGRESS } from "../kernel/save-progress.ts";
 import { holdAsText, type ResultUse } from "../kernel/text-result.ts";
@@ -168,9 +169,8 @@ function resultToUndo(
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing" || lookup.runtime.saga === undefined) return undefined;
   const { results } = effect.call.context;
-  return {
-    result: isJsonObject(results) && Object.hasOwn(results, step) ? results[step] : undefined,
-  };
+  const hasResult = isJsonObject(results) && Object.hasOwn(results, step);
+  return { result: hasResult ? ownCopy(results[step]) : undefined };
 }
 
 /** For a call that belongs to a step with `rounds`: its round, and the data of the event that began it. */
@@ -188,7 +188,7 @@ function roundOfCall(
   const name = hasRounds ? step.name : step?.betweenRoundsOf;
   if (name === undefined) return undefined;
   const { round, received } = roundOf(call.context, name);
-  return { round, received };
+  return { round, received: ownCopy(received) };
 }
 
 function toCall(

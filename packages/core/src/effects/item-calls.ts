@@ -2,8 +2,8 @@ import type { ItemGroup } from "../charts/logic.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { loggingLosses, toStoredJson } from "../kernel/lost-values.ts";
+import { ownCopy } from "../kernel/own-copy.ts";
 import { errorMessage } from "../kernel/thrown.ts";
-import { toJsonValue } from "../kernel/to-json-value.ts";
 import { withBug } from "../planner/errors.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -162,12 +162,22 @@ export function withStoppedGroup(effect: EffectRecord): EffectRecord {
   };
 }
 
-/** The arguments that user code receives for a call. An item's call gets its item and its group's context. */
+/** The context's members and each result are copied only when they are read, because most calls read few of them. */
+const LAZY_DEPTH = 2;
+
+/** The arguments that user code receives for a call, which it may change. An item's call gets its item and its group's context. */
 export function argumentsOf(call: EffectCall) {
-  if (call.forEach === undefined) return call;
   const { forEach, ...own } = call;
-  const { index, result, context } = forEach;
-  return { ...own, context: context?.() ?? call.context, item: call.input, index, result };
+  const input = ownCopy(call.input);
+  const copies = {
+    ...own,
+    input,
+    event: ownCopy(call.event as JsonValue, 1) as EffectCall["event"],
+    context: ownCopy(forEach?.context?.() ?? call.context, LAZY_DEPTH),
+    ...(call.progress !== undefined && { progress: ownCopy(call.progress) }),
+  };
+  if (forEach === undefined) return copies;
+  return { ...copies, item: input, index: forEach.index, result: ownCopy(forEach.result) };
 }
 
 async function selectItems(
@@ -175,7 +185,7 @@ async function selectItems(
   group: EffectRecord,
 ): Promise<readonly JsonValue[]> {
   const select = findService(machines, group) as (call: object) => Promise<unknown>;
-  const items = await select({ context: toJsonValue(group.call.context) });
+  const items = await select({ context: ownCopy(group.call.context, LAZY_DEPTH) });
   const owner = { machineId: group.machineId, step: group.ref };
   try {
     return loggingLosses(lossLog, owner, () => toStoredJson(items, "items")) as JsonValue[];

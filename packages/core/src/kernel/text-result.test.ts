@@ -4,8 +4,9 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import type { JsonObject } from "./json.ts";
 import { loggingLosses, RESULT_DEPTH_MAX, toStoredResult } from "./lost-values.ts";
+import { copyResults, ownCopy } from "./own-copy.ts";
 import { resultText } from "./result-texts.ts";
-import { copyResults, holdAsText } from "./text-result.ts";
+import { holdAsText } from "./text-result.ts";
 
 const lines = () => Array.from({ length: 70 }, (_, at) => ({ at }));
 const hold = (output: unknown) => holdAsText(output, { copiesLeft: 0 });
@@ -52,6 +53,8 @@ it("holds only what would be stored, and no reader can tell it from the stored c
       const fresh = [
         () => hold(value),
         () => (copyResults({ step: hold(value) as JsonObject }) as JsonObject).step,
+        () => ownCopy({ results: { step: hold(value) as JsonObject } }, 2).results.step,
+        () => ownCopy(expected, 2),
       ];
       for (const make of fresh) {
         deepStrictEqual(make(), expected);
@@ -96,6 +99,19 @@ it("shares nothing with the service's value, or between callers", () => {
   for (const result of [other, results.step])
     expect(result).toEqual({ address: { city: "Lyon" }, lines: lines(), more: lines() });
   expect(() => Object.assign(results.step, { lines: [] })).toThrow(TypeError);
+});
+
+it.each([
+  ["held as text", hold],
+  ["copied", stored],
+])("gives each call its own context, with a result that is %s", (_how, store) => {
+  const context = Object.freeze({ results: Object.freeze({ step: store({ lines: lines() }) }) });
+  const [one, other] = [context, context].map((all) => Object(ownCopy(all as JsonObject, 2)));
+  one.results.step.lines.reverse();
+  one.results.added = 1;
+  expect(one).toEqual({ results: { step: { lines: lines().reverse() }, added: 1 } });
+  for (const unchanged of [other, context])
+    expect(unchanged).toEqual({ results: { step: { lines: lines() } } });
 });
 
 it("parses the text once, and only when a long member is read", () => {

@@ -1,7 +1,8 @@
 // A long result that the worker holds as JSON text, which costs the garbage collector far less than its objects.
 // Its long members are getters, which parse the text when one of them is first read.
 
-import { cloneJson, isJsonObject, type JsonObject, type JsonValue, setProperty } from "./json.ts";
+import { cloneJson, type JsonObject, type JsonValue, setProperty } from "./json.ts";
+import { addLazyMember, lazyObject, type MemberSource } from "./lazy-members.ts";
 import { RESULT_DEPTH_MAX } from "./lost-values.ts";
 import { cachedTexts } from "./result-texts.ts";
 import { isPlain, toJsonValue } from "./to-json-value.ts";
@@ -50,44 +51,39 @@ export function holdAsText(output: unknown, use: ResultUse): JsonObject | undefi
   return result;
 }
 
-/** A mutable copy of a saga's results, for which no text is parsed until it is read. */
-export function copyResults(results: JsonValue): JsonValue {
-  if (!isJsonObject(results)) return cloneJson(results);
-  return Object.fromEntries(
-    Object.entries(results).map(([step, result]) => {
-      const held = heldResults.get(result as object);
-      return [step, held === undefined ? cloneJson(result) : objectOf(held, true)];
-    }),
-  );
+/** A mutable copy of a result that is held as text, or undefined for any other value. */
+export function copyHeld(value: object): JsonObject | undefined {
+  const held = heldResults.get(value);
+  return held && objectOf(held, true);
 }
 
-function objectOf({ text, members, use }: Held, isMutable: boolean): JsonObject {
-  const object: Record<string, JsonValue> = {};
-  let parsed: JsonObject | undefined;
-  const read = (key: string): JsonValue | undefined => {
-    if (parsed === undefined) {
-      use.copiesLeft = COPIES_AFTER_READ;
-      parsed = JSON.parse(text) as JsonObject;
-      if (!isMutable) freezeDeeply(parsed);
-    }
-    return parsed[key];
-  };
-  for (const [key, value] of members) {
-    if (value !== undefined) {
-      setProperty(object, key, isMutable ? cloneJson(value) : value);
-      continue;
-    }
-    const set = (next: JsonValue): void =>
-      void Object.defineProperty(object, key, { value: next, writable: true });
-    const access = { get: () => read(key), ...(isMutable && { set }) };
-    Object.defineProperty(object, key, { enumerable: true, configurable: true, ...access });
+function objectOf(held: Held, isMutable: boolean): JsonObject {
+  const object = lazyObject(new ParsedMembers(held, isMutable));
+  for (const [key, value] of held.members) {
+    if (value === undefined) addLazyMember(object, key);
+    else setProperty(object, key, isMutable ? cloneJson(value) : value);
   }
-  return Object.defineProperty(object, Symbol.for("nodejs.util.inspect.custom"), { value: spread });
+  return object;
 }
 
-/** What `console.log` prints, which would otherwise be `[Getter]`. */
-function spread(this: object): object {
-  return { ...this };
+class ParsedMembers implements MemberSource {
+  readonly #held: Held;
+  readonly #isMutable: boolean;
+  #parsed: JsonObject | undefined;
+
+  constructor(held: Held, isMutable: boolean) {
+    this.#held = held;
+    this.#isMutable = isMutable;
+  }
+
+  read(key: string): JsonValue | undefined {
+    if (this.#parsed === undefined) {
+      this.#held.use.copiesLeft = COPIES_AFTER_READ;
+      this.#parsed = JSON.parse(this.#held.text) as JsonObject;
+      if (!this.#isMutable) freezeDeeply(this.#parsed);
+    }
+    return this.#parsed[key];
+  }
 }
 
 function freezeDeeply(value: object): void {

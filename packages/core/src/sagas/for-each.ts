@@ -22,7 +22,7 @@ import { checkTolerance, type Tolerance } from "./tolerance.ts";
 
 const CONCURRENCY_MAX = 1_000;
 
-/** The arguments of an item's call. All items share one frozen `context`. */
+/** The arguments of an item's call. */
 export interface ItemCall<Input, Results, Item> extends SagaCall<Input, Results> {
   readonly item: Stored<Item>;
   /** The item's zero-based index. */
