@@ -326,6 +326,7 @@ export { throttleRejectedPasswords } from "./stores/postgres/connections/log-rej
 export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";
 export { isPasswordRejected } from "./stores/postgres/connections/rejected-passwords.ts";
 export { whenReleaseIsRefused } from "./stores/postgres/connections/release-check.ts";
+export { findSchemaSetting } from "./stores/postgres/connections/schema-setting.ts";
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
 export {
@@ -531,6 +532,11 @@ export {
   listVersionsInUse,
   listVersionsToCompensate,
 } from "./stores/postgres/projects/list-versions-in-use.ts";
+export {
+  changeProjectSchema,
+  findSchemaRefusal,
+  requireClientSchema,
+} from "./stores/postgres/projects/project-schema.ts";
 export { readDeclaredNames } from "./stores/postgres/projects/read-declared-names.ts";
 export { readDisplayRedaction } from "./stores/postgres/projects/read-redaction.ts";
 export {

@@ -37,6 +37,7 @@ import { migrate } from "./commands/migrate.ts";
 import { outboxStats } from "./commands/outbox.ts";
 import { outboxLetters } from "./commands/outbox-letters.ts";
 import { projectCheck } from "./commands/project.ts";
+import { projectSetSchema } from "./commands/project-schema.ts";
 import { publish } from "./commands/publish.ts";
 import {
   replayJobCancel,
@@ -126,6 +127,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "schedules run": schedulesRun,
   "chart check": chartCheck,
   "project check": projectCheck,
+  "project set-schema": projectSetSchema,
   verify,
   "asyncapi list": asyncapiList,
   "asyncapi diff": asyncapiDiff,

@@ -42,6 +42,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "user.accept_invitation": "accept an invitation",
   "user.add_second_factor": "add a second factor",
   "user.change_password": "change a password",
+  "project set-schema": "change a project's schema setting",
   "user.change_role": "change a user's role",
   "user.create_first_admin": "create the first admin",
   "user.disable": "disable a user",

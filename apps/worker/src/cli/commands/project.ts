@@ -20,6 +20,7 @@ export const projectCheck = defineCommand({
     const {
       checkDeploy,
       findMissingFeedStarts,
+      findSchemaRefusal,
       findShare,
       listOpenImports,
       listSubscriptions,
@@ -39,7 +40,7 @@ export const projectCheck = defineCommand({
     const { previewDeploy } = await import("../preview-deploy.ts");
     const project = await checkProject(file);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
-    const { inUse, ended, deployed, topicUses, imports, releases, preview, share, feeds } =
+    const { inUse, ended, deployed, topicUses, imports, releases, preview, share, feeds, schema } =
       await withDatabase(invocation, async (sql) => ({
         inUse: await withSampledInstances(sql, await listVersionsInUse(sql, project.name)),
         ended: await listVersionsToCompensate(sql, project.name),
@@ -49,6 +50,7 @@ export const projectCheck = defineCommand({
         releases: await listWorkerReleases(sql, project.name),
         share: await findShare(sql),
         feeds: await findMissingFeedStarts(sql, project),
+        schema: await findSchemaRefusal(sql, project.name),
         preview: request && (await previewDeploy(invocation, sql, project, request)),
       }));
     for (const warning of sharedTopicWarningsOf(project, topicUses))
@@ -60,7 +62,10 @@ export const projectCheck = defineCommand({
     const inputs = await findInputRefusals(project, share);
     for (const text of inputs.unchecked) output.note(`sagascope: warning: ${text}`);
     const drains = env.databaseUrl === undefined ? await findImplicitDrains(project) : [];
-    const refusals = [...inputs.refusals, ...[...feeds, ...drains].map(({ message }) => message)];
+    const refusals = [
+      ...inputs.refusals,
+      ...[...(schema ? [schema] : []), ...feeds, ...drains].map(({ message }) => message),
+    ];
     const sources = undeclared.map(({ name, open }) => ({ name, open }));
     const schedules = (project.schedules ?? []).map((schedule) => ({
       name: schedule.name,

@@ -1,4 +1,4 @@
-import type { Pool, PoolClient } from "pg";
+import type { Pool, PoolClient, PoolConfig } from "pg";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
 import { DEFAULT_TYPES } from "./connections/default-types.ts";
 import { keepPlansFresh, noteBusy } from "./fresh-plans.ts";
@@ -52,6 +52,8 @@ export interface SqlPool extends SqlSession {
     operation: string,
     run: (sql: SqlSession) => Promise<Result>,
   ): Promise<Result>;
+  /** How the pool connects. A function, so that logging the pool does not print a password. */
+  readonly connection?: () => Pick<PoolConfig, "connectionString" | "options">;
 }
 
 /** A {@link Sql} that can open a transaction, and optionally pipeline statements. */
@@ -106,6 +108,7 @@ export function fromPgPool(pool: Pool, options: SqlOptions = {}): SqlPool {
         return batchOn(client, options, operation, statements);
       }),
     transaction: (operation, run) => inTransaction(pool, options, operation, run),
+    connection: () => pool.options,
   };
 }
 

@@ -13,6 +13,7 @@ import { PLANS_BY_KEY } from "../engine-pools.ts";
 import { listenOn } from "../listen-on.ts";
 import { fromPgPrepared, type Sql } from "../sql.ts";
 import { CHANGE_CHANNEL } from "../workers/channels.ts";
+import { checkingSchema } from "./checking-schema.ts";
 import { postgresClientStore } from "./postgres-client-store.ts";
 
 const APPLICATION = "sagascope-client";
@@ -43,7 +44,8 @@ export function createPostgresClient(
     password,
   });
   let closing: Promise<void> | undefined;
-  const store = postgresClientStore(fromPgPrepared(pool), listed);
+  const sql = fromPgPrepared(pool);
+  const store = checkingSchema(postgresClientStore(sql, listed), sql, databaseUrl);
   const client = createStoreClient(
     handOver ? handingStartsOver(store, () => (closing ? undefined : handOver.takeStart)) : store,
     notifiedSettling(store, instanceChanges(directDatabaseUrl ?? databaseUrl, password), handOver),

@@ -19,11 +19,12 @@ import { registerFields } from "../search/register-fields.ts";
 import { findShare } from "../shares/find-share.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { registerLetterSources } from "./letter-sources.ts";
+import { claimSchema } from "./project-schema.ts";
 import { registerReceivers } from "./receivers.ts";
 import { registerObservers } from "./register-observers.ts";
 import { registerRedaction } from "./register-redaction.ts";
 import { registerSubscriptions } from "./register-subscriptions.ts";
-import { recordRevision, renewRevision, setCurrentRevision } from "./revisions.ts";
+import { lockRegistry, recordRevision, renewRevision, setCurrentRevision } from "./revisions.ts";
 import { registerSubjectPrefixes } from "./subject-prefixes.ts";
 
 const SHARDS = 64;
@@ -38,9 +39,6 @@ const INSERT_SHARDS = `
   INSERT INTO sagascope.lane_shard (project, shard)
   SELECT $1, s FROM generate_series(0, $2::int - 1) s
   ON CONFLICT DO NOTHING`;
-
-/** Serializes registrations, so that workers that start together reach the same result. */
-const LOCK_REGISTRY = "SELECT pg_advisory_xact_lock(727073, 3)";
 
 const INSERT_VERSION = `
   INSERT INTO sagascope.machine_version AS v
@@ -71,6 +69,7 @@ const SET_CURRENT = `
  * @returns this project's version of each machine
  * @throws {InvalidChartError} if a chart is malformed
  * @throws {InvalidProjectError} if a machine id belongs to another project, or a new feed needs `startAt`
+ * @throws {SagascopeError} `SCHEMA_MISMATCH` if the project runs with another `?schema=` or `search_path` than the pool has
  */
 export async function registerProject(
   pool: SqlPool,
@@ -87,7 +86,8 @@ export function registerRevision(
 ): Promise<{ readonly charts: readonly ChartRecord[]; readonly isCurrent: boolean }> {
   return pool.transaction("register project", async (sql) => {
     const revision = { project: project.name, hash: revisionHashOf(project) };
-    await sql.query("lock registry", LOCK_REGISTRY);
+    await lockRegistry(sql);
+    await claimSchema(pool, sql, project.name);
     await sql.query("register shards", INSERT_SHARDS, [project.name, SHARDS]);
     await recordRevision(sql, revision);
     await registerSubjectPrefixes(sql, revision, project);

@@ -38,6 +38,11 @@ const SET_CURRENT = `
   )
   UPDATE sagascope.project_revision SET is_current = (hash = $2) WHERE project = $1 AND is_current <> (hash = $2)`;
 
+/** Serializes registrations until the transaction ends, so that workers that start together reach the same result. */
+export async function lockRegistry(sql: Sql): Promise<void> {
+  await sql.query("lock registry", "SELECT pg_advisory_xact_lock(727073, 3)");
+}
+
 /** Assign a number to the revision if it is new. The caller holds the registry lock. */
 export async function recordRevision(sql: Sql, { project, hash }: Revision): Promise<void> {
   await sql.query("record revision", INSERT_REVISION, [project, hash]);
