@@ -18,10 +18,13 @@ const BLOCK_COMMENT = /^\s*\/\*.*?\*\//gms;
  */
 const DEPENDS_ON_OPTIONS = /\bclass\b/;
 const DEFINES_FIELDS = /^es(202[2-9]|20[3-9]\d|next)$/i;
+const SERVER_ONLY = fileURLToPath(new URL("server-only.cjs", import.meta.url));
 const warned = new Set();
 
-/** Resolve a tsconfig `paths` or `baseUrl` alias to its file, for both `import` and `require`. */
+/** Resolve a tsconfig `paths` or `baseUrl` alias, or `server-only`, to its file, for both `import` and `require`. */
 export function resolveAlias(specifier, importer) {
+  // Node's `react-server` condition would do this too, but would also replace React with a build that has no hooks.
+  if (specifier === "server-only") return SERVER_ONLY;
   return isBuiltin(specifier) || findEngineUrl(specifier)
     ? undefined
     : findAliasedFile(specifier, importer);

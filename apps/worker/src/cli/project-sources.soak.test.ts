@@ -102,3 +102,26 @@ it.each(["module", "commonjs"])(
     expect(stderr).toMatch(/lib.tsconfig.json' sets emitDecoratorMetadata.*npm install typescript/);
   },
 );
+
+it.each([
+  ["module", "installed"],
+  ["module", "missing"],
+  ["commonjs", "installed"],
+  ["commonjs", "missing"],
+])(
+  "a project of type %s imports server-only, which is %s, and other packages as usual",
+  (type, state) => {
+    const installed = { "app/node_modules/server-only/index.js": 'throw new Error("client")' };
+    const output = run({
+      "app/package.json": { type },
+      "app/tsconfig.json": {},
+      ...(state === "installed" && installed),
+      "app/node_modules/sdk/package.json": {
+        exports: { "react-server": "./other.js", default: "./index.js" },
+      },
+      "app/node_modules/sdk/index.js": 'require("server-only"); exports.build = "default";',
+      "app/main.ts": 'import "server-only"; import { build } from "sdk"; console.log(build);',
+    });
+    expect(output).toEqual({ stdout: "default", stderr: "" });
+  },
+);
