@@ -22,14 +22,23 @@ export interface AddressedMessage extends Pick<Passage, "type" | "direction"> {
 
 const ADDRESSES_MAX = 100;
 
-export function addressedMessagesOf(document: JsonObject): AddressedMessage[] {
+/** A message whose channel has no address. AsyncAPI 3 takes that as unknown, and the channel's key as a mere id. */
+export interface UnaddressedMessage extends Pick<AddressedMessage, "key" | "type" | "direction"> {
+  readonly address: null;
+  readonly channel: string;
+}
+
+export function addressedMessagesOf(
+  document: JsonObject,
+): (AddressedMessage | UnaddressedMessage)[] {
   const { channels, messages } = outlineOf(document);
   const bindingsOf = new Map(channels.map(({ key, bindings }) => [key, bindings]));
-  return messages.flatMap(({ key, type, direction, topic: address, channel, payload, headers }) => {
-    if (address === null) return [];
+  return messages.map(({ key, type, direction, topic: written, channel, payload, headers }) => {
     const { amqp, kafka } = bindingsOf.get(channel) ?? {};
     const { name, type: kind } = partOf(partOf(amqp).exchange);
     const { topic } = partOf(kafka);
+    const address = written ?? (typeof topic === "string" ? topic : null);
+    if (address === null) return { key, type, direction, address, channel };
     const { parameters } = partOf(resolved(document, partOf(document.channels)[channel]));
     return {
       key,

@@ -127,10 +127,42 @@ it("reports how many messages have matched, and names the others", () => {
     [{ name: "service", document: documentOf(channels, "some") }],
     [project],
   );
-  expect(matchLines(service?.messages ?? []).slice(0, 2)).toEqual([
+  expect(service && matchLines(service).slice(0, 2)).toEqual([
     "Matched 1 of 2 messages to events: order.placed",
     "Not matched: Message1 at stock.counted",
   ]);
+});
+
+it.each([
+  [
+    {},
+    [
+      "Matched 0 of 1 message to events.",
+      "Not matched: Made on channel 'refunds', which has no address",
+    ],
+  ],
+  [
+    { address: null },
+    [
+      "Matched 0 of 1 message to events.",
+      "Not matched: Made on channel 'refunds', which has no address",
+    ],
+  ],
+  [
+    { bindings: { kafka: { topic: "refunds" } } },
+    ["Matched 1 of 1 message to events: refund.made"],
+  ],
+  [
+    { messages: {} },
+    ["Matched nothing: no operation of the document sends or receives a message."],
+  ],
+])("reports on a channel without an address, with %j", (more, lines) => {
+  const document = {
+    channels: { refunds: { messages: { Made: {} }, ...more } },
+    operations: { made: { action: "send", channel: { $ref: "#/channels/refunds" } } },
+  };
+  const [service] = matchDocuments([{ name: "service", document }], [project]);
+  expect(service && matchLines(service).slice(0, 2)).toEqual(lines);
 });
 
 it("matches a wildcard, and a channel without an exchange, to what another document names", () => {

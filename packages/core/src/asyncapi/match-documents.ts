@@ -3,7 +3,11 @@
 import { hasWildcard, isAddressField, matchesAddress } from "../brokers/address-pattern.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { partOf, resolved } from "../schemas/resolve-schema.ts";
-import { type AddressedMessage, addressedMessagesOf } from "./addressed-messages.ts";
+import {
+  type AddressedMessage,
+  addressedMessagesOf,
+  type UnaddressedMessage,
+} from "./addressed-messages.ts";
 import { withoutBrokerChannels } from "./broker-channels.ts";
 import { type BrokerTopic, brokerTopicsOf } from "./broker-topics.ts";
 import type { Passage } from "./document-record.ts";
@@ -25,6 +29,8 @@ export interface MatchedMessage
 export interface MatchedService {
   readonly name: string;
   readonly messages: readonly MatchedMessage[];
+  /** The other messages, which cannot be matched. */
+  readonly unaddressed: readonly UnaddressedMessage[];
   /** Its messages' events. A message without any has its own address and name. */
   readonly passages: readonly Passage[];
 }
@@ -43,16 +49,20 @@ export function matchDocuments(
   projects: readonly JsonObject[],
 ): MatchedService[] {
   const endpoints = projects.flatMap(brokerTopicsOf);
-  const services = imports.map(({ name, document }) => ({
-    name,
-    messages: addressedMessagesOf(document),
-  }));
+  const services = imports.map(({ name, document }) => {
+    const all = addressedMessagesOf(document);
+    return {
+      name,
+      messages: all.filter((message) => message.address !== null),
+      unaddressed: all.filter((message) => message.address === null),
+    };
+  });
   const declared = declaredTypesOf(projects);
   const known = new Map([...declared].map(([topic, types]) => [topic, new Set(types)]));
   for (const message of services.flatMap(({ messages }) => messages))
     for (const { topic, type } of eventsOf(message, endpoints, declared, declared))
       known.get(topic)?.add(type);
-  return services.map(({ name, messages }) => {
+  return services.map(({ name, messages, unaddressed }) => {
     const matched = messages.map((message): MatchedMessage => {
       const { key, type, direction, address, addresses } = message;
       const isPattern = addresses.some((one) => isOpen("amqp", one) || isOpen("nats", one));
@@ -68,7 +78,7 @@ export function matchDocuments(
         direction,
       })),
     );
-    return { name, messages: matched, passages: distinct(passages) };
+    return { name, messages: matched, unaddressed, passages: distinct(passages) };
   });
 }
 

@@ -1,6 +1,6 @@
 // `@sagascope/core/internal/words`: what the console and the CLI call each operator action, outcome and cause. Browser-safe, not published.
 
-import type { MatchedMessage } from "../asyncapi/match-documents.ts";
+import type { MatchedService } from "../asyncapi/match-documents.ts";
 import { LOOKUP_TEXTS } from "../dead-letters/lookups.ts";
 import { type SilentIntake, silentIntakesText } from "../dead-letters/silent-intakes.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -63,16 +63,29 @@ const EARLIER_FAILURES_TEXT =
   "A dead-letter source with 'copy' lacks the messages that failed before it first started, so also look in the service's own dead-letter queue.";
 
 /** How many of an imported document's messages reach a project's topic, followed by a line for each that does not. */
-export function matchLines(messages: readonly MatchedMessage[]): string[] {
+export function matchLines({
+  messages,
+  unaddressed,
+}: Pick<MatchedService, "messages" | "unaddressed">): string[] {
+  const total = messages.length + unaddressed.length;
+  if (total === 0)
+    return ["Matched nothing: no operation of the document sends or receives a message."];
   const unmatched = messages.filter(({ events }) => events.length === 0);
   const types = new Set(messages.flatMap(({ events }) => events.map(({ type }) => type)));
-  const count = `${messages.length - unmatched.length} of ${plural(messages.length, "message")}`;
+  const count = `${messages.length - unmatched.length} of ${plural(total, "message")}`;
   return [
     `Matched ${count} to events${types.size === 0 ? "." : `: ${[...types].join(", ")}`}`,
     ...unmatched.map(({ type, address }) => `Not matched: ${type} at ${address}`),
     ...(unmatched.length > 0 ? [UNMATCHED_TEXT] : []),
+    ...unaddressed.map(
+      ({ type, channel }) => `Not matched: ${type} on channel '${channel}', which has no address`,
+    ),
+    ...(unaddressed.length > 0 ? [UNADDRESSED_TEXT] : []),
   ];
 }
+
+export const UNADDRESSED_TEXT =
+  "In AsyncAPI 3, a channel's key is only an id. Set its 'address' to the topic, queue or routing key, and import the document again.";
 
 export const UNMATCHED_TEXT =
   "A channel matches once a worker has registered an intake, relay or topic with its address. On RabbitMQ, its bindings must name the same exchange.";

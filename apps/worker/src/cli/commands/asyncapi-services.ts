@@ -56,10 +56,12 @@ export const asyncapiImport = defineCommand({
         kept: await importDocument(sql, { document, actor: currentActor(), name }),
         services: await listImportedServices(sql),
       }));
-      const messages = services.find((one) => one.name === kept.name)?.messages ?? [];
+      const { messages = [], unaddressed = [] } =
+        services.find((one) => one.name === kept.name) ?? {};
+      const total = messages.length + unaddressed.length;
       const matched = messages.filter(({ events }) => events.length > 0).length;
-      invocation.output.result({ ...kept, messages: messages.length, matched }, kept.name);
-      for (const line of matchLines(messages)) invocation.output.note(line);
+      invocation.output.result({ ...kept, messages: total, matched }, kept.name);
+      for (const line of matchLines({ messages, unaddressed })) invocation.output.note(line);
     } catch (error) {
       if (!(error instanceof InvalidDocumentError)) throw error;
       throw new UsageError(`${file}: ${error.message}`, { cause: error });

@@ -1,4 +1,4 @@
-import { UNMATCHED_TEXT } from "@sagascope/core/internal/words";
+import { UNADDRESSED_TEXT, UNMATCHED_TEXT } from "@sagascope/core/internal/words";
 import { paths } from "@/lib/paths.ts";
 import { ButtonLink } from "@/ui/button.tsx";
 import { Card } from "@/ui/card.tsx";
@@ -94,7 +94,7 @@ function MessageDescription(props: { readonly message: Message; readonly isMachi
         </>
       )}
       {data.isEnvelope ? "CloudEvents 1.0, JSON" : contentType || "no content type"}.
-      {events && <Match events={events} />}
+      {events && <Match events={events} hasAddress={topic !== null} />}
       {plainJson && (
         <span className="block">
           <b className="font-strong text-ink">Plain JSON on the broker.</b> {plainJson}
@@ -104,12 +104,19 @@ function MessageDescription(props: { readonly message: Message; readonly isMachi
   );
 }
 
-function Match({ events }: { readonly events: NonNullable<Message["events"]> }) {
+function Match({
+  events,
+  hasAddress,
+}: {
+  readonly events: NonNullable<Message["events"]>;
+  readonly hasAddress: boolean;
+}) {
+  const advice = hasAddress ? UNMATCHED_TEXT : UNADDRESSED_TEXT;
   return (
     <span className="block">
       <b className="font-strong text-ink">{events.length === 0 ? "Not matched." : "Matched"}</b>{" "}
       {events.length === 0
-        ? UNMATCHED_TEXT
+        ? advice
         : `to ${events.map(({ topic, type }) => `${type} on the topic ${topic}`).join(", ")}.`}
     </span>
   );
