@@ -21,7 +21,9 @@ export const publish = defineCommand({
     key: text("key for a single scheduled event; replaces a pending event with the same key"),
   },
   run: async (invocation) => {
-    const { findTopicRouting } = await import("@sagascope/core/internal");
+    const { findSchemaSetting, findTopicRouting, requireClientSchema } = await import(
+      "@sagascope/core/internal"
+    );
     const { readEnvelopes } = await import("../../services/publish/read-envelopes.ts");
     const { scheduleTimeOf } = await import("../../services/publish/schedule-time.ts");
     const { findPublishedMask } = await import("../../services/publish/find-published-mask.ts");
@@ -33,7 +35,12 @@ export const publish = defineCommand({
     const { key } = invocation.options;
     const text = await readText(file, cwd, FILE_BYTES_MAX);
     const routing = await withDatabase(invocation, (sql) => findTopicRouting(sql, topic));
-    const { envelopes, refused } = readEnvelopes(text, routing);
+    const { envelopes, refused, syntaxErrorAt } = readEnvelopes(text, routing);
+    if (syntaxErrorAt !== undefined) {
+      throw new UsageError(
+        `file '${file}' is not JSON: syntax error at ${syntaxErrorAt}; nothing was published`,
+      );
+    }
     const total = envelopes.length + refused.length;
     for (const refusal of refused) output.note(refusalText(refusal));
     if (refused.length > 0) {
@@ -48,6 +55,7 @@ export const publish = defineCommand({
     checkKey(key, time, total);
     if (routing === undefined) throw new UsageError(`topic '${topic}' is not declared`);
     const done = await withDatabase(invocation, async (sql) => {
+      await requireClientSchema(sql, findSchemaSetting(sql.connection?.() ?? {}), "topic", topic);
       const mask = await findPublishedMask(sql, envelopes);
       if (mask !== undefined) {
         const problem = `event '${mask.eventId}': ${describeMask(mask)}`;

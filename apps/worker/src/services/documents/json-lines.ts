@@ -1,6 +1,7 @@
-/** Line numbers in a chart file. `JSON.parse` reports none for values, and on Node 20 none for a syntax error. */
+/** Line numbers in a JSON file. `JSON.parse` reports none for values, and on Node 20 none for a syntax error. */
 import { joinPath } from "@sagascope/core/internal/charts";
 
+const LINE_BREAK = /\r\n?|\n/;
 const SPACE = /[ \t\r\n]*/y;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON forbids them in strings
 const STRING = /"(?:[^"\\\x00-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"/y;
@@ -12,7 +13,7 @@ const LAST_STEP = /(^|\.)[\w$-]+$|\[\d+\]$|\["(?:[^"\\]|\\.)*"\]$/;
 
 /** The line and column of the first syntax error in a text that is not JSON, such as `line 3, column 9`. */
 export function syntaxErrorPlace(text: string): string {
-  const before = text.slice(0, scan(text).end).split("\n");
+  const before = text.slice(0, scan(text).end).split(LINE_BREAK);
   return `line ${before.length}, column ${(before.at(-1)?.length ?? 0) + 1}`;
 }
 
@@ -22,7 +23,7 @@ export function lineFinder(text: string): (path: string) => number {
   return (path) => {
     let known = withoutFirstIndex(path);
     while (!offsets.has(known) && LAST_STEP.test(known)) known = known.replace(LAST_STEP, "");
-    return text.slice(0, offsets.get(known) ?? 0).split("\n").length;
+    return text.slice(0, offsets.get(known) ?? 0).split(LINE_BREAK).length;
   };
 }
 

@@ -74,9 +74,32 @@ describe("readEnvelopes", () => {
     },
   );
 
-  it("names the line of a syntax error in an indented file", () => {
-    const text = JSON.stringify([event("a")], undefined, 2).replace('"a",', '"a"');
-    expect(readEnvelopes(text).refused).toMatchObject([{ line: 5 }]);
+  it.each(["\n", "\r\n", "\r"])(
+    "names the place of a stray character at any line of an indented file, whose lines end with %j",
+    (end) => {
+      const lines = JSON.stringify([event("a"), event("b")], undefined, 2).split("\n");
+      for (const [at, line] of lines.entries()) {
+        const text = [...lines.slice(0, at), `${line}?`, ...lines.slice(at + 1)].join(end);
+        expect(readEnvelopes(text)).toEqual({
+          envelopes: [],
+          refused: [],
+          syntaxErrorAt: `line ${at + 1}, column ${line.length + 1}`,
+        });
+      }
+    },
+  );
+
+  it.each([
+    ["a comma after the last event", "[\n#,\n#,\n]\n", "line 4, column 1"],
+    ["a missing comma", "[\n#\n#\n]\n", "line 3, column 1"],
+    ["a missing closing bracket", "[\n#,\n#\n", "line 4, column 1"],
+    ["a missing closing bracket and a long first line", "[#,\n#", "line 2"],
+  ])("blames no event of a list for %s", (_name, layout, place) => {
+    const { refused, syntaxErrorAt } = readEnvelopes(
+      layout.replaceAll("#", JSON.stringify(event("a"))),
+    );
+    expect(refused).toEqual([]);
+    expect(syntaxErrorAt).toContain(place);
   });
 
   it("rejects an array element that exceeds the size limit", () => {
@@ -86,7 +109,10 @@ describe("readEnvelopes", () => {
     expect(refused).toMatchObject([{ index: 0, problem: expect.stringContaining("the limit is") }]);
   });
 
-  it("reports a non-JSON file as one invalid event", () => {
-    expect(readEnvelopes("hello")).toMatchObject({ envelopes: [], refused: [{ index: 0 }] });
+  it("reports a non-JSON file as a syntax error at its start", () => {
+    expect(readEnvelopes("hello")).toMatchObject({
+      envelopes: [],
+      syntaxErrorAt: "line 1, column 1",
+    });
   });
 });

@@ -8,13 +8,14 @@ import {
 import { checkPublishable, isReservedEventName, type TopicRouting } from "@sagascope/core/internal";
 import { memberTexts } from "@sagascope/core/internal/json-text";
 import { ForeignSubjectError } from "@sagascope/core/internal/share";
+import { syntaxErrorPlace } from "../documents/json-lines.ts";
 
 const LINE_BREAK = /\r\n?|\n/;
 
 export interface RefusedEnvelope {
   /** The event's zero-based position among the file's events. */
   readonly index: number;
-  /** The one-based line of the event in a JSON Lines file, or the line of a syntax error. */
+  /** The one-based line of the event in a JSON Lines file. */
   readonly line?: number;
   /** The invalid attribute; absent if the envelope as a whole is invalid. */
   readonly field?: string;
@@ -24,6 +25,8 @@ export interface RefusedEnvelope {
 export interface ReadEnvelopes {
   readonly envelopes: readonly Envelope[];
   readonly refused: readonly RefusedEnvelope[];
+  /** The line and column at which a file stops being JSON, unless it is JSON Lines. Its events cannot be told apart then. */
+  readonly syntaxErrorAt?: string;
 }
 
 /**
@@ -31,7 +34,10 @@ export interface ReadEnvelopes {
  * problems are reported together.
  */
 export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelopes {
-  const results = splitIntoEvents(text).map(({ text: part, line }, index) => ({
+  const parts = splitIntoEvents(text);
+  if (parts === undefined)
+    return { envelopes: [], refused: [], syntaxErrorAt: syntaxErrorPlace(text) };
+  const results = parts.map(({ text: part, line }, index) => ({
     line,
     ...readOne(part, index, routing),
   }));
@@ -43,10 +49,10 @@ export function readEnvelopes(text: string, routing?: TopicRouting): ReadEnvelop
   };
 }
 
-/** A file that is not a single JSON value is treated as JSON Lines if its first or last line is valid JSON. */
+/** A file that is not a single JSON value is treated as JSON Lines if its first or last line is valid JSON; undefined otherwise. */
 function splitIntoEvents(
   text: string,
-): readonly { readonly text: string; readonly line?: number }[] {
+): readonly { readonly text: string; readonly line?: number }[] | undefined {
   const whole = tryParseJson(text);
   if (whole !== undefined) {
     const members = Array.isArray(whole.value) ? [...memberTexts(text).values()] : [text];
@@ -55,21 +61,10 @@ function splitIntoEvents(
   const lines = text
     .split(LINE_BREAK)
     .flatMap((line, at) => (line.trim() === "" ? [] : [{ text: line, line: at + 1 }]));
-  const isLines = [lines[0], lines.at(-1)].some((line) => line && tryParseJson(line.text));
-  return isLines || lines.length === 0 ? lines : [{ text, line: syntaxErrorLine(text) }];
-}
-
-/** The line of the JSON syntax error, if the parser reports a position. */
-function syntaxErrorLine(text: string): number | undefined {
-  try {
-    JSON.parse(text);
-    return undefined;
-  } catch (error) {
-    const position = /at position (\d+)(?: \(line .*\))?$/.exec(String(error))?.[1];
-    return position === undefined
-      ? undefined
-      : text.slice(0, Number(position)).split(LINE_BREAK).length;
-  }
+  // The last line of a list that lacks its closing bracket can be valid too.
+  const deciding = text.trimStart().startsWith("[") ? [lines[0]] : [lines[0], lines.at(-1)];
+  const isLines = deciding.some((line) => line && tryParseJson(line.text));
+  return isLines || lines.length === 0 ? lines : undefined;
 }
 
 function tryParseJson(text: string): { readonly value: unknown } | undefined {
