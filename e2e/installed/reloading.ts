@@ -51,4 +51,6 @@ export async function checkProjectEnvironment(folder: Folder, dev: Running): Pro
   await dev.waitFor(/Grand Hotel\+Vienna.+reloaded/s);
   folder.edit(".env", "Grand", "Small");
   await dev.waitFor(/Small Hotel.+reloaded after a change to \.env/s);
+  folder.write(".env.local", "HOTEL=Own Hotel\n");
+  await dev.waitFor(/Own Hotel.+reloaded after a change to \.env\.local/s);
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { RetentionPolicy } from "@sagascope/core";
+import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { readShare, type Share, shareProblem } from "@sagascope/core/internal/share";
 import { followUrlFile } from "@sagascope/core/internal/url-files";
 import { z } from "zod";
@@ -327,12 +328,16 @@ function withFiles(
 }
 
 function readSecret(name: string, file: string): string {
+  let text: string | undefined;
   try {
-    return readFileSync(file, "utf8").replace(/\r?\n$/, "");
+    text = decodeFileText(readFileSync(file));
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     throw new UsageError(`environment variable ${name}_FILE: the file cannot be read (${code})`);
   }
+  if (text === undefined)
+    throw new UsageError(`environment variable ${name}_FILE: the file ${NOT_UTF8}`);
+  return text.replace(/\r?\n$/, "");
 }
 
 function emptyIsUnset(text: unknown): unknown {

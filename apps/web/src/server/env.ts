@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import {
   siblingsOf,
   siblingTokensProblem,
@@ -190,12 +191,16 @@ function withFiles(source: Variables): Variables {
 }
 
 function readSecret(name: string, file: string): string {
+  let text: string | undefined;
   try {
-    return readFileSync(file, "utf8").replace(/\r?\n$/, "");
+    text = decodeFileText(readFileSync(file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(`the console's environment is unusable: ${name}_FILE cannot be read (${code})`);
   }
+  if (text === undefined)
+    throw new Error(`the console's environment is unusable: ${name}_FILE ${NOT_UTF8}`);
+  return text.replace(/\r?\n$/, "");
 }
 
 function checkedText(

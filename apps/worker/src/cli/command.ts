@@ -1,4 +1,5 @@
 import type { Env } from "../env.ts";
+import type { EnvModeRule } from "./env-mode.ts";
 import type { OptionTable, OptionValues } from "./options.ts";
 
 type NoOptions = Record<never, never>;
@@ -12,8 +13,8 @@ export interface Invocation<Table extends OptionTable = NoOptions, Name extends 
   readonly env: Env;
   /** The whole environment, to pass to child processes. Read settings from `env` instead. */
   readonly variables: Readonly<Record<string, string | undefined>>;
-  /** The names in `variables` that came from `.env`. */
-  readonly envFileNames?: readonly string[];
+  /** The mode whose env files were read, and the file of each name in `variables` that came from one. */
+  readonly envFiles?: { readonly mode: string; readonly sources: Readonly<Record<string, string>> };
   readonly cwd: string;
   /** Aborted by Ctrl-C and SIGTERM. */
   readonly signal: AbortSignal;
@@ -48,6 +49,8 @@ export interface Command<Table extends OptionTable = OptionTable, Name extends s
   readonly options: Table;
   /** Whether the command uses no environment settings, so that invalid settings must not stop it. */
   readonly ignoresEnv?: boolean;
+  /** Which env files the command reads, if not those of NODE_ENV or else of development. */
+  readonly envMode?: EnvModeRule;
   /**
    * Run the command. Implementations import their dependencies lazily, so that `--help` stays fast.
    *

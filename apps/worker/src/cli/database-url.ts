@@ -23,21 +23,21 @@ export function getDatabaseUrl(place: Place): string {
   throw new UsageError("no database: set DATABASE_URL, or start Sagascope first");
 }
 
-export type DatabaseInvocation = Place & Pick<Invocation, "envFileNames" | "variables" | "output">;
+export type DatabaseInvocation = Place & Pick<Invocation, "envFiles" | "variables" | "output">;
 
 /**
  * Guards commands that can only use the database when SAGASCOPE_CONSOLE is set. A database named in the process
- * environment is used with a warning. A database from the local stack or `.env` is refused, because it is unlikely to
+ * environment is used with a warning. A database from the local stack or an env file is refused, because it is unlikely to
  * be the one that the console uses.
  *
  * @throws {UsageError} if SAGASCOPE_CONSOLE is set and the environment names no database
  */
 export function checkIgnoredConsole(invocation: DatabaseInvocation): void {
-  const { env, variables, envFileNames = [], output } = invocation;
+  const { env, variables, envFiles, output } = invocation;
   if (env.askedConsole === undefined) return;
   const name = DATABASE_VARIABLES.find((each) => variables[each]) ?? "DATABASE_URL";
   const problem = "SAGASCOPE_CONSOLE is set, but this command only works directly on a database";
-  if (env.databaseUrl === undefined || envFileNames.includes(name)) {
+  if (env.databaseUrl === undefined || envFiles?.sources[name] !== undefined) {
     throw new UsageError(
       `${problem}: run it with that console's ${name}, or with SAGASCOPE_CONSOLE= (empty)`,
     );

@@ -1,60 +1,104 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { parse } from "dotenv";
 import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../env.ts";
 import { isPostgresUrl } from "../postgres-url.ts";
+import { listEnvFiles } from "./env-mode.ts";
+import { UsageError } from "./errors.ts";
+import { expandVariable } from "./expand-variables.ts";
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+/** What a folder's env files add to the environment. */
+export interface EnvFiles {
+  readonly variables: Readonly<Record<string, string>>;
+  /** The name of the file that set each variable. */
+  readonly sources: Readonly<Record<string, string>>;
+}
+
+const SECRET_FORMS = [...SECRET_SETTINGS, ...CONSOLE_SECRET_SETTINGS].map((name) => [
+  name,
+  `${name}_FILE`,
+]);
 
 /**
- * Read the variables that a folder's `.env` adds to `environment`. The environment takes precedence, even if it sets a
- * secret directly and the file sets its `_FILE` form, or vice versa. The file often belongs to another application, so
- * unreadable or undecodable content is skipped.
+ * Read the variables that a folder's env files add to `environment`. The environment takes precedence, and then each file
+ * over the later ones, even if one sets a secret directly and the other sets its `_FILE` form.
  *
  * @param warn - receives a message for each skipped item; messages never contain a variable's value
+ * @throws {UsageError} if a file cannot be used, or one of Sagascope's settings refers to an unset variable
  */
-export function readEnvFile(
+export function readEnvFiles(
   folder: string,
-  environment: Readonly<Record<string, string | undefined>>,
+  mode: string,
+  environment: Variables,
   warn: (text: string) => void,
-): Record<string, string> {
-  const file = path.join(folder, ".env");
-  const overridden = [...SECRET_SETTINGS, ...CONSOLE_SECRET_SETTINGS]
-    .map((name) => [name, `${name}_FILE`])
-    .filter((names) => names.some((name) => environment[name]))
-    .flat();
-  const added = Object.entries(parse(readText(file, warn))).filter(
-    ([name]) => environment[name] === undefined && !overridden.includes(name),
-  );
-  const variables = Object.fromEntries(added);
-  for (const [name] of added.filter(([, value]) => value.includes("\uFFFD"))) {
-    warn(`'${file}': ignoring ${name}, whose value is not valid UTF-8; save the file as UTF-8`);
-    delete variables[name];
+): EnvFiles {
+  const written = new Map<string, string>();
+  const sources: Record<string, string> = {};
+  for (const file of listEnvFiles(mode)) {
+    const overridden = listOverridden(environment, Object.fromEntries(written));
+    for (const [name, value] of Object.entries(parse(readText(path.join(folder, file), warn)))) {
+      if (environment[name] !== undefined || written.has(name) || overridden.includes(name))
+        continue;
+      written.set(name, value);
+      sources[name] = file;
+    }
   }
-  const hasOwnDatabase = environment.SAGASCOPE_DATABASE_URL || variables.SAGASCOPE_DATABASE_URL;
-  if (hasOwnDatabase || isPostgresUrl(variables.DATABASE_URL || undefined)) return variables;
+  const placeOf = (name: string) => `'${path.join(folder, sources[name] ?? "")}'`;
+  const hasOwnDatabase =
+    environment.SAGASCOPE_DATABASE_URL || written.get("SAGASCOPE_DATABASE_URL");
+  const variables: Record<string, string> = {};
+  for (const name of written.keys()) {
+    const { value, unset } = expandVariable(name, written, environment);
+    // The files often belong to an application, whose variables may refer to some that only its host sets.
+    const isOurs = name.startsWith("SAGASCOPE_") || (name === "DATABASE_URL" && !hasOwnDatabase);
+    if (isOurs && unset.length > 0) {
+      throw new UsageError(
+        `${placeOf(name)}: ${name} refers to \${${unset[0]}}, which is not set; set it, or write \\$ for a dollar sign`,
+      );
+    }
+    variables[name] = value;
+  }
+  if (hasOwnDatabase || isPostgresUrl(variables.DATABASE_URL || undefined))
+    return { variables, sources };
   warn(
-    `'${file}': ignoring DATABASE_URL, which is not a postgresql:// URL; set SAGASCOPE_DATABASE_URL to choose a database`,
+    `${placeOf("DATABASE_URL")}: ignoring DATABASE_URL, which is not a postgresql:// URL; set SAGASCOPE_DATABASE_URL to choose a database`,
   );
   // Override the database for Sagascope only, and keep DATABASE_URL, which the project's own code still needs.
-  return { ...variables, SAGASCOPE_DATABASE_URL: "embedded" };
+  return {
+    variables: { ...variables, SAGASCOPE_DATABASE_URL: "embedded" },
+    sources: { ...sources, SAGASCOPE_DATABASE_URL: sources.DATABASE_URL ?? "" },
+  };
+}
+
+/** The names that a file may not set, because the environment or an earlier file has decided them under another name. */
+function listOverridden(environment: Variables, earlier: Variables): readonly string[] {
+  const set = { ...earlier, ...environment };
+  const forms = SECRET_FORMS.filter((names) => names.some((name) => set[name])).flat();
+  // The direct URL of a database that an earlier file replaced would still be migrated and listened to.
+  const isReplaced =
+    earlier.SAGASCOPE_DATABASE_URL || earlier.DATABASE_URL || earlier.DATABASE_URL_FILE;
+  const direct = ["SAGASCOPE_DIRECT_DATABASE_URL", "SAGASCOPE_DIRECT_DATABASE_URL_FILE"];
+  return isReplaced ? [...forms, ...direct] : forms;
 }
 
 function readText(file: string, warn: (text: string) => void): string {
+  let bytes: Buffer;
   try {
-    const bytes = readFileSync(file);
-    return new TextDecoder(encodingOf(bytes)).decode(bytes);
+    bytes = readFileSync(file);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
-    // Do not warn if .env is missing or is a folder, which is usually a Python virtual environment.
-    if (code !== "ENOENT" && code !== "EISDIR")
-      warn(`ignoring '${file}', which cannot be read (${code})`);
+    // A folder is usually a Python virtual environment.
+    if (code === "ENOENT" || code === "EISDIR") return "";
+    // Skipping any file but the last would apply the values that it overrides.
+    if (path.basename(file) !== ".env")
+      throw new UsageError(`'${file}' cannot be read (${code})`, { cause });
+    warn(`ignoring '${file}', which cannot be read (${code})`);
     return "";
   }
-}
-
-/**
- * Detect UTF-16 from the first two bytes, because Windows PowerShell writes UTF-16 when output is redirected to a file.
- */
-function encodingOf([first, second]: Buffer): string {
-  if (first === 0xff || second === 0) return "utf-16le";
-  return first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+  const text = decodeFileText(bytes);
+  if (text === undefined) throw new UsageError(`'${file}' ${NOT_UTF8}`);
+  return text;
 }

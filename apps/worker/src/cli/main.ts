@@ -6,7 +6,8 @@ import { parseEnv } from "../env.ts";
 import { argumentsOf } from "./arguments.ts";
 import type { Command, Output } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
-import { readEnvFile } from "./env-file.ts";
+import { readEnvFiles } from "./env-file.ts";
+import { getEnvMode } from "./env-mode.ts";
 import { HistoryDiffersError, UsageError } from "./errors.ts";
 import { findCommand } from "./find-command.ts";
 import { commandText, overviewText } from "./help.ts";
@@ -16,7 +17,7 @@ export interface Host {
   /** The command-line arguments, without the program's own name. */
   readonly argv: readonly string[];
   readonly variables: Readonly<Record<string, string | undefined>>;
-  /** Add variables from `.env` to the process's environment, where the project's code reads them. */
+  /** Add variables from env files to the process's environment, where the project's code reads them. */
   readonly setVariables?: (variables: Readonly<Record<string, string>>) => void;
   readonly cwd: string;
   readonly signal: AbortSignal;
@@ -69,9 +70,12 @@ async function runCommand(
   const typed = argv.slice(0, argv.length - rest.length).join(" ");
   if (typed !== name && command.aliasWarning !== undefined)
     warn(`'${typed}' is now '${name}': ${command.aliasWarning}`);
-  const fromFile = command.ignoresEnv ? {} : readEnvFile(host.cwd, host.variables, warn);
-  const variables = { ...host.variables, ...fromFile };
-  host.setVariables?.(fromFile);
+  const mode = getEnvMode(host.cwd, host.variables, command.envMode);
+  const files = command.ignoresEnv
+    ? { variables: {}, sources: {} }
+    : readEnvFiles(host.cwd, mode, host.variables, warn);
+  const variables = { ...host.variables, ...files.variables };
+  host.setVariables?.(files.variables);
   const env = parseEnv(command.ignoresEnv ? {} : variables, warn);
   const names = command.arguments ?? [];
   if (names === "ignored" && positionals.length > 0)
@@ -87,7 +91,7 @@ async function runCommand(
     positionals,
     env,
     variables,
-    envFileNames: Object.keys(fromFile),
+    envFiles: { mode, sources: files.sources },
     cwd: host.cwd,
     signal: host.signal,
     output: makeOutput(host, json),

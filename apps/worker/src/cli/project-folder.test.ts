@@ -3,7 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parseEnv } from "../env.ts";
-import { readEnvFile } from "./env-file.ts";
+import { readEnvFiles } from "./env-file.ts";
 import { main } from "./main.ts";
 import { readPublicUrl } from "./public-url.ts";
 
@@ -28,6 +28,9 @@ async function run(...argv: string[]) {
   return { code, output: lines.join("\n") };
 }
 
+const readEnvFile = (folder: string, environment: Record<string, string>, onWarning: typeof warn) =>
+  readEnvFiles(folder, "development", environment, onWarning).variables;
+
 describe(".env", () => {
   const TEXT = 'CITY=Zürich\n# comment\n\nexport KEY = "a#b=c" # comment\n';
 
@@ -35,19 +38,30 @@ describe(".env", () => {
     ["LF", TEXT],
     ["CRLF", TEXT.replaceAll("\n", "\r\n")],
     ["a byte order mark", `\uFEFF${TEXT}`],
-    ["UTF-16LE", Buffer.from(`\uFEFF${TEXT}`, "utf16le")],
-    ["UTF-16BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
   ])("is read correctly when saved with %s", (_name, content) => {
     write(".env", content);
     expect(readEnvFile(cwd, {}, warn)).toEqual({ CITY: "Zürich", KEY: "a#b=c" });
   });
 
-  it("has any value that is not valid UTF-8 skipped, with a warning", () => {
-    write(".env", Buffer.from(TEXT, "latin1"));
-    expect(readEnvFile(cwd, {}, warn)).toEqual({ KEY: "a#b=c" });
-    expect(warn).toHaveBeenCalledWith(
-      expect.stringContaining("CITY, whose value is not valid UTF-8"),
+  it.each([
+    ["Latin-1", Buffer.from(TEXT, "latin1")],
+    ["UTF-16LE", Buffer.from(`\uFEFF${TEXT}`, "utf16le")],
+    ["UTF-16BE", Buffer.from(`\uFEFF${TEXT}`, "utf16le").swap16()],
+    ["UTF-16 without a byte order mark", Buffer.from("A=1\n", "utf16le")],
+  ])("is refused like any other file when saved as %s", async (_name, content) => {
+    write("file", content);
+    expect(await run("chart", "check", "file")).toEqual({
+      code: 2,
+      output: "sagascope: file 'file' is not UTF-8 text; save it as UTF-8",
+    });
+    expect(() => parseEnv({ SAGASCOPE_TOKEN_FILE: path.join(cwd, "file") })).toThrow(
+      "SAGASCOPE_TOKEN_FILE: the file is not UTF-8 text",
     );
+    write(".env", content);
+    expect(await run("migrate")).toEqual({
+      code: 2,
+      output: `sagascope: '${path.join(cwd, ".env")}' is not UTF-8 text; save it as UTF-8`,
+    });
   });
 
   // Windows lets only administrators create symbolic links.

@@ -1,12 +1,11 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import { stdin } from "node:process";
+import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { UsageError } from "./errors.ts";
 
 /** The file name that means stdin. */
 export const STDIN = "-";
-
-const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /**
  * Read a file, or stdin for `-`. Stops reading once `maxBytes` is exceeded.
@@ -29,9 +28,7 @@ export async function readText(file: string, cwd: string, maxBytes: number): Pro
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     throw new UsageError(`${name} cannot be read: ${code}`, { cause: error });
   }
-  try {
-    return utf8.decode(Buffer.concat(chunks));
-  } catch (cause) {
-    throw new UsageError(`${name} is not UTF-8 text`, { cause });
-  }
+  const text = decodeFileText(Buffer.concat(chunks));
+  if (text === undefined) throw new UsageError(`${name} ${NOT_UTF8}`);
+  return text;
 }

@@ -1,5 +1,6 @@
 import { readFile, stat } from "node:fs/promises";
 import { dirname, isAbsolute, resolve } from "node:path";
+import { decodeFileText, NOT_UTF8 } from "../kernel/file-text.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { decoded, followPointer, partOf } from "../schemas/resolve-schema.ts";
 import { type Path, pathOf, pointerOf, startsWith } from "./document-path.ts";
@@ -176,9 +177,8 @@ async function open(name: string, from: Source, state: Bundling): Promise<Source
     throw new InvalidDocumentError("", `is larger than ${DOCUMENT_BYTES_MAX} bytes with ${file}`);
   }
   try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(
-      await readFile(/* turbopackIgnore: true */ file),
-    );
+    const text = decodeFileText(await readFile(/* turbopackIgnore: true */ file));
+    if (text === undefined) throw new Error(`it ${NOT_UTF8}`);
     const source = { file, text, value: await parseDocumentTextInThread(text) };
     state.sources.set(file, source);
     return source;

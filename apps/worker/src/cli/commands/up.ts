@@ -23,6 +23,7 @@ export const up = defineCommand({
   summary:
     "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
   usage: "[--port N] [--data DIR] [--project FILE] [--no-demo | --no-traffic]",
+  envMode: "stated",
   arguments: "ignored",
   options: {
     ...OPTIONS,
@@ -39,6 +40,7 @@ export const up = defineCommand({
 export const dev = defineCommand({
   summary: "Run a database, the console and a worker that reloads when you save a file.",
   usage: "[--port N] [--data DIR] [--project FILE] [--yes]",
+  envMode: "development",
   arguments: "ignored",
   options: { ...OPTIONS, yes: flag("drain the project's dead-letter queues without asking") },
   run: async (invocation) => {
@@ -58,7 +60,7 @@ export const dev = defineCommand({
 });
 
 async function runStack(
-  { signal, output, env, cwd, variables, envFileNames }: Invocation,
+  { signal, output, env, cwd, variables, envFiles }: Invocation,
   settings: StackSettings,
   { launch, consent }: Pick<Program, "launch"> & Pick<DrainNoticeOptions, "consent"> = {},
 ): Promise<void> {
@@ -68,14 +70,10 @@ async function runStack(
   const { createDrainNotice } = await import("../../services/up/drain-notice.ts");
   const folder = dataFolderAt(settings.dataDir);
   const note = (text: string) => output.note(`sagascope: ${text}`);
-  if (
-    env.databaseUrl &&
-    envFileNames?.includes("DATABASE_URL") &&
-    !variables.SAGASCOPE_DATABASE_URL
-  ) {
-    note(`using DATABASE_URL from .env; ${OWN_DATABASE_ADVICE}`);
-  }
-  // A project outside the current folder runs in its own folder, with its own .env and tsconfig.json.
+  const source = envFiles?.sources.DATABASE_URL;
+  if (env.databaseUrl && source && !variables.SAGASCOPE_DATABASE_URL)
+    note(`using DATABASE_URL from ${source}; ${OWN_DATABASE_ADVICE}`);
+  // A project outside the current folder runs in its own folder, with its own env files and tsconfig.json.
   const isBelow = settings.project.startsWith(path.join(cwd, path.sep));
   const reports = createWorkerReports(note);
   const answerDrains = createDrainNotice({ settings, folder, consent, print: output.note });
@@ -105,7 +103,7 @@ async function readSettings(
 ): Promise<StackSettings> {
   const { withBrokerPassword } = await import("../../services/up/broker-password.ts");
   const { askSecret, hasTerminal } = await import("../ask-terminal.ts");
-  const { options, env, cwd, variables, envFileNames } = invocation;
+  const { options, env, cwd, variables, envFiles } = invocation;
   const named = options.project ?? env.project;
   const project = locateProject({ named, cwd, root: IS_CHECKOUT ? ROOT : undefined });
   const isExample = project === path.join(ROOT, EXAMPLE_PROJECT);
@@ -123,7 +121,8 @@ async function readSettings(
     consoleUrl: env.consoleUrl,
     publicUrl: readPublicUrl(invocation),
     variables,
-    envFileNames,
+    envMode: envFiles?.mode,
+    envFileNames: Object.keys(envFiles?.sources ?? {}),
   };
   const ask = (question: string) => askSecret(question, invocation.signal);
   return withBrokerPassword(settings, hasTerminal() && !variables.CI ? ask : undefined);

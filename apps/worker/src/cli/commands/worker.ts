@@ -8,6 +8,7 @@ export const worker = defineCommand({
   summary: "Run the project's machines, effects and timers until stopped.",
   usage: "[--project FILE] [--health-port N]",
   arguments: "ignored",
+  envMode: "stated",
   options: {
     project: PROJECT_FILE,
     "health-port": parsed(

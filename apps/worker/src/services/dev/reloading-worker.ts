@@ -1,5 +1,6 @@
 import path from "node:path";
 import { stdout } from "node:process";
+import { listEnvFiles } from "../../cli/env-mode.ts";
 import {
   type ProcessOptions,
   type RunningProcess,
@@ -18,7 +19,7 @@ const LIFECYCLE_LOG = /\{.*"message":"worker (started|stopping)"/;
 
 export interface ReloadOptions {
   readonly worker: ProcessOptions;
-  readonly settings: Pick<StackSettings, "project" | "dataDir" | "variables">;
+  readonly settings: Pick<StackSettings, "project" | "dataDir" | "variables" | "envMode">;
   /** Cancels the start of the first worker. */
   readonly signal: AbortSignal;
   /** Receives the worker's output and reload messages. */
@@ -65,7 +66,12 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
     });
   };
   const watcher = await watchProject(
-    { folder: worker.cwd, project: settings.project, dataDir: settings.dataDir },
+    {
+      folder: worker.cwd,
+      project: settings.project,
+      dataDir: settings.dataDir,
+      envFiles: listEnvFiles(settings.envMode),
+    },
     {
       onChange: (file) => {
         clearTimeout(debounce);

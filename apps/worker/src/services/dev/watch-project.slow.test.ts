@@ -32,6 +32,7 @@ async function watchApp(linked: Readonly<Record<string, string>>) {
       folder,
       project: path.join(folder, "sagascope.config.ts"),
       dataDir: path.join(folder, ".sagascope"),
+      envFiles: [".env.local", ".env"],
     },
     {
       onChange: (file) => changed.add(path.relative(root, file)),

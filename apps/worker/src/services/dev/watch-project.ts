@@ -14,6 +14,8 @@ export interface ProjectPaths {
   readonly folder: string;
   readonly project: string;
   readonly dataDir: string;
+  /** The names of the env files that the worker reads in `folder`. */
+  readonly envFiles: readonly string[];
 }
 
 export interface ProjectWatcher {
@@ -22,13 +24,13 @@ export interface ProjectWatcher {
   close(): Promise<void>;
 }
 
-/** Report changes to `.env`, to source and data files in the project's folder, and to imported files elsewhere. */
+/** Report changes to env files, to source and data files in the project's folder, and to imported files elsewhere. */
 export async function watchProject(
-  { folder, project, dataDir }: ProjectPaths,
+  { folder, project, dataDir, envFiles }: ProjectPaths,
   listener: { onChange(file: string): void; onError(error: unknown): void },
 ): Promise<ProjectWatcher> {
   const isIgnored = (at: string, isFile: boolean) =>
-    at !== path.join(folder, ".env") &&
+    !envFiles.some((file) => at === path.join(folder, file)) &&
     (at === dataDir ||
       path
         .relative(folder, at)

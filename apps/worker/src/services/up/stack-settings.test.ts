@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { buildProgramEnv, type StackSettings } from "./stack-settings.ts";
+import { getEnvMode } from "../../cli/env-mode.ts";
+import { buildProgramEnv, buildWorkerEnv, type StackSettings } from "./stack-settings.ts";
 
 const SETTINGS: StackSettings = {
   root: "/opt/sagascope",
@@ -45,5 +46,16 @@ describe("buildProgramEnv", () => {
       WORLD_PORT: "4290",
       WORLD_URL: "http://127.0.0.1:4290",
     });
+  });
+});
+
+describe("buildWorkerEnv", () => {
+  it("lets the worker read the stack's env files, and PORT from them, although its NODE_ENV is production", () => {
+    const env = buildWorkerEnv(
+      { ...SETTINGS, envMode: "development", envFileNames: ["PORT"] },
+      FACTS,
+    );
+    expect(env).toMatchObject({ NODE_ENV: "production", PORT: undefined });
+    expect(getEnvMode("/shop", env, "stated")).toBe("development");
   });
 });

@@ -1,3 +1,4 @@
+import { ENV_MODE_VARIABLE } from "../../cli/env-mode.ts";
 import { SECRET_SETTINGS } from "../../env.ts";
 import { LOOPBACK } from "../processes/free-port.ts";
 
@@ -32,7 +33,9 @@ export interface StackSettings {
   readonly consoleUrl: string | undefined;
   /** The origin that browsers use, if there is a proxy. */
   readonly publicUrl?: string;
-  /** The names in `variables` that came from `.env`. */
+  /** The mode whose env files the worker reads. */
+  readonly envMode?: string | undefined;
+  /** The names in `variables` that came from env files. */
   readonly envFileNames?: readonly string[];
   /** The environment that the programs inherit. */
   readonly variables: Readonly<Record<string, string | undefined>>;
@@ -78,7 +81,7 @@ export function buildProgramEnv(
   };
 }
 
-/** The worker's environment. It reads `.env` itself, so a restarted worker sees edits to that file. */
+/** The worker's environment. It reads the env files itself, so a restarted worker sees edits to them. */
 export function buildWorkerEnv(
   settings: StackSettings,
   facts: StackFacts,
@@ -89,6 +92,9 @@ export function buildWorkerEnv(
   const { DATABASE_URL, DATABASE_URL_FILE } = variables;
   return {
     ...buildProgramEnv({ ...settings, variables }, facts),
+    [ENV_MODE_VARIABLE]: settings.envMode,
+    // The console's port would replace the application's, also in values that refer to it.
+    PORT: variables.PORT,
     SAGASCOPE_DATABASE_URL: facts.databaseUrl,
     // Set to empty rather than left unset, so that .env cannot supply a direct URL for a different server than the
     // embedded database.

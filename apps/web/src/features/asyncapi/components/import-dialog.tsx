@@ -1,3 +1,4 @@
+import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
@@ -19,6 +20,12 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
   const [name, setName] = useState("");
   const [text, setText] = useState("");
   const [isNew, setNew] = useState(true);
+  const [fileError, setFileError] = useState<string>();
+  const readFile = async (file: File | undefined): Promise<void> => {
+    const decoded = file ? decodeFileText(new Uint8Array(await file.arrayBuffer())) : "";
+    setFileError(decoded === undefined ? `${file?.name} ${NOT_UTF8}.` : undefined);
+    setText(decoded ?? "");
+  };
   const importDocument = useMutation(
     trpc.asyncapi.import.mutationOptions({
       onSuccess: (answer) => {
@@ -44,7 +51,8 @@ function ImportForm({ onClose }: { readonly onClose: () => void }) {
         hint="JSON or YAML"
         type="file"
         accept=".json,.yaml,.yml"
-        onChange={async (event) => setText((await event.target.files?.[0]?.text()) ?? "")}
+        error={fileError}
+        onChange={(event) => readFile(event.target.files?.[0])}
       />
       <TextArea
         label="Document"

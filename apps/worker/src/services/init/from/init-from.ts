@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { env } from "node:process";
 import type { Project } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
 import { openKafkaSampler, type Sampling } from "@sagascope/core/internal";
+import { listPresentEnvFiles } from "../../../cli/env-mode.ts";
 import { CommandFailedError, UsageError } from "../../../cli/errors.ts";
 import { plural } from "../../plural.ts";
 import { PASSWORD_VARIABLE } from "../../up/broker-password.ts";
@@ -81,11 +82,11 @@ export async function initFrom(
 
   const url = urlSettingOf(options.url, variables);
   const linked = `${ids.size} of ${survey.samples.length}`;
-  // Retention applies to a whole database, so it is set only for the embedded one, and an existing .env may name another.
+  // Retention applies to a whole database, so it is set only for the embedded one, and an existing env file may name another.
   const setsRetention =
     !variables.DATABASE_URL &&
     !variables.SAGASCOPE_DATABASE_URL &&
-    !existsSync(path.join(cwd, ".env"));
+    listPresentEnvFiles(cwd).length === 0;
   const rendering = {
     ...{ url, library: libraryOf(cwd), linked, setsRetention },
     ...{ connection: connection?.specifier, management: survey.management, scope: options.scope },

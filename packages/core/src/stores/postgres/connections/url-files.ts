@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from "node:fs";
+import { decodeFileText } from "../../../kernel/file-text.ts";
 
 /** A registered symbol, because a bundler may duplicate this module. */
 const URL_FILES: unique symbol = Symbol.for("sagascope.urlFiles.1");
@@ -21,11 +22,11 @@ export function findLatestUrl(url: string): string | undefined {
   return file === undefined ? undefined : readUrlFile(file);
 }
 
-/** Undefined if the file is empty or missing, as while it is being replaced, or is a pipe, on which a second read would block. */
+/** Undefined if the file is empty, missing or not UTF-8, as while it is being replaced, or is a pipe, on which a second read would block. */
 export function readUrlFile(file: string): string | undefined {
   try {
     if (!statSync(file).isFile()) return undefined;
-    return readFileSync(file, "utf8").replace(/\r?\n$/, "") || undefined;
+    return decodeFileText(readFileSync(file))?.replace(/\r?\n$/, "") || undefined;
   } catch {
     return undefined;
   }
