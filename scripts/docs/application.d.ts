@@ -35,6 +35,10 @@ declare module "*/shop.js" {
   export function refund(): Promise<void>;
 }
 
+declare module "*/lib/sagas" {
+  export function sagas(): import("sagascope").Client;
+}
+
 declare module "*/order.js" {
   export const order: import("sagascope").MachineDefinition;
 }

@@ -111,12 +111,14 @@ export { choreographyOfProject } from "./choreography/choreography-of-project.ts
 export type {
   CancelOptions,
   Client,
+  InstanceProgress,
   InstanceState,
   ResultOptions,
   SendOptions,
   StartResult,
   StepOutcome,
   WakeOptions,
+  WatchOptions,
   WriteOptions,
 } from "./client/client.ts";
 export {
@@ -126,6 +128,8 @@ export {
   type NoResultReason,
   UnknownMachineError,
 } from "./client/errors.ts";
+export { progressResponse } from "./client/event-stream.ts";
+export type { StepStatus } from "./client/step-status.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
 export * from "./deprecated.ts";

@@ -87,8 +87,11 @@ export {
 } from "./choreography/shared-topics.ts";
 export { unnamedObservers } from "./choreography/unnamed-observers.ts";
 export { answerJson } from "./client/answer-json.ts";
+export { EVENT_STREAM, eventStream } from "./client/event-stream.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { STEP_STATUSES } from "./client/step-status.ts";
 export { REQUEST_TRACE } from "./client/store-client.ts";
+export { stoppable } from "./client/watching.ts";
 export { errorChainText } from "./dead-letters/error-chain.ts";
 export { isAfterSuccess } from "./dead-letters/error-fields.ts";
 export { findRejectedBy } from "./dead-letters/failed-consumer.ts";
@@ -320,7 +323,12 @@ export {
   findAuditRows,
   searchAudit,
 } from "./stores/postgres/audit/search-audit.ts";
-export { clientOn, displayClientOn } from "./stores/postgres/client/postgres-client.ts";
+export {
+  clientOn,
+  displayClientOn,
+  type FollowProgress,
+  followProgressOn,
+} from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
 export { throttleRejectedPasswords } from "./stores/postgres/connections/log-rejections.ts";
 export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";

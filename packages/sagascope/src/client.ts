@@ -1,13 +1,15 @@
-// `sagascope/client`: the HTTP client. It imports neither Node's modules nor a package, so it runs on edge runtimes.
+// `sagascope/client`: the HTTP client. It imports none of Node's modules, so it runs on edge runtimes.
 export type {
   CancelOptions,
   Client,
+  InstanceProgress,
   InstanceState,
   ResultOptions,
   SendOptions,
   StartResult,
   StepOutcome,
   WakeOptions,
+  WatchOptions,
   WriteOptions,
 } from "../../core/src/client/client.ts";
 export {
@@ -17,6 +19,8 @@ export {
   type NoResultReason,
   UnknownMachineError,
 } from "../../core/src/client/errors.ts";
+export { progressResponse } from "../../core/src/client/event-stream.ts";
 export { createConsoleClient as createClient } from "../../core/src/client/shares-client.ts";
+export type { StepStatus } from "../../core/src/client/step-status.ts";
 export { SagascopeError } from "../../core/src/kernel/errors.ts";
 export { shareOf } from "../../core/src/kernel/share.ts";

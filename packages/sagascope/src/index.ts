@@ -6,6 +6,7 @@ export type {
   DataSchema,
   Envelope,
   Guard,
+  InstanceProgress,
   JsonObject,
   JsonValue,
   LookupResult,
@@ -25,6 +26,7 @@ export type {
   ServiceCall,
   StartResult,
   StepOutcome,
+  StepStatus,
   TypedMachine,
   WakeOptions,
 } from "@sagascope/core";
@@ -37,6 +39,7 @@ export {
   NoResultError,
   UnknownMachineError,
 } from "../../core/src/client/errors.ts";
+export { progressResponse } from "../../core/src/client/event-stream.ts";
 export { createEnvelope } from "../../core/src/envelope/create-envelope.ts";
 export { decodeEnvelope } from "../../core/src/envelope/decode-envelope.ts";
 export { encodeEnvelope } from "../../core/src/envelope/encode-envelope.ts";

@@ -35,6 +35,7 @@ class LoggingClient implements Client {
   get: Client["get"] = (...args) => this.#for("get").get(...args);
   result: Client["result"] = (...args) => this.#for("result").result(...args);
   step: Client["step"] = (...args) => this.#for("step").step(...args);
+  watch: Client["watch"] = (...args) => this.#for("watch").watch(...args);
   wake: Client["wake"] = (machine, subject, options?: WakeOptions) =>
     this.#for("wake").wake(machine, subject, options);
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import type { InstanceState } from "../../../packages/core/src/client/client.ts";
+import type { InstanceProgress, InstanceState } from "../../../packages/core/src/client/client.ts";
 import { shownStatusOf } from "../../../packages/core/src/kernel/display-status.ts";
 import type { InstanceKey } from "../../../packages/core/src/ports/engine-store.ts";
 import { withDisplayStatus } from "../../../packages/core/src/stores/postgres/instances/read-statuses.ts";
@@ -14,9 +14,33 @@ import type { Backend } from "../simulation/worker.ts";
 
 interface Sample extends InstanceKey {
   readonly state: InstanceState;
+  /** The first value of a watch. */
+  readonly progress: InstanceProgress;
 }
 
-/** Run a scenario, and return the statuses that `client.get` reports in every third tick, by time, state and ledger. */
+/** Where a watch's steps contradict the ledger, which the simulation judges by the providers' books. */
+function contradictionsOf({ state, progress }: Sample): readonly string[] {
+  const results = state.context.results as object | undefined;
+  return progress.steps.flatMap(({ name, status }) => {
+    const entries = state.ledger?.filter((one) => one.step === name && !one.isSuperseded) ?? [];
+    const has = (wanted: string) => entries.some((one) => one.state === wanted && !one.isReadOnly);
+    const isOpen = ["running", "waiting", "pending", "retrying", "paused", "compensating"];
+    const isWrong = [
+      status === "compensated" && (has("applied") || has("unknown")),
+      status === "succeeded" &&
+        entries.length > 0 &&
+        entries.every((one) => one.state === "undone"),
+      status === "failed" && Object.hasOwn(results ?? {}, name),
+      status === "skipped" && has("applied"),
+      isOpen.includes(status) && state.status !== "active",
+      !isOpen.includes(status) && name === state.step,
+      status === "not_started" && state.shownStatus === "completed",
+    ].some(Boolean);
+    return isWrong ? JSON.stringify([name, status, state]) : [];
+  });
+}
+
+/** Run a scenario, and return the statuses that `client.get` and `client.watch` report in every third tick, by time, state and ledger. */
 async function sample(
   scenario: Scenario,
   backend: Backend,
@@ -27,21 +51,32 @@ async function sample(
     const state = await backend.client.get(key.machineId, key.subject);
     const children = state?.ledger?.flatMap(({ child }) => child ?? []) ?? [];
     const below = await Promise.all(children.map(read));
-    return state
-      ? [{ machineId: key.machineId, subject: key.subject, state }, ...below.flat()]
-      : [];
+    for await (const progress of state ? backend.client.watch(key.machineId, key.subject) : [])
+      if (state)
+        return [
+          { machineId: key.machineId, subject: key.subject, state, progress },
+          ...below.flat(),
+        ];
+    return [];
   };
   let tick = 0;
   const advance = async (ms: number) => {
     const keys = scenario.orders.map(({ saga, subject }) => ({ machineId: saga.name, subject }));
     const samples = tick % 3 === 0 ? (await Promise.all(keys.map(read))).flat() : [];
     await onTick?.(samples);
-    for (const { subject, state } of samples) {
+    expect(samples.flatMap(contradictionsOf)).toEqual([]);
+    for (const { subject, state, progress } of samples) {
+      const { status, shownStatus, step } = state;
+      expect([progress.status, progress.shownStatus, progress.step]).toEqual([
+        status,
+        shownStatus,
+        step,
+      ]);
       const facts = JSON.stringify(
         [tick, subject, state.status, state.value, state.ledger],
         (key, value) => (key === "deadLetterId" ? true : value),
       );
-      statuses.set(facts, state.shownStatus);
+      statuses.set(facts, [shownStatus, ...progress.steps.map((one) => one.status)].join());
     }
     tick += 1;
     return backend.advance(ms);
@@ -51,7 +86,7 @@ async function sample(
 }
 
 it(
-  "client.get reports the status that the console shows, on both stores",
+  "client.get and client.watch report the status that the console shows, on both stores",
   async () => {
     const compared = new Set<string | undefined>();
     for (let seed = 1; seed <= sized(1, 12); seed += 1) {
@@ -70,7 +105,7 @@ it(
       const common = [...inMemory].filter(([facts]) => expected.has(facts));
       const wrong = common.filter(([facts, status]) => expected.get(facts) !== status);
       expect(wrong.map(([facts, status]) => [status, expected.get(facts), facts])).toEqual([]);
-      for (const [, status] of common) compared.add(status);
+      for (const [, status] of common) compared.add(status?.split(",")[0]);
     }
     expect([...compared]).toEqual(
       expect.arrayContaining([

@@ -29,6 +29,8 @@ export async function openMemoryBackend(): Promise<
       clock,
       lanes: memoryEngineStores(database, reader).lanes,
       advance: async () => undefined,
+      runPass: async () => false,
+      skipToNextWork: () => undefined,
       hasCallbacks: () => false,
       heldBecause: () => undefined,
     }),

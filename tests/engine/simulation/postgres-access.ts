@@ -27,6 +27,11 @@ export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
         await isEnough?.(reading);
         return reading;
       },
+      async waitForChange(request) {
+        const [change] = await store.readProgress([request]);
+        if (change === undefined) throw new Error("the simulation does not wait");
+        return change;
+      },
       close: async () => undefined,
     }),
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,

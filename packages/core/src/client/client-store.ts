@@ -8,7 +8,7 @@ import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
-import type { InstanceState } from "./client.ts";
+import type { InstanceProgress, InstanceState } from "./client.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
 export interface LetterSummary {
@@ -41,6 +41,44 @@ export interface StateReading extends Partial<SagaReading> {
   readonly instance: SagaReading["instance"];
   readonly shownStatus?: InstanceState["shownStatus"] | undefined;
 }
+
+/** The refs of an instance's unfinished calls, by what keeps them from finishing. */
+export interface OpenCalls {
+  readonly retrying: readonly string[];
+  /** Pending at their providers. */
+  readonly accepted: readonly string[];
+  /** Dead-lettered, or waiting for a child saga that needs an operator. */
+  readonly stopped: readonly string[];
+}
+
+/** What an instance's progress derives from, all as of the same moment. */
+export interface ProgressFacts {
+  readonly instance: SagaReading["instance"];
+  readonly shownStatus: InstanceProgress["shownStatus"];
+  readonly saga: SagaModel | undefined;
+  /** May be absent unless the saga has begun to compensate. */
+  readonly ledger: readonly LedgerEntry[] | undefined;
+  readonly calls: OpenCalls;
+}
+
+/** Identifies what a watcher has seen. */
+export interface ProgressMark {
+  /** Differs between two instances that had the same key, one after the other. */
+  readonly life: string;
+  /** Changes with the life, the revision, the shown status and the open calls. */
+  readonly digest: string;
+}
+
+export interface ProgressRequest {
+  readonly key: InstanceKey;
+  /** Undefined while the watcher has not seen the instance. */
+  readonly seen: ProgressMark | undefined;
+}
+
+/** A change. An instance is `missing` if it was seen and is gone, or if its start became a dead letter. */
+export type ProgressReading =
+  | (ProgressFacts & { readonly kind: "found"; readonly mark: ProgressMark })
+  | { readonly kind: "missing"; readonly deadLetterId: string | undefined };
 
 /** What an unfinished instance waits for. */
 export interface PendingWork {
@@ -112,6 +150,10 @@ export interface ClientStore {
   readLedger(key: InstanceKey): Promise<SagaReading | undefined>;
   /** Undefined if the instance does not exist. */
   readState(key: InstanceKey): Promise<StateReading | undefined>;
+  /** One reading per request, in the same order; undefined where nothing has changed. */
+  readProgress(
+    requests: readonly ProgressRequest[],
+  ): Promise<readonly (ProgressReading | undefined)[]>;
   findPending(key: InstanceKey): Promise<PendingWork>;
   /** The pending calls of an instance and its descendants. */
   findAccepted(key: InstanceKey): Promise<readonly AcceptedCall[]>;
@@ -121,9 +163,11 @@ export interface ClientStore {
   listCharts(machineId: string): Promise<readonly Chart[]>;
 }
 
-/** Waits until an instance has ended or is blocked. */
+/** Waits for instances. */
 export interface Settling {
   /**
+   * Wait until an instance has ended or is blocked.
+   *
    * @param isEnough - ends the wait for an instance that has not settled. It is asked after each change, and about the last reading.
    * @returns the last reading, which is not settled if the wait timed out
    */
@@ -133,6 +177,8 @@ export interface Settling {
     signal?: AbortSignal,
     isEnough?: (reading: InstanceReading) => Promise<boolean>,
   ): Promise<InstanceReading>;
+  /** Wait, through outages and without a time limit, until {@link ClientStore.readProgress} reports a change. */
+  waitForChange(request: ProgressRequest, signal: AbortSignal): Promise<ProgressReading>;
   close(): Promise<void>;
 }
 

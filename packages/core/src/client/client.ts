@@ -3,6 +3,7 @@ import type { JsonValue } from "../kernel/json.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
+import type { StepStatus } from "./step-status.ts";
 
 /** The current state of an instance. */
 export interface InstanceState<Ref = string> {
@@ -21,6 +22,20 @@ export interface InstanceState<Ref = string> {
   readonly output: TypesOf<Ref>["output"] | undefined;
   /** For a saga: what each of its steps did, and whether that was undone. */
   readonly ledger?: readonly LedgerEntry[];
+}
+
+/** What `watch` reports. It holds only declared names and statuses, so an application can pass it on to a browser. */
+export interface InstanceProgress<Ref = string> {
+  /** The watch ends with the first value whose status is not `active`. */
+  readonly status: InstanceState["status"];
+  /** The status that the console shows, such as `retrying`, `paused` or `compensated`. */
+  readonly shownStatus: NonNullable<InstanceState["shownStatus"]>;
+  /** The step that a saga is at, as in `get`. */
+  readonly step?: StepNameOf<Ref>;
+  /** A saga's steps, in the order of their declaration. Empty for any other machine. */
+  readonly steps: readonly { readonly name: StepNameOf<Ref>; readonly status: StepStatus }[];
+  /** XState's state value. Absent for a saga. */
+  readonly value?: TypesOf<Ref>["value"];
 }
 
 /** The names of a saga's steps, including its sleeps. */
@@ -99,6 +114,12 @@ export interface ResultOptions {
   /** How long to wait for the result; default 30,000 ms. The instance keeps running after a timeout. */
   readonly timeoutMs?: number;
   /** Aborts the wait. The instance keeps running. Default: none. */
+  readonly signal?: AbortSignal;
+}
+
+/** Options of `watch`. */
+export interface WatchOptions {
+  /** Ends the watch, which then throws the signal's reason. The instance keeps running. Default: none. */
   readonly signal?: AbortSignal;
 }
 
@@ -191,12 +212,26 @@ export interface Client {
     options?: ResultOptions,
   ): Promise<StepOutcome<Required<ResultsOf<Ref>>[Name]>>;
   /**
+   * Yield an instance's progress now and after each change, until it has ended. It may skip a state, but never yields an
+   * older one or the same twice in a row, and always yields the last. It waits for an instance that has not started, and
+   * through lost connections, without a time limit.
+   *
+   * @throws {NoResultError} with the reason `stuck` if the start became a dead letter
+   * @throws {SagascopeError} with the code `INSTANCE_DELETED` if the instance is erased before the watch has seen its end
+   * @throws {UnknownMachineError} if no worker has registered the machine
+   */
+  watch<Ref extends MachineRef = string>(
+    machine: Ref | string,
+    subject: string,
+    options?: WatchOptions,
+  ): AsyncIterableIterator<InstanceProgress<Ref>>;
+  /**
    * Make the pending calls of a saga and its children ask their lookups now, as when a webhook arrives. It is only a hint, so
    * it may be early, late or repeated. Nothing happens if the subject or the key is unknown. Resolves once the hint is stored.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   wake(machine: MachineRef, subject: string, options?: WakeOptions): Promise<void>;
-  /** Release the connections. A waiting `result` or `step` is rejected. */
+  /** Release the connections. A waiting `result`, `step` or `watch` is rejected. */
   close(): Promise<void>;
 }

@@ -1,4 +1,5 @@
 import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
+import type { InstanceKey } from "../ports/engine-store.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 
 /** A client named a machine that is not registered. */
@@ -78,6 +79,27 @@ export class NoResultError extends SagascopeError implements NoResult {
     this.deadLetterId = deadLetterId;
     this.failure = failure;
     this.remainingSteps = remainingSteps;
+  }
+}
+
+/** The error of a watch whose start became a dead letter. It omits that one's message, which may quote the input. */
+export function startFailureOf(
+  { machineId }: Pick<InstanceKey, "machineId">,
+  deadLetterId: string | undefined,
+): NoResultError {
+  return new NoResultError(
+    `machine '${machineId}' could not start for this subject: dead letter ${deadLetterId} is open`,
+    { reason: "stuck", states: [], deadLetterId },
+  );
+}
+
+/** An instance was erased, or deleted by retention, before its watch had seen its end. */
+export class InstanceDeletedError extends SagascopeError {
+  readonly code = "INSTANCE_DELETED";
+  readonly fault = "caller";
+
+  constructor(machineId: string) {
+    super(`the watched instance of machine '${machineId}' has been deleted`);
   }
 }
 

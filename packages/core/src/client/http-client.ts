@@ -1,5 +1,5 @@
 import { findActiveTraceparent, TRACE_HEADER } from "../kernel/caller-trace.ts";
-import { InvalidConfigError } from "../kernel/errors.ts";
+import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { stringifyDoubles } from "../kernel/scan-json.ts";
 import {
@@ -14,12 +14,16 @@ import type { Client, ResultOptions, WriteOptions } from "./client.ts";
 import {
   ClientRequestError,
   ErasedStartError,
+  InstanceDeletedError,
   type NoResult,
   NoResultError,
   StartConflictError,
+  startFailureOf,
   UnknownMachineError,
 } from "./errors.ts";
+import { EVENT_STREAM } from "./event-stream.ts";
 import { parseAnswer } from "./http-answer.ts";
+import { streamProgress, type WatchConnection } from "./http-watch.ts";
 import { wrongShareError } from "./listed-share.ts";
 import {
   cancelJson,
@@ -32,6 +36,7 @@ import {
   requireTimeout,
   startInputJson,
 } from "./requests.ts";
+import { watchOf } from "./watching.ts";
 
 /** The longest time that one HTTP request waits for a result. It is below the idle timeouts of common proxies. */
 export const HTTP_WAIT_MAX_MS = 25_000;
@@ -72,60 +77,85 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
   const { origin, token } = checkOptions(options);
   const inFlight = new Set<() => void>();
   let isClosed = false;
+  /** Until the console has answered once, a watch takes an outage for a wrong URL. */
+  let hasAnswered = false;
 
   /**
-   * Send one request. Aborting is wired up by hand, because some edge runtimes lack `AbortSignal.any` and
-   * `AbortSignal.timeout`.
+   * Call `abort` on the signal or on `close`, until the returned function is called. Aborting is wired up by hand, because
+   * some edge runtimes lack `AbortSignal.any` and `AbortSignal.timeout`.
    */
-  const exchange = async (path: string, { body, signal }: Call) => {
-    const traceparent = body && findActiveTraceparent();
-    const controller = new AbortController();
-    const abort = () => controller.abort();
-    const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + RESPONSE_TIMEOUT_MS);
+  const onStop = (abort: () => void, signal?: AbortSignal): (() => void) => {
     inFlight.add(abort);
     signal?.addEventListener("abort", abort);
     if (isClosed || signal?.aborted) abort();
-    try {
-      const response = await fetch(new URL(path, origin).href, {
-        method: body === undefined ? "GET" : "POST",
-        headers: {
-          authorization: `Bearer ${token}`,
-          "content-type": "application/json",
-          ...(listed && { [SHARE_HEADER]: shareText(listed) }),
-          ...(traceparent && { [TRACE_HEADER]: traceparent }),
-        },
-        body: body === undefined ? null : stringifyDoubles(body),
-        signal: controller.signal,
-        redirect: "manual", // not "error", which Cloudflare Workers reject
-      });
-      return { response, text: await response.text() };
-    } catch (cause) {
-      if (signal?.aborted) throw signal.reason;
-      const whyAborted = isClosed ? "the client was closed" : "the request timed out";
-      // Mask the token, because the error that `fetch` throws for an invalid header quotes the header's value.
-      const why = controller.signal.aborted
-        ? whyAborted
-        : reasonOf(cause).replaceAll(`Bearer ${token}`.trim(), "***");
-      throw new ClientRequestError(`no response from the console at ${origin}: ${why}`, undefined, {
-        cause,
-      });
-    } finally {
-      clearTimeout(timer);
+    return () => {
       inFlight.delete(abort);
       signal?.removeEventListener("abort", abort);
+    };
+  };
+
+  const fetchFrom = async (
+    call: Call,
+    headers: Readonly<Record<string, string>>,
+    signal: AbortSignal,
+  ): Promise<Response> => {
+    const { body } = call;
+    const traceparent = body && findActiveTraceparent();
+    const response = await fetch(new URL(call.path, origin).href, {
+      method: body === undefined ? "GET" : "POST",
+      headers: {
+        authorization: `Bearer ${token}`,
+        "content-type": "application/json",
+        ...(listed && { [SHARE_HEADER]: shareText(listed) }),
+        ...(traceparent && { [TRACE_HEADER]: traceparent }),
+        ...headers,
+      },
+      body: body === undefined ? null : stringifyDoubles(body),
+      signal,
+      redirect: "manual", // not "error", which Cloudflare Workers reject
+    });
+    hasAnswered ||= response.ok;
+    return response;
+  };
+
+  const noResponse = (cause: unknown, isAborted: boolean): ClientRequestError => {
+    const whyAborted = isClosed ? "the client was closed" : "the request timed out";
+    // Mask the token, because the error that `fetch` throws for an invalid header quotes the header's value.
+    const why = isAborted
+      ? whyAborted
+      : reasonOf(cause).replaceAll(`Bearer ${token}`.trim(), "***");
+    return new ClientRequestError(`no response from the console at ${origin}: ${why}`, undefined, {
+      cause,
+    });
+  };
+
+  const refusalOf = (call: Call, status: number, answer: JsonObject = {}): Error =>
+    listed !== undefined && answer.code === "SHARE_MISMATCH"
+      ? wrongShareError(listed, typeof answer.share === "string" ? answer.share : undefined)
+      : errorOf(idOfMachine(call.machine), call.subject, status, answer);
+
+  const exchange = async (call: Call) => {
+    const controller = new AbortController();
+    const abort = () => controller.abort();
+    const timer = setTimeout(abort, HTTP_WAIT_MAX_MS + RESPONSE_TIMEOUT_MS);
+    const release = onStop(abort, call.signal);
+    try {
+      const response = await fetchFrom(call, {}, controller.signal);
+      return { response, text: await response.text() };
+    } catch (cause) {
+      if (call.signal?.aborted) throw call.signal.reason;
+      throw noResponse(cause, controller.signal.aborted);
+    } finally {
+      clearTimeout(timer);
+      release();
     }
   };
 
   const request = async (call: Call): Promise<JsonObject> => {
-    const machineId = idOfMachine(call.machine);
-    requireSubject(call.subject);
-    const instance = `${encodeURIComponent(machineId)}/instances/${pathSegment(call.subject)}`;
-    const { response, text } = await exchange(`/api/v1/machines/${instance}${call.path}`, call);
+    const { response, text } = await exchange({ ...call, path: pathOf(call) });
     const answer = parseAnswer(text);
     if (answer !== undefined && (response.ok || answer.code === "UNKNOWN_INSTANCE")) return answer;
-    if (listed !== undefined && answer?.code === "SHARE_MISMATCH")
-      throw wrongShareError(listed, typeof answer.share === "string" ? answer.share : undefined);
-    throw errorOf(machineId, call.subject, response.status, answer ?? {});
+    throw refusalOf(call, response.status, answer);
   };
 
   /**
@@ -156,9 +186,7 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
       const waitMs = Math.min(leftMs, HTTP_WAIT_MAX_MS);
       const path = `${call.path}?timeoutMs=${Math.ceil(waitMs)}`;
       const answer = await request({ ...call, path, signal }).catch((error: unknown) => {
-        const isOutage =
-          error instanceof ClientRequestError && OUTAGE_STATUSES.includes(error.status);
-        if (!isOutage || isClosed || Date.now() >= deadline) throw error;
+        if (!isOutage(error) || isClosed || Date.now() >= deadline) throw error;
         return pause(Math.min(RETRY_MS, deadline - Date.now()), signal);
       });
       leftMs = answer ? leftMs - waitMs : Math.max(0, deadline - Date.now());
@@ -169,6 +197,31 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
         reason: answer.outcome,
       } as unknown as NoResult);
     }
+  };
+
+  const watchConnection = (call: Call, signal: AbortSignal): WatchConnection => {
+    const path = pathOf(call);
+    return {
+      onStop: (abort) => onStop(abort, signal),
+      async open(query, headers, stop) {
+        const response = await fetchFrom({ ...call, path: path + query }, headers, stop);
+        if (response.ok && response.headers.get("content-type")?.startsWith(EVENT_STREAM))
+          return response;
+        throw refusalOf(call, response.status, parseAnswer(await response.text()));
+      },
+      errorOf: (failure) => refusalOf(call, 500, failure),
+      async recover(cause) {
+        signal.throwIfAborted();
+        if (isClosed) throw noResponse(cause, true);
+        const error =
+          cause instanceof SagascopeError
+            ? cause
+            : cause && noResponse(cause, Object(cause).name === "AbortError");
+        if (error && !(hasAnswered && isOutage(error))) throw error;
+        // With jitter, because a console that restarts loses all of its watchers at once.
+        await pause(RETRY_MS * (1 + Math.random()), signal);
+      },
+    };
   };
 
   return {
@@ -210,6 +263,11 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
       return (await waitFor({ machine, subject, path }, waiting)).step as never;
     },
 
+    watch: (machine, subject, watching) =>
+      watchOf(watching, (signal) =>
+        streamProgress(watchConnection({ machine, subject, path: "/watch" }, signal)),
+      ),
+
     async wake(machine, subject, options) {
       requireOptions("wake", options);
       const key = options?.key;
@@ -222,6 +280,16 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
       for (const abort of inFlight) abort();
     },
   };
+}
+
+function isOutage(error: unknown): boolean {
+  return error instanceof ClientRequestError && OUTAGE_STATUSES.includes(error.status);
+}
+
+function pathOf({ machine, subject, path }: Call): string {
+  const machineId = idOfMachine(machine);
+  requireSubject(subject);
+  return `/api/v1/machines/${encodeURIComponent(machineId)}/instances/${pathSegment(subject)}${path}`;
 }
 
 function checkOptions(options: HttpClientOptions): { origin: string; token: string } {
@@ -270,12 +338,14 @@ function errorOf(
   machineId: string,
   subject: string,
   status: number,
-  { code, message, causeCode, share }: JsonObject,
+  { code, message, causeCode, share, deadLetterId }: JsonObject,
 ): Error {
   const held = code === "FOREIGN_SUBJECT" ? readShare(share) : undefined;
   if (held !== undefined) return new ForeignSubjectError(subject, held);
   if (code === "START_ERASED") return new ErasedStartError(machineId);
   if (code === "START_CONFLICT") return new StartConflictError(machineId);
+  if (code === "NO_RESULT") return startFailureOf({ machineId }, String(deadLetterId));
+  if (code === "INSTANCE_DELETED") return new InstanceDeletedError(machineId);
   if (code === "UNKNOWN_MACHINE") return new UnknownMachineError(machineId);
   return new ClientRequestError(
     `the console answered ${status}${message ? `: ${message}` : ""}`,

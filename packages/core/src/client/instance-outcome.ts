@@ -38,7 +38,7 @@ export function reportOf({ instance, shownStatus, saga, ledger }: StateReading):
 }
 
 /** See {@link InstanceState.step}. A terminated saga keeps its states. */
-function currentStepOf({ steps }: SagaModel, instance: Instance): string | undefined {
+export function currentStepOf({ steps }: SagaModel, instance: Instance): string | undefined {
   const step = steps.find((one) => progressOf(one, instance).isAtStep);
   return instance.status === "active" ? (step?.betweenRoundsOf ?? step?.name) : undefined;
 }

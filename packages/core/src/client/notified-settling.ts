@@ -1,6 +1,7 @@
 import { StoreClosedError } from "../kernel/errors.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
+import { createChangeWaiters } from "./change-waiters.ts";
 import {
   type ClientStore,
   type InstanceReading,
@@ -35,11 +36,11 @@ interface Waiter {
 }
 
 /**
- * A {@link Settling} that is woken by notifications. All waiting callers share one subscription and one read at a time.
+ * A {@link Settling} that is woken by notifications. All waiting callers share one subscription and one poll, and one read at a time for each kind of wait.
  * A read that fails because the database is unavailable is retried until the caller's timeout.
  */
 export function notifiedSettling(
-  store: Pick<ClientStore, "read">,
+  store: Pick<ClientStore, "read" | "readProgress">,
   subscribe: Subscribe,
   handOver?: HandOver,
 ): Settling {
@@ -98,21 +99,38 @@ export function notifiedSettling(
     check(chosen.filter(({ name, isEnough }) => isEnough || !local?.isRunning(name)));
 
   const listen = (): void => {
-    subscription ??= subscribe((names) =>
-      checkUnlessRunning(names?.flatMap((name) => [...(waiters.get(name) ?? [])]) ?? all()),
-    ).catch(() => {
+    subscription ??= subscribe((names) => {
+      checkUnlessRunning(names?.flatMap((name) => [...(waiters.get(name) ?? [])]) ?? all());
+      // A busy worker omits the names many times per second, so watchers leave those changes to the poll.
+      watchers.check(names ?? []);
+    }).catch(() => {
       subscription = undefined; // polling continues, and retries the subscription
       return undefined;
     });
   };
 
+  /** Listen and poll while any caller waits. */
+  const keepAwake = (): void => {
+    if (waiters.size === 0 && watchers.isEmpty()) {
+      clearInterval(poll);
+      poll = undefined;
+    } else if (poll === undefined) {
+      listen();
+      poll = setInterval(() => {
+        listen();
+        checkUnlessRunning(all());
+        watchers.check();
+      }, POLL_MS);
+    }
+  };
+
+  const watchers = createChangeWaiters(store, keepAwake);
+
   const remove = (waiter: Waiter): void => {
     const group = waiters.get(waiter.name);
     due.delete(waiter);
     if (group?.delete(waiter) && group.size === 0) waiters.delete(waiter.name);
-    if (waiters.size > 0) return;
-    clearInterval(poll);
-    poll = undefined;
+    keepAwake();
   };
 
   return {
@@ -143,17 +161,16 @@ export function notifiedSettling(
         };
         signal?.addEventListener("abort", onAbort);
         waiters.set(waiter.name, (waiters.get(waiter.name) ?? new Set()).add(waiter));
-        poll ??= setInterval(() => {
-          listen();
-          checkUnlessRunning(all());
-        }, POLL_MS);
-        listen();
+        keepAwake();
         checkUnlessRunning([waiter]);
       }),
+
+    waitForChange: watchers.wait,
 
     async close() {
       isClosed = true;
       local?.close();
+      watchers.close();
       for (const waiter of all()) waiter.end({ error: new StoreClosedError("wait for a result") });
       await (await subscription)?.close();
     },

@@ -12,6 +12,7 @@ import type {
   ResultOptions,
   SendOptions,
   WakeOptions,
+  WatchOptions,
   WriteOptions,
 } from "./client.ts";
 import { InvalidInputError } from "./errors.ts";
@@ -27,6 +28,7 @@ const OPTIONS = {
   wake: fieldsOf<WakeOptions>({ key: true }),
   result: WAIT_OPTIONS,
   step: WAIT_OPTIONS,
+  watch: fieldsOf<WatchOptions>({ signal: true }),
 };
 
 /** @throws {InvalidConfigError} unless `options` is absent, or an object with only the method's options */

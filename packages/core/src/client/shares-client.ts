@@ -4,6 +4,7 @@ import type { Client } from "./client.ts";
 import { createHttpClient, type HttpClientOptions } from "./http-client.ts";
 import { wrongShareError } from "./listed-share.ts";
 import { requireSubject } from "./requests.ts";
+import { stoppable } from "./watching.ts";
 
 /** The options of a client for several databases. */
 export interface SharesClientOptions<Database> {
@@ -51,18 +52,23 @@ export function createSharesClient<Database>(
     }
   });
 
+  /** The client that owns a subject, and a handler of its errors. */
+  const ownerOf = (subject: string): [Client, (cause: unknown) => never] => {
+    requireSubject(subject);
+    const index = shareOf(subject, count);
+    const rethrow = (cause: unknown): never => {
+      if (!(cause instanceof ForeignSubjectError)) throw cause;
+      throw wrongShareError({ index, count }, cause.share, cause);
+    };
+    return [clients[index - 1] as Client, rethrow];
+  };
+
   const atOwner = async <Result>(
     subject: string,
     call: (client: Client) => Promise<Result>,
   ): Promise<Result> => {
-    requireSubject(subject);
-    const index = shareOf(subject, count);
-    try {
-      return await call(clients[index - 1] as Client);
-    } catch (cause) {
-      if (!(cause instanceof ForeignSubjectError)) throw cause;
-      throw wrongShareError({ index, count }, cause.share, cause);
-    }
+    const [client, rethrow] = ownerOf(subject);
+    return call(client).catch(rethrow);
   };
 
   return {
@@ -77,6 +83,15 @@ export function createSharesClient<Database>(
       atOwner(subject, (client) => client.result(machine, subject, waiting)),
     step: (machine, subject, step, waiting) =>
       atOwner(subject, (client) => client.step(machine, subject, step, waiting)),
+    watch: (machine, subject, watching) =>
+      stoppable(async function* (signal) {
+        const [client, rethrow] = ownerOf(subject);
+        try {
+          yield* client.watch(machine, subject, { ...watching, signal });
+        } catch (cause) {
+          rethrow(cause);
+        }
+      }, watching?.signal),
     wake: (machine, subject, hint) =>
       atOwner(subject, (client) => client.wake(machine, subject, hint)),
     close: async () => void (await Promise.all(clients.map((client) => client.close()))),

@@ -6,6 +6,7 @@ import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
 import { findActiveTraceparent } from "../kernel/caller-trace.ts";
+import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
@@ -28,8 +29,10 @@ import {
   requireTimeout,
   startInputJson,
 } from "./requests.ts";
+import { sampleProgress } from "./sample-progress.ts";
 import { requireStep } from "./step-outcome.ts";
 import { readTimeout, retryingLedgers, throwFailure, waitForStep } from "./waits.ts";
+import { watchOf } from "./watching.ts";
 
 /** The `source` of events that clients send, which scopes their idempotency ids. */
 const CLIENT_SOURCE = "sagascope/client";
@@ -49,18 +52,37 @@ interface ClientEvent {
   readonly data: JsonValue | undefined;
 }
 
+/** @throws unless the machine is registered, and the subject belongs to this database */
+async function requireKey(
+  store: ClientStore,
+  machine: MachineRef,
+  subject: string,
+): Promise<InstanceKey> {
+  const machineId = idOfMachine(machine);
+  requireSubject(subject);
+  requireOwnSubject(await store.requireMachine(machineId), subject);
+  return { machineId, subject };
+}
+
+/** {@link requireKey} for a wait. Waits share their reads, which a subject that PostgreSQL refuses would fail for all. */
+export async function requireAwaitedKey(
+  store: ClientStore,
+  machine: MachineRef,
+  subject: string,
+): Promise<InstanceKey> {
+  const key = await requireKey(store, machine, subject);
+  if (subject.includes("\0")) throw new InvalidConfigError("subject", "must not contain NUL");
+  return key;
+}
+
 /** A {@link Client} that accesses the database directly. */
 export function createStoreClient(
   store: ClientStore,
   settling: Settling,
   sources?: EnvelopeSources,
 ): Client {
-  const keyOf = async (machine: MachineRef, subject: string): Promise<InstanceKey> => {
-    const machineId = idOfMachine(machine);
-    requireSubject(subject);
-    requireOwnSubject(await store.requireMachine(machineId), subject);
-    return { machineId, subject };
-  };
+  const keyOf = (machine: MachineRef, subject: string): Promise<InstanceKey> =>
+    requireKey(store, machine, subject);
 
   const envelopeOf = (
     { machineId, subject }: InstanceKey,
@@ -139,7 +161,7 @@ export function createStoreClient(
       requireOptions("result", options);
       const { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = options;
       requireTimeout(timeoutMs);
-      const key = await keyOf(machine, subject);
+      const key = await requireAwaitedKey(store, machine, subject);
       const ledgers = retryingLedgers(store, timeoutMs, signal);
       const reading = await settling.wait(key, timeoutMs, signal);
       await throwFailure(ledgers, key, reading);
@@ -151,13 +173,18 @@ export function createStoreClient(
       requireOptions("step", options);
       const { timeoutMs = DEFAULT_RESULT_TIMEOUT_MS, signal } = options;
       requireTimeout(timeoutMs);
-      const key = await keyOf(machine, subject);
+      const key = await requireAwaitedKey(store, machine, subject);
       const name = `${key.machineId}/${step}`;
       if (!knownSteps.has(name))
         requireStep(key.machineId, await store.listCharts(key.machineId), step);
       knownSteps.add(name);
       return (await waitForStep(store, settling, key, step, { timeoutMs, signal })) as never;
     },
+
+    watch: (machine, subject, options) =>
+      watchOf(options, async function* (signal) {
+        yield* sampleProgress(settling, await requireAwaitedKey(store, machine, subject), signal);
+      }),
 
     async wake(machine, subject, options) {
       requireOptions("wake", options);

@@ -55,6 +55,7 @@ const PROBES: Readonly<Record<string, Probe>> = {
       ["/cancel", 404],
       ["/steps/[step]", 404],
       ["/wake", 404],
+      ["/watch", 404],
     ].map(([suffix, through]) => [
       `/api/v1/machines/[machine]/instances/[subject]${suffix}`,
       {

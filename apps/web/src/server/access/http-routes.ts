@@ -80,6 +80,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
   { path: `${INSTANCE_PATH}/start`, methods: ["POST"], may: CLIENT_WRITE },
   { path: `${INSTANCE_PATH}/steps/[step]`, methods: ["GET"], may: CLIENT_READ },
   { path: `${INSTANCE_PATH}/wake`, methods: ["POST"], may: CLIENT_WRITE },
+  { path: `${INSTANCE_PATH}/watch`, methods: ["GET"], may: CLIENT_READ },
   { path: "/api/v1/openapi.json", methods: ["GET"], may: { kind: "anybody" } },
   {
     path: "/asyncapi-viewer/[kind]/[name]",

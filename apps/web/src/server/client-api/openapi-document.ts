@@ -1,8 +1,10 @@
+import { EVENT_STREAM } from "@sagascope/core/internal";
 import { z } from "zod";
 import {
   accepted,
   cancelBody,
   INSTANCE_PATH,
+  instanceProgress,
   instanceResult,
   instanceState,
   refusal,
@@ -12,6 +14,8 @@ import {
   started,
   stepResult,
   wakeBody,
+  watchFailure,
+  watchQuery,
 } from "./schemas.ts";
 
 const SHARE_REFUSALS =
@@ -72,7 +76,32 @@ export function clientOpenApi(): object {
           wakeBody,
         ),
       },
+      [`${path}/watch`]: { get: watch() },
     },
+  };
+}
+
+function watch(): object {
+  const lastEventId = {
+    name: "Last-Event-ID",
+    in: "header",
+    description: "After a lost connection: the id of the last message, to detect a deletion.",
+    schema: { type: "string" },
+  };
+  const timeoutMs = {
+    name: "timeoutMs",
+    in: "query",
+    schema: schemaOf(watchQuery.shape.timeoutMs),
+  };
+  const description =
+    "Server-sent events; the schema is that of their data. A message holds the progress, and the event `failure` ends the watch. If the stream ends while the status is `active`, reconnect: each stream begins with the current progress.";
+  const schema = schemaOf(z.union([instanceProgress, watchFailure]));
+  return {
+    operationId: "watchInstance",
+    summary: "Follow an instance's progress until it has ended. Waits for its start.",
+    description: READ_SCOPES,
+    parameters: [...pathParameters(), lastEventId, timeoutMs],
+    responses: { 200: { description, content: { [EVENT_STREAM]: { schema } } }, ...refusals({}) },
   };
 }
 

@@ -1,5 +1,10 @@
 import type { Client } from "@sagascope/core";
-import { clientOn, displayClientOn } from "@sagascope/core/internal";
+import {
+  clientOn,
+  displayClientOn,
+  type FollowProgress,
+  followProgressOn,
+} from "@sagascope/core/internal";
 import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
@@ -8,6 +13,7 @@ interface Clients {
   /** A client that masks the errors stored in a snapshot. */
   readonly display: Client;
   readonly unmasked: Client;
+  readonly followProgress: FollowProgress;
 }
 
 const clientsByPool = new WeakMap<pg.Pool, Clients>();
@@ -17,6 +23,7 @@ export function processClients(pool: pg.Pool): Clients {
   const clients = clientsByPool.get(pool) ?? {
     display: displayClientOn(fromPgPrepared(pool), subscribe),
     unmasked: clientOn(fromPgPrepared(pool), subscribe),
+    followProgress: followProgressOn(fromPgPrepared(pool), subscribe),
   };
   clientsByPool.set(pool, clients);
   return clients;

@@ -1,4 +1,4 @@
-import { ANSWERS, HTTP_WAIT_MAX_MS, LEDGER_STATES } from "@sagascope/core/internal";
+import { ANSWERS, HTTP_WAIT_MAX_MS, LEDGER_STATES, STEP_STATUSES } from "@sagascope/core/internal";
 import { FILTER_STATUSES } from "@sagascope/core/internal/status";
 import { z } from "zod";
 
@@ -60,6 +60,16 @@ export const wakeBody = z.strictObject({
 
 export const resultQuery = z.strictObject({
   timeoutMs: z.coerce.number().int().min(0).max(HTTP_WAIT_MAX_MS).default(HTTP_WAIT_MAX_MS),
+});
+
+export const watchQuery = z.strictObject({
+  timeoutMs: z.coerce
+    .number()
+    .int()
+    .min(1_000)
+    .max(HTTP_WAIT_MAX_MS)
+    .optional()
+    .describe("End the stream after this time, for a proxy that buffers responses."),
 });
 
 /** The response to a send, cancel or wake. */
@@ -176,6 +186,24 @@ export const instanceState = z.object({
   ledger: z.array(ledgerEntry).optional().describe("For a saga: what each of its steps did."),
   omitted,
   revive,
+});
+
+export const instanceProgress = z.object({
+  status: instanceState.shape.status,
+  shownStatus: instanceState.shape.shownStatus.nonoptional(),
+  step: instanceState.shape.step,
+  steps: z
+    .array(z.object({ name: z.string(), status: z.enum(STEP_STATUSES) }))
+    .describe("A saga's steps, in the order of their declaration. Empty for any other machine."),
+  value: z.unknown().optional().describe("XState's state value. Absent for a saga."),
+});
+
+export const watchFailure = z.object({
+  code: z
+    .string()
+    .describe("NO_RESULT: the start became a dead letter. INSTANCE_DELETED: it was erased."),
+  message: z.string(),
+  deadLetterId: z.string().optional(),
 });
 
 const noResult = z.object({

@@ -24,6 +24,7 @@ import {
   startBody,
   wakeBody,
 } from "./schemas.ts";
+import { streamProgress, WATCH_PATH } from "./stream-progress.ts";
 
 /** The decoded path parameters of the client API. */
 interface InstanceName {
@@ -38,7 +39,7 @@ export interface InstanceParams {
   readonly params: Promise<InstanceName>;
 }
 
-type Answer = (request: ApiRequest, name: InstanceName) => Promise<JsonAnswer>;
+type Answer<Result = JsonAnswer> = (request: ApiRequest, name: InstanceName) => Promise<Result>;
 type Serve = (request: Request, params: InstanceParams["params"]) => Promise<Response>;
 
 interface Operation extends InstanceName {
@@ -123,6 +124,9 @@ export const answerStep: Answer = operation("/steps/[step]", ({ step = "", ...ca
   ),
 );
 
+/** `GET …/watch`. Only Next.js serves it, because its response is a stream. */
+const answerWatch: Answer<Response | JsonAnswer> = operation(WATCH_PATH, streamProgress);
+
 // The handlers above, adapted for the Next.js routes in `app/api/v1`.
 export const serveStart: Serve = forNext(answerStart);
 export const serveSend: Serve = forNext(answerSend);
@@ -131,13 +135,17 @@ export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
 export const serveStep: Serve = forNext(answerStep);
 export const serveWake: Serve = forNext(answerWake);
+export const serveWatch: Serve = forNext(answerWatch);
 
 /**
  * Adapt a handler to a Next.js route. The parameters are passed on unchanged: Next.js has already decoded them, and
  * decoding again would corrupt a subject with a percent sign.
  */
-function forNext(answer: Answer): Serve {
-  return async (request, params) => responseOf(await answer(request, await params));
+function forNext(answer: Answer<Response | JsonAnswer>): Serve {
+  return async (request, params) => {
+    const result = await answer(request, await params);
+    return result instanceof Response ? result : responseOf(result);
+  };
 }
 
 /**
@@ -178,7 +186,10 @@ function ok(body: object): JsonAnswer {
   return { status: 200, body };
 }
 
-function operation(suffix: string, run: (call: Operation) => Promise<JsonAnswer>): Answer {
+function operation<Result = JsonAnswer>(
+  suffix: string,
+  run: (call: Operation) => Promise<Result>,
+): Answer<Result | JsonAnswer> {
   return async (request, { machine, subject, step }) => {
     try {
       const { pool } = database();

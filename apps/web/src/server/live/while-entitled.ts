@@ -12,6 +12,11 @@ interface ActorSource {
   readonly findActor: () => Promise<Actor | undefined>;
 }
 
+interface Entitlement {
+  readonly signal: AbortSignal;
+  readonly end: () => void;
+}
+
 /**
  * An abort signal for long-lived streams. It aborts with the request, or when the user is signed out or disabled or
  * their rights change. One query checks all streams of a process; see `createKnownActors`. The stream continues while
@@ -23,7 +28,17 @@ export function whileEntitled(
   { actor, findActor }: ActorSource,
   request: AbortSignal | undefined,
   everyMs: number = RECHECK_INTERVAL_MS,
-): { readonly signal: AbortSignal; readonly end: () => void } {
+): Entitlement {
+  const hasChanged = async () => rightsOf(await findActor()) !== rightsOf(actor);
+  return untilRevoked(hasChanged, request, everyMs);
+}
+
+/** Like {@link whileEntitled}, for any check. All streams run theirs at the same time. */
+export function untilRevoked(
+  isRevoked: () => Promise<boolean>,
+  request: AbortSignal | undefined,
+  everyMs: number = RECHECK_INTERVAL_MS,
+): Entitlement {
   const revoked = new AbortController();
   let isChecking = false;
 
@@ -31,7 +46,7 @@ export function whileEntitled(
     if (isChecking) return;
     isChecking = true;
     try {
-      if (rightsOf(await findActor()) !== rightsOf(actor)) revoked.abort();
+      if (await isRevoked()) revoked.abort();
     } catch {
       // ignore the error; the check is retried at the next interval
     } finally {

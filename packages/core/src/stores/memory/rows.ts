@@ -44,6 +44,8 @@ export interface MachineRow {
   readonly chartId: number;
   readonly keys?: DeclaredKeys | undefined;
   readonly startEvent?: string | undefined;
+  /** The event types whose routes start the machine. */
+  readonly startTypes?: readonly string[];
   readonly ignoresSecondStart?: boolean;
   readonly mayRemain?: readonly string[];
 }

@@ -6,6 +6,8 @@ import {
   type InstanceReading,
   isSettled,
   type LetterSummary,
+  type ProgressReading,
+  type ProgressRequest,
   type Settling,
 } from "../../client/client-store.ts";
 import { UnknownMachineError } from "../../client/errors.ts";
@@ -21,10 +23,12 @@ import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import { findFirstStart } from "../../stores/memory/lanes/first-start.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
-import { descendantsOf, readState } from "../../stores/memory/lanes/read-state.ts";
+import { descendantsOf, readOpenCalls, readState } from "../../stores/memory/lanes/read-state.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
+import { keyOf } from "../../stores/memory/table.ts";
+import { drivenChanges } from "./driven-changes.ts";
 
 /** Real-time polling interval for an instance that a callback actor may advance. */
 const CALLBACK_POLL_MS = 5;
@@ -36,11 +40,15 @@ export interface DrivenEngine {
   readonly lanes: Pick<LaneStore, "load">;
   /** Advance simulated time, stopping as soon as `isOver` returns true. */
   advance(ms: number, isOver: () => Promise<boolean>): Promise<unknown>;
+  /** Process what is due now, once, and return whether there was any work. */
+  runPass(): Promise<boolean>;
+  /** Advance simulated time to the next work, unless there is none until then. */
+  skipToNextWork(untilMs: number): void;
   hasCallbacks(): boolean;
   heldBecause(chartId: number): string | undefined;
 }
 
-/** The client of an in-memory engine. Only `result` and `step` run the engine, and their timeout is simulated time. */
+/** The client of an in-memory engine. Only `result`, `step` and `watch` run the engine, and a timeout is simulated time. */
 export function createMemoryClient(engine: DrivenEngine): Client {
   const { clock } = engine;
   const store = memoryClientStore(engine);
@@ -70,6 +78,7 @@ function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
       await isEnough?.(last);
       return last;
     },
+    waitForChange: drivenChanges(engine, store),
     close: async () => undefined,
   };
 }
@@ -91,7 +100,11 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
   const readOne = async (key: InstanceKey): Promise<InstanceReading> => {
     const instance = await instanceOf(key);
     const blocks = ({ source, reason, eventType, effectId = "", revision }: LetterRow): boolean => {
-      if (instance === undefined) return eventType === START_EVENT && pendingEvents(key) === 0;
+      if (instance === undefined) {
+        const isRouted = db.machines.get(key.machineId)?.startTypes?.includes(eventType) === true;
+        const isStart = eventType === START_EVENT || (isRouted && reason !== "no_instance");
+        return isStart && pendingEvents(key) === 0;
+      }
       if (reason === "unknown_outcome")
         return ["compensated", "cancelled"].includes(instance.phase);
       if (reason === "paused" && effectId === "") return instance.status === "active";
@@ -104,6 +117,22 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     const hasFailed = instance && instance.status !== "active" && instance.phase !== "completed";
     const own = openLetters(key).findLast(blocks);
     return { instance, blocker: summaryOf(own ?? (hasFailed ? blockerBelow(key) : undefined)) };
+  };
+
+  const readChange = async ({
+    key,
+    seen,
+  }: ProgressRequest): Promise<ProgressReading | undefined> => {
+    const { blocker } = await readOne(key);
+    const row = db.instances.get(keyOf(key.machineId, key.subject));
+    const { instance, shownStatus, saga, ledger } = readState(db, key, engine.heldBecause) ?? {};
+    if (!row || !instance || !shownStatus)
+      return (seen ?? blocker) && { kind: "missing", deadLetterId: blocker?.id };
+    const calls = readOpenCalls(db, key, saga?.steps ?? []);
+    // This store deletes no instance, so each key has one life.
+    const mark = { life: "only", digest: JSON.stringify([row.revision, shownStatus, calls]) };
+    if (mark.digest === seen?.digest) return undefined;
+    return { kind: "found", mark, instance, shownStatus, saga, ledger, calls };
   };
 
   const blockerBelow = (key: InstanceKey): LetterRow | undefined => {
@@ -158,6 +187,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),
+    readProgress: (requests) => Promise.all(requests.map(readChange)),
     readLedger: async (key) => readLedger(db, key),
     readState: async (key) => readState(db, key, engine.heldBecause),
     async findPending(key) {

@@ -28,6 +28,7 @@ import { runForever } from "../../runtime/single-runs/run-forever.ts";
 import { createOnceRunner } from "../../runtime/single-runs/run-once.ts";
 import {
   type HandleOutcome,
+  isQuiet,
   joinResults,
   type RunResult,
   worstOutcome,
@@ -95,8 +96,8 @@ export interface MemoryEngine {
   /** Reads stored records, such as events, history and service calls. */
   readonly inspect: EngineInspection;
   /**
-   * A client for this engine. `start` and `send` only store the event; `result` runs the engine, and its timeout is
-   * simulated time.
+   * A client for this engine. `start` and `send` only store the event; `result`, `step` and `watch` run the engine, and a
+   * timeout is simulated time.
    */
   readonly client: Client;
   /** Publish envelopes to a topic, as an application would. They are not handled until the next run. */
@@ -248,6 +249,11 @@ export function createMemoryEngine(
       database,
       clock,
       advance,
+      runPass: async () => !isQuiet(await runner.runOnce()),
+      skipToNextWork(untilMs) {
+        const dueMs = nextDueMs(database, clock, worker, runner.nextDueMs());
+        if (dueMs !== undefined && dueMs <= untilMs) clock.advance(dueMs - clock.now().getTime());
+      },
       lanes: own.lanes,
       hasCallbacks: runner.hasCallbacks,
       heldBecause: (chartId) => missingVersions.get(chartId),

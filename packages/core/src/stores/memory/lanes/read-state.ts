@@ -4,7 +4,7 @@ import { deadEndsOf } from "../../../charts/dead-ends.ts";
 import { chartGraph } from "../../../charts/graph.ts";
 import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
-import type { StateReading } from "../../../client/client-store.ts";
+import type { OpenCalls, StateReading } from "../../../client/client-store.ts";
 import {
   type DisplayStatus,
   type Remains,
@@ -18,6 +18,8 @@ import { leftEffectsOf } from "../../../ledger/left-effects.ts";
 import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
+import { callIdOf } from "../../../ports/item-groups.ts";
+import type { ModelStep } from "../../../sagas/saga-model.ts";
 import { hasPausedRequest, hasRolledBack, isTerminated } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -87,6 +89,25 @@ export function readState(
       ? "in-effect"
       : undefined;
   return { ...reading, instance, shownStatus: shownStatusOf({ displayStatus, shownAs, remains }) };
+}
+
+/** See {@link OpenCalls}. */
+export function readOpenCalls(
+  db: MemoryDatabase,
+  key: InstanceKey,
+  steps: readonly ModelStep[],
+): OpenCalls {
+  const own = findMember(db, key);
+  const calls = own.flatMap((member) => member.calls).filter(({ kind }) => kind === "invoke");
+  return {
+    retrying: own.flatMap((member) => retryingWorkOf(member, steps)),
+    accepted: refsOf(calls.filter((call) => isPending(call) && call.accepted)),
+    stopped: refsOf(calls.filter((call) => call.status === "dead" || stopBelow(db, [call]))),
+  };
+}
+
+function refsOf(calls: readonly EffectRow[]): readonly string[] {
+  return [...new Set(calls.map(({ ref }) => callIdOf(ref)))].sort();
 }
 
 /** The instances that an instance has run as children, directly or through other children. */
@@ -188,19 +209,21 @@ function isPaused(member: Member): boolean {
 
 function stopOf(db: MemoryDatabase, own: Member): Stop | undefined {
   if (isPaused(own)) return hasLateWork(db, own) ? undefined : "paused";
-  const below = ({ calls }: Member): readonly Member[] =>
+  return stopBelow(db, own.calls);
+}
+
+/** The `Stop` of the child sagas that these calls wait for, or of one further down. */
+function stopBelow(db: MemoryDatabase, awaiting: readonly EffectRow[]): Stop | undefined {
+  const below = ({ calls }: Pick<Member, "calls">): readonly Member[] =>
     childrenOf(calls.filter(isPending))
       .flatMap((child) => findMember(db, child))
       .flatMap((child) => [child, ...below(child)]);
-  const awaited = below(own).filter(({ status }) => status === "active");
+  const awaited = below({ calls: awaiting }).filter(({ status }) => status === "active");
   if (awaited.some(isPaused)) return "paused";
   return awaited.some((one) => needsOperator(one) && hasNoPendingWork(one)) ? "stuck" : undefined;
 }
 
-function retryingWorkOf(
-  { calls, timers }: Member,
-  steps: readonly { readonly retryTimer?: string }[],
-): readonly unknown[] {
+function retryingWorkOf({ calls, timers }: Member, steps: readonly ModelStep[]): readonly string[] {
   const isRetried = (row: EffectRow): boolean => {
     const { earlierAttempts, actor } = JSON.parse(row.call);
     const hasRecovered = row.leasedBy !== undefined && actor?.kind === "callback";
@@ -209,7 +232,9 @@ function retryingWorkOf(
     return row.kind === "invoke" && isOpen && hasFailed && !hasRecovered;
   };
   return [
-    ...timers.filter(({ ref }) => steps.some(({ retryTimer }) => retryTimer === ref)),
-    ...calls.filter(isPending).filter(isRetried),
+    ...steps.flatMap(({ name, retryTimer }) =>
+      timers.some(({ ref }) => ref === retryTimer) ? name : [],
+    ),
+    ...refsOf(calls.filter(isPending).filter(isRetried)),
   ];
 }

@@ -6,6 +6,7 @@ import { declaredKeysOf } from "../../../projects/declared-keys.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { foreignKeySourceError } from "../../../projects/instance-key.ts";
+import { machineStartsOf } from "../../../projects/machine-starts.ts";
 import type { MachineDefinition } from "../../../projects/project.ts";
 import { subscriptionsOf } from "../../../projects/subscriptions.ts";
 import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
@@ -27,7 +28,7 @@ export function registerProject(db: MemoryDatabase, project: Project): readonly 
   return db.transaction(() => {
     registerShards(db, project.name);
     const charts = project.machines.map((machine, index) =>
-      registerMachine(db, project.name, index, machine),
+      registerMachine(db, project, index, machine),
     );
     registerSubscriptions(db, project);
     registerFeeds(db, project);
@@ -46,10 +47,11 @@ function registerShards(db: MemoryDatabase, project: string): void {
 
 function registerMachine(
   db: MemoryDatabase,
-  project: string,
+  definition: Project,
   index: number,
   machine: MachineDefinition,
 ): ChartRecord {
+  const project = definition.name;
   const { chart: source, logic } = machine;
   const version = chartVersionOf(source);
   const { machineId } = version;
@@ -74,6 +76,7 @@ function registerMachine(
     chartId: chart.id,
     keys: declaredKeysOf(machine),
     startEvent: logic.startEvent,
+    startTypes: machineStartsOf(definition, machine).flatMap(({ route }) => route?.type ?? []),
     ignoresSecondStart: machine.secondStart === "ignore",
     mayRemain: stepsThatMayRemain(parseChart(source)),
   });

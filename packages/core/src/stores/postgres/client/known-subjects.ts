@@ -28,6 +28,15 @@ const FIRST_START = `coalesce(
     (SELECT row_to_json(own) FROM (${firstStartSql(START_EVENT_OF_MACHINE)}) own),
     (SELECT row_to_json(pending) FROM (${PENDING_START}) pending))::text END, 'null')`;
 
+/** The event types whose routes start the machine of `k`. */
+const START_TYPES = `
+  SELECT one -> 'route' ->> 'type' FROM sagascope.machine m, json_array_elements(${escapedJson("m.starts")}) one
+  WHERE m.machine_id = k.machine_id`;
+
+/** Whether dead letter `l` keeps instance `k` from starting. It does not while another start is pending. */
+export const IS_FAILED_START = `(l.event_type = '${START_EVENT}' OR (l.reason <> 'no_instance' AND l.event_type IN (${START_TYPES}))) AND NOT EXISTS (
+  SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)`;
+
 /** What a client reads about the earlier starts of a subject. */
 export function knownSubjects(sql: Sql): Pick<ClientStore, "isKnown" | "findFirstStart"> {
   /**

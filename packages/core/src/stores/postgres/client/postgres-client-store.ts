@@ -28,8 +28,9 @@ import { findShare, STORED_SHARE } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
-import { knownSubjects } from "./known-subjects.ts";
+import { IS_FAILED_START, knownSubjects } from "./known-subjects.ts";
 import { postgresPendingCalls } from "./pending-calls.ts";
+import { progressReader } from "./read-progress.ts";
 import { stateReader } from "./read-state.ts";
 
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
@@ -78,8 +79,7 @@ const READ = `
     SELECT CASE WHEN i.status = 'active' AND ${AWAITS_CANCELLATION} THEN NULL ELSE ${LETTER} END AS blocker
     FROM sagascope.dead_letter l
     WHERE l.machine_id = k.machine_id AND l.subject = k.subject AND l.resolved_at IS NULL AND CASE
-      WHEN i.status IS NULL THEN l.event_type = '${START_EVENT}' AND NOT EXISTS (
-        SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)
+      WHEN i.status IS NULL THEN ${IS_FAILED_START}
       WHEN l.reason = 'unknown_outcome' THEN i.phase IN ('compensated', 'cancelled')
       WHEN l.reason = 'paused' AND l.effect_id IS NULL THEN i.status = 'active'
       WHEN l.source = 'effect' THEN EXISTS (
@@ -212,6 +212,8 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
         if (instance === undefined) return undefined;
         return (isSaga(instance.snapshot) && (await readLedger(sql, key))) || { instance };
       }),
+
+    readProgress: progressReader(sql),
 
     ...postgresPendingCalls(sql),
 

@@ -2,7 +2,9 @@ import type { Client } from "../../../client/client.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
 import { handingStartsOver } from "../../../client/local-worker.ts";
 import { notifiedSettling, type Subscribe } from "../../../client/notified-settling.ts";
-import { createStoreClient } from "../../../client/store-client.ts";
+import { sampleProgress } from "../../../client/sample-progress.ts";
+import { createStoreClient, requireAwaitedKey } from "../../../client/store-client.ts";
+import { changesOf, type ProgressSample } from "../../../client/watching.ts";
 import { maskKeptErrors } from "../../../instances/actors/error-masks.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import type { Share } from "../../../kernel/share.ts";
@@ -75,6 +77,27 @@ export function displayClientOn(sql: Sql, subscribe: Subscribe): Client {
     },
   };
   return createStoreClient(store, notifiedSettling(store, subscribe));
+}
+
+/**
+ * Checks a machine and a subject, and returns the changes of their instance with its life.
+ *
+ * @param life - that of the caller's last sample, if it continues an earlier watch
+ */
+export type FollowProgress = (
+  machineId: string,
+  subject: string,
+  life: string | undefined,
+) => Promise<(signal: AbortSignal) => AsyncGenerator<ProgressSample, void>>;
+
+/** What a console needs to serve `Client.watch`, on connections that it owns. */
+export function followProgressOn(sql: Sql, subscribe: Subscribe): FollowProgress {
+  const store = postgresClientStore(sql);
+  const settling = notifiedSettling(store, subscribe);
+  return async (machineId, subject, life) => {
+    const key = await requireAwaitedKey(store, machineId, subject);
+    return (signal) => changesOf(sampleProgress(settling, key, signal, life));
+  };
 }
 
 function masked(instance: SagaReading["instance"]): SagaReading["instance"] {
