@@ -1,7 +1,7 @@
 import type { ItemGroup } from "../charts/logic.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { loggingLosses, toStoredJson } from "../kernel/lost-values.ts";
+import { loggingLosses, toTypedJson } from "../kernel/lost-values.ts";
 import { ownCopy } from "../kernel/own-copy.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import { withBug } from "../planner/errors.ts";
@@ -188,7 +188,7 @@ async function selectItems(
   const items = await select({ context: ownCopy(group.call.context, LAZY_DEPTH) });
   const owner = { machineId: group.machineId, step: group.ref };
   try {
-    return loggingLosses(lossLog, owner, () => toStoredJson(items, "items")) as JsonValue[];
+    return loggingLosses(lossLog, owner, () => toTypedJson(items, "items")) as JsonValue[];
   } catch (error) {
     throw withBug(error as Error, new TypeError(errorMessage(error)));
   }

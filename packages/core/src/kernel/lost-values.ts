@@ -2,7 +2,7 @@
 
 import { InvalidJsonError } from "./errors.ts";
 import { type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
-import { isPlainPrototype, isStream } from "./realm.ts";
+import { isDate, isPlainPrototype, isStream } from "./realm.ts";
 import { copySafely } from "./to-json-value.ts";
 
 /** The `code` field of the warning's log line. */
@@ -83,7 +83,23 @@ export function toStoredJson(
 }
 
 /**
- * {@link toStoredJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`.
+ * {@link toStoredJson} for a value that steps read with its stored type, in which a `Date` is a string.
+ *
+ * @throws {InvalidJsonError} also for an invalid `Date`, which JSON would write as `null`
+ */
+export function toTypedJson(value: unknown, place: string): JsonValue {
+  const onInstance = (instance: object): undefined =>
+    refuseInvalidDate(instance) ?? warnIfLossy(instance, place);
+  return copySafely(value, MAX_JSON_DEPTH, onInstance) ?? null;
+}
+
+function refuseInvalidDate(instance: object): undefined {
+  if (isDate(instance))
+    throw new InvalidJsonError("value", "an invalid Date cannot be written as JSON");
+}
+
+/**
+ * {@link toTypedJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`.
  *
  * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private
  */
@@ -92,6 +108,7 @@ export function toStoredResult(result: unknown): JsonValue {
 }
 
 function storedPartOf(instance: object): object | undefined {
+  refuseInvalidDate(instance);
   const { [Symbol.toStringTag]: tag } = instance as { [Symbol.toStringTag]?: string };
   if (tag === "Response")
     return { ok: (instance as Response).ok, status: (instance as Response).status };
@@ -108,7 +125,7 @@ function storedPartOf(instance: object): object | undefined {
 export function warnIfLossy(value: object, place: string): undefined {
   const { log, owner } = current;
   const prototype: object | null = Object.getPrototypeOf(value);
-  if (log !== undefined && hidesData(prototype))
+  if (log !== undefined && !isDate(value) && hidesData(prototype))
     log(owner, place, String(prototype?.constructor?.name || "anonymous"));
 }
 

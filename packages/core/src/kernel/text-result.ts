@@ -98,7 +98,8 @@ function countValues(value: unknown, depthLeft: number): number {
   if (typeof value === "string" || typeof value === "boolean") return 1;
   if (value === null || value === undefined) return 1;
   if (typeof value !== "object" || depthLeft <= 0) return Number.NaN;
-  if ("toJSON" in value) return value.toJSON === Date.prototype.toJSON ? 1 : Number.NaN;
+  if ("toJSON" in value)
+    return value.toJSON === Date.prototype.toJSON && !Number.isNaN(Number(value)) ? 1 : Number.NaN;
   const isList = Array.isArray(value);
   if (Object.getPrototypeOf(value) !== (isList ? Array : Object).prototype) return Number.NaN;
   let count = 1;

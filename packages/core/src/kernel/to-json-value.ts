@@ -2,7 +2,7 @@ import { toBase64 } from "./base64.ts";
 import { InvalidJsonError, SagascopeError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
 import { MAX_JSON_DEPTH, setProperty } from "./json.ts";
-import { isBytes, isError, isMap, isSet } from "./realm.ts";
+import { isBytes, isDate, isError, isMap, isSet } from "./realm.ts";
 
 /**
  * Convert any value to deeply frozen JSON that shares nothing with `value`.
@@ -26,7 +26,7 @@ export function isPlain(value: unknown): value is object {
 /** V8 removes this check from a `for…in` loop, which then allocates no list of keys. It does not do so for `Object.hasOwn`. */
 const hasOwn = Object.prototype.hasOwnProperty;
 
-/** Receives each class instance of which only the own properties are copied. It may return an object to copy instead. */
+/** Receives each invalid `Date`, and each class instance of which only the own properties are copied. For the latter, it may return an object to copy instead. */
 type OnInstance = (instance: object) => object | undefined;
 
 /** {@link toJsonValue}, but undefined for a value that JSON omits. */
@@ -82,7 +82,9 @@ function copyObject(
   if (isPlain(value) && !Array.isArray(value)) return copyProperties(value, depthLeft, onInstance);
   if (isBytes(value)) return toBase64(value);
   if ("toJSON" in value && typeof value.toJSON === "function") {
-    return copyPart(value.toJSON(), depthLeft - 1, onInstance);
+    const json: unknown = value.toJSON();
+    if (json === null && isDate(value)) onInstance?.(value);
+    return copyPart(json, depthLeft - 1, onInstance);
   }
   if (isError(value)) return Object.freeze({ name: value.name, message: value.message });
   if (isMap(value) || isSet(value)) {

@@ -5,7 +5,7 @@ import type { MachineEvent } from "../instances/machine-events.ts";
 import { startInstance, stepInstance } from "../instances/step.ts";
 import { joinSteps, type StepResult } from "../instances/step-result.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { toStoredJson } from "../kernel/lost-values.ts";
+import { toTypedJson } from "../kernel/lost-values.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { parseWith } from "../schemas/standard-schema.ts";
@@ -46,7 +46,7 @@ export function parseInput(
   const refuse = (field: string, problem: string): Error =>
     new DataMismatchError(id, field, problem);
   return logic.inputSchema
-    ? parseWith(logic.inputSchema, input, "input", refuse, toStoredJson)
+    ? parseWith(logic.inputSchema, input, "input", refuse, toTypedJson)
     : input;
 }
 

@@ -1,7 +1,7 @@
 import { type DeclaredSchemas, schemaFor } from "../asyncapi/declared-schemas.ts";
 import { defaultEventName, START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { toStoredJson } from "../kernel/lost-values.ts";
+import { toTypedJson } from "../kernel/lost-values.ts";
 import { compileSchema, type SchemaCheck } from "../schemas/compile-schema.ts";
 import { originalOf, toJsonSchema, transformedFieldsOf } from "../schemas/data-schema.ts";
 import { DataMismatchError, InvalidSchemaError } from "../schemas/errors.ts";
@@ -131,7 +131,7 @@ export function dataParsersOf(project: CheckedProject): DataParserOf {
     const refuse = (field: string, problem: string): Error =>
       new DataMismatchError(route.type, field, problem);
     for (const key of keysOf(route, project))
-      parsers.set(key, (data) => parseWith(schema, data, "data", refuse, toStoredJson));
+      parsers.set(key, (data) => parseWith(schema, data, "data", refuse, toTypedJson));
   }
   return (...names) => (parsers.size === 0 ? undefined : parsers.get(JSON.stringify(names)));
 }

@@ -2,6 +2,7 @@ import type { ActionArgs } from "xstate";
 import type { MachineLogic, ServiceCall } from "../charts/logic.ts";
 import type { ErrorFacts } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Arrived } from "../sagas/stored-types.ts";
 import type { TypedMachine } from "./machine-types.ts";
 import type { MachineDefinition, ServicePolicy } from "./project.ts";
 
@@ -13,15 +14,15 @@ type Named<Name> = Name | { readonly type: Name; readonly params?: JsonValue };
 
 /** An event as the logic of a JSON chart sees it: its fields are under `payload`. */
 type ChartEvent<Event extends Flat> = (Event extends Flat
-  ? { readonly type: Event["type"]; readonly payload: Omit<Event, "type"> }
+  ? { readonly type: Event["type"]; readonly payload: Arrived<Omit<Event, "type">> }
   : never) & { readonly output?: Untyped; readonly error?: ErrorFacts };
 
 interface Args<Context, Event extends Flat> {
-  readonly context: Context;
+  readonly context: Arrived<Context>;
   readonly event: ChartEvent<Event>;
 }
 
-type Call<Context> = Omit<ServiceCall, "context"> & { readonly context: Context };
+type Call<Context> = Omit<ServiceCall, "context"> & { readonly context: Arrived<Context> };
 
 interface Names {
   readonly event: string;
@@ -99,7 +100,7 @@ interface Definition<
       Action,
       (
         args: NoInfer<
-          ActionArgs<Context, ChartEvent<Event>, ChartEvent<Event>> &
+          ActionArgs<Arrived<Context> & object, ChartEvent<Event>, ChartEvent<Event>> &
             Omit<ServiceCall, "context" | "event">
         >,
         params: Untyped,
@@ -140,7 +141,7 @@ export function defineMachine<
 ): TypedMachine<{
   input: Context extends { input: infer Input } ? Input : undefined;
   event: Event;
-  context: Context;
+  context: Arrived<Context>;
   value: JsonValue;
   output: JsonValue | undefined;
 }> {

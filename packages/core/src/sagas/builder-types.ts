@@ -12,19 +12,18 @@ import type {
   Conditional,
   Continuing,
   Failed,
-  Loaded,
   RoundCall,
   SagaCall,
   SagaContext,
   SagaEvent,
   SentKey,
   SleepOptions,
-  Stored,
   TypedStepOptions,
   WaitOptions,
   WaitRounds,
 } from "./saga-types.ts";
 import type { StepDefaults } from "./step-defaults.ts";
+import type { Arrived, Loaded, Stored } from "./stored-types.ts";
 import type { ItemOutcome, Tolerance } from "./tolerance.ts";
 
 /**
@@ -516,4 +515,4 @@ type Merged<Value> = { readonly [Key in keyof Value]: Value[Key] } & {};
 /** The data of the event with the given type. */
 type DataOf<Event extends SagaEvent, Type> = string extends Event["type"]
   ? Readonly<Record<string, JsonValue>>
-  : Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>;
+  : Arrived<Merged<Omit<Extract<Event, { readonly type: Type }>, "type">>>;

@@ -9,6 +9,7 @@ import { RetryPolicy } from "./retry-policy.ts";
 import { builderWithRules } from "./saga-builder.ts";
 import type { SagaEvent } from "./saga-types.ts";
 import type { StepDefaults } from "./step-defaults.ts";
+import type { IfNotJson, Loaded } from "./stored-types.ts";
 
 const TEN_MINUTES = new RetryPolicy({ maxElapsedMs: 600_000, baseMs: 500 });
 
@@ -42,6 +43,23 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,
   options: OptionsWithSchema<Schema>,
 ): BuilderOfSchema<Schema, Event, "declared">;
+/**
+ * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
+ *
+ * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
+ * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
+ * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
+ * results that `publishResults` names.
+ *
+ * @typeParam Input - the data that starts the saga, if JSON changes its type: steps read a `Date` as a string
+ * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
+ * @param name - the machine id, which also prefixes the event types that the saga publishes
+ * @throws {InvalidSagaError} if the name is not an identifier, or an option is invalid
+ */
+export function defineSaga<Input, Event extends SagaEvent = AnyEvent>(
+  name: IfNotJson<Input, string>,
+  options?: SagaOptions<NoInfer<Input>>,
+): SagaBuilder<Loaded<Input>, Event, unknown, Input, Record<never, never>, "declared">;
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *

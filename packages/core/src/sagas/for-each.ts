@@ -10,14 +10,13 @@ import { checkIdentifier, declareStep, type SagaStepOptions } from "./saga-step.
 import type {
   Compensated,
   Limits,
-  Loaded,
   ResultToUndo,
   SagaCall,
   SagaContext,
   SentKey,
-  Stored,
   UndoKeys,
 } from "./saga-types.ts";
+import type { Loaded, Stored } from "./stored-types.ts";
 import { checkTolerance, type Tolerance } from "./tolerance.ts";
 
 const CONCURRENCY_MAX = 1_000;

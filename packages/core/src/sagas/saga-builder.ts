@@ -47,6 +47,7 @@ import { type SleepDeclaration, sleepStage } from "./sleep-stage.ts";
 import { checkDefaults, DEFAULTABLE_OPTIONS, withDefaults } from "./step-defaults.ts";
 import { type ServiceLimits, withStageLimits } from "./step-limits.ts";
 import { optionsOf, type StepKind } from "./step-options.ts";
+import type { IfNotJson, Loaded } from "./stored-types.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 import { type WaitDeclaration, waitStage } from "./wait-stage.ts";
 
@@ -106,6 +107,15 @@ export function sagaBuilder<Schema, Event extends SagaEvent = AnyEvent>(
   name: string,
   options: OptionsWithSchema<Schema>,
 ): BuilderOfSchema<Schema, Event>;
+/**
+ * Start declaring a saga without the defaults of `defineSaga`: a step gets one attempt, and any failure compensates.
+ *
+ * @typeParam Input - the data that starts the saga, if JSON changes its type: steps read a `Date` as a string
+ */
+export function sagaBuilder<Input, Event extends SagaEvent = AnyEvent>(
+  name: IfNotJson<Input, string>,
+  options?: SagaOptions<NoInfer<Input>>,
+): SagaBuilder<Loaded<Input>, Event, unknown, Input>;
 /**
  * Start declaring a saga without the defaults of `defineSaga`: a step gets one attempt, and any failure compensates.
  *

@@ -1,10 +1,10 @@
 import type { CallLimit } from "../charts/call-limit.ts";
 import type { ServiceCall } from "../charts/logic.ts";
-import type { JsonValue } from "../kernel/json.ts";
 import type { ChildOptions, Saga } from "./child-saga.ts";
 import type { KeyLifetimes, Lookups } from "./key-options.ts";
 import type { SagaStepOptions } from "./saga-step.ts";
 import type { ChildFailure, SagaFailure } from "./step-failure.ts";
+import type { Loaded } from "./stored-types.ts";
 
 export type { ChildFailure, SagaFailure };
 
@@ -54,48 +54,6 @@ export interface UndoKeys extends SentKey {
   /** The `idempotencyKey` of the call that it undoes. Only a call that a release before 0.3 made has none. */
   readonly stepIdempotencyKey: string;
 }
-
-/** A value after it has been stored as JSON. */
-export type Stored<Value> = unknown extends Value
-  ? JsonValue
-  : // biome-ignore lint/suspicious/noConfusingVoidType: a step that returns nothing is written without a return.
-    Value extends undefined | void
-    ? null
-    : Value extends { toJSON(): infer Json }
-      ? Json
-      : Value extends bigint | Uint8Array
-        ? string
-        : Value extends object
-          ? {
-              readonly [Key in keyof Value]: Value[Key] extends undefined
-                ? undefined
-                : StoredField<Value[Key]>;
-            }
-          : Value;
-
-/** `JsonValue` stays as it is, because expanding it would never end. */
-type StoredField<Value> = JsonValue extends Value
-  ? JsonValue | (Value extends undefined ? undefined : never)
-  : Value extends undefined
-    ? undefined
-    : Stored<Value>;
-
-/** As {@link Stored}, but a list that is not declared `readonly` stays so, and can be passed to any function of its type. */
-export type Loaded<Value> = unknown extends Value
-  ? JsonValue
-  : Value extends { toJSON(): unknown } | Uint8Array
-    ? Stored<Value>
-    : Value extends readonly unknown[]
-      ? { [Key in keyof Value]: LoadedField<Value[Key]> }
-      : Value extends object
-        ? { readonly [Key in keyof Value]: LoadedField<Value[Key]> }
-        : Stored<Value>;
-
-type LoadedField<Value> = JsonValue extends Value
-  ? StoredField<Value>
-  : Value extends undefined
-    ? undefined
-    : Loaded<Value>;
 
 /**
  * A step's result as its compensation receives it. TypeScript checks a named function before it has inferred `Result`,
