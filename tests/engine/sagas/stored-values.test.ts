@@ -2,6 +2,8 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import { changingOrder } from "./changed-copies.ts";
 import { startOrder } from "./forward-shop.ts";
 
 describe("the declared type of an input", () => {
@@ -68,4 +70,9 @@ describe("an invalid Date is refused, because a step would read null as a string
     const messages = (await engine.openLetters()).map(({ errors }) => errors.at(-1)?.message);
     expect(messages).toEqual([expect.stringContaining(message)]);
   });
+});
+
+it.each([3, 70])("gives each function its own copy of a stored list of %i", async (length) => {
+  const { project, expectUnchanged } = changingOrder(length);
+  await expectUnchanged(createMemoryEngine(project).client);
 });

@@ -2,7 +2,7 @@ import type { ItemGroup } from "../charts/logic.ts";
 import { isInfrastructureError } from "../kernel/infrastructure-error.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { loggingLosses, toTypedJson } from "../kernel/lost-values.ts";
-import { ownCopy } from "../kernel/own-copy.ts";
+import { copyOfContext, ownCopy } from "../kernel/own-copy.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import { withBug } from "../planner/errors.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
@@ -162,9 +162,6 @@ export function withStoppedGroup(effect: EffectRecord): EffectRecord {
   };
 }
 
-/** The context's members and each result are copied only when they are read, because most calls read few of them. */
-const LAZY_DEPTH = 2;
-
 /** The arguments that user code receives for a call, which it may change. An item's call gets its item and its group's context. */
 export function argumentsOf(call: EffectCall) {
   const { forEach, ...own } = call;
@@ -173,7 +170,7 @@ export function argumentsOf(call: EffectCall) {
     ...own,
     input,
     event: ownCopy(call.event as JsonValue, 1) as EffectCall["event"],
-    context: ownCopy(forEach?.context?.() ?? call.context, LAZY_DEPTH),
+    context: copyOfContext(forEach?.context?.() ?? call.context),
     ...(call.progress !== undefined && { progress: ownCopy(call.progress) }),
   };
   if (forEach === undefined) return copies;
@@ -185,7 +182,7 @@ async function selectItems(
   group: EffectRecord,
 ): Promise<readonly JsonValue[]> {
   const select = findService(machines, group) as (call: object) => Promise<unknown>;
-  const items = await select({ context: ownCopy(group.call.context, LAZY_DEPTH) });
+  const items = await select({ context: copyOfContext(group.call.context) });
   const owner = { machineId: group.machineId, step: group.ref };
   try {
     return loggingLosses(lossLog, owner, () => toTypedJson(items, "items")) as JsonValue[];

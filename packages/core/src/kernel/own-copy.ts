@@ -23,6 +23,14 @@ export function ownCopy<T extends JsonValue | undefined>(value: T, lazyDepth = 0
   return copy as T;
 }
 
+/** Contexts through which `verify` records what code reads. Copying one would count as reading all of it. */
+export const observedContexts: WeakSet<object> = new WeakSet();
+
+/** A mutable copy of a context. Its members and each result are copied only when they are read, because most code reads few of them. */
+export function copyOfContext<T extends JsonObject>(context: T): T {
+  return observedContexts.has(context) ? context : ownCopy(context, 2);
+}
+
 /** A mutable copy of a saga's results, for which no text is parsed until it is read. */
 export function copyResults(results: JsonValue): JsonValue {
   if (!isJsonObject(results)) return cloneJson(results);

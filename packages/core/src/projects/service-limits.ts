@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
 import { unawaited } from "../kernel/ignoring-rejections.ts";
+import type { JsonValue } from "../kernel/json.ts";
+import { copyOfContext, ownCopy } from "../kernel/own-copy.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -89,13 +91,14 @@ export function limitKeyOf(
   if (perKey === undefined) return undefined;
   let key: unknown;
   try {
+    const ownInput = ownCopy(input);
     key = perKey.key({
       subject,
-      context,
-      event,
-      input,
+      context: copyOfContext(context),
+      event: ownCopy(event as JsonValue, 1) as typeof event,
+      input: ownInput,
       params,
-      ...(index !== undefined && { item: input, index }),
+      ...(index !== undefined && { item: ownInput, index }),
     });
   } catch (cause) {
     throw new LimitKeyError(src, `threw: ${describeThrown(cause).message}`, { cause });

@@ -3,6 +3,7 @@ import { isAsyncFunction } from "../charts/builtin-actions.ts";
 import type { Guard, LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { copyOfContext } from "../kernel/own-copy.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
 
@@ -19,6 +20,11 @@ export type Conditions = ReadonlyMap<string, FromContext>;
 export function checkFromContext(step: string, option: string, value: unknown): void {
   if (value === undefined || (typeof value === "function" && !isAsyncFunction(value))) return;
   throw new InvalidSagaError(`${option} of step '${step}' must be a synchronous function`);
+}
+
+/** Call a user's function with its own copy of the context, because the engine stores the one that its logic receives. */
+export function callWithCopy(code: FromContext, context: LogicArgs["context"]): unknown {
+  return code({ context: copyOfContext(context) });
 }
 
 /** The name of the choice state that decides whether a stage runs. */
@@ -61,7 +67,9 @@ export function conditionLogic(conditions: Conditions): MachineLogic {
   });
   const guards = [...conditions].map(([step, when]): [string, Guard] => [
     `${step}When`,
-    Object.assign(({ context }: LogicArgs) => when({ context }) as boolean, { [CONDITION]: when }),
+    Object.assign(({ context }: LogicArgs) => callWithCopy(when, context) as boolean, {
+      [CONDITION]: when,
+    }),
   ]);
   return {
     actions: { sagaSkip: assign(markPureLogic(skip)) },

@@ -3,6 +3,7 @@ import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { isPromise } from "../kernel/realm.ts";
+import { callWithCopy } from "./conditions.ts";
 import { resendLogic, resendTimer } from "./request-retry.ts";
 import { type Request, type RequestStage, requestsOfStage } from "./request-stage.ts";
 import type { Targets } from "./saga-step.ts";
@@ -114,7 +115,7 @@ export function requestLogic(stage: RequestStage): readonly MachineLogic[] {
   const setters = requestsOfStage(stage).map(({ dataField, data }) => [
     dataField,
     assign(({ context }: LogicArgs) => ({
-      [dataField]: commandData(stage.name, data?.({ context })),
+      [dataField]: commandData(stage.name, data && callWithCopy(data, context)),
     })),
   ]);
   const actions = {

@@ -3,7 +3,7 @@ import type { LogicArgs, MachineLogic } from "../charts/logic.ts";
 import { engineNow } from "../kernel/engine-time.ts";
 import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { checkFromContext, type FromContext } from "./conditions.ts";
+import { callWithCopy, checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import type { Targets } from "./saga-step.ts";
 import { announce, type SagaEvents } from "./step-events.ts";
@@ -43,11 +43,12 @@ function endOf(name: string, { durationMs, until }: SleepDeclaration): SleepStag
     throw new InvalidSagaError(`step '${name}' needs either durationMs or until`);
   if (until !== undefined) {
     checkFromContext(name, "until", until);
-    return (args) => wakeTimeAt(unawaited(until(args)), engineNow());
+    return ({ context }) => wakeTimeAt(unawaited(callWithCopy(until, context)), engineNow());
   }
   if (typeof durationMs === "function") {
     checkFromContext(name, "durationMs", durationMs);
-    return (args) => wakeTimeAfter(unawaited(durationMs(args)), engineNow());
+    return ({ context }) =>
+      wakeTimeAfter(unawaited(callWithCopy(durationMs, context)), engineNow());
   }
   if (typeof durationMs === "number" && durationMs >= 0 && durationMs <= SLEEP_MAX_MS)
     return Math.ceil(durationMs);

@@ -4,7 +4,7 @@ import { markPureLogic } from "../charts/pure-logic.ts";
 import { engineNow } from "../kernel/engine-time.ts";
 import { unawaited } from "../kernel/ignoring-rejections.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { checkFromContext, type FromContext } from "./conditions.ts";
+import { callWithCopy, checkFromContext, type FromContext } from "./conditions.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { roundEnd, TIMED_ROUND_LOGIC } from "./rounds.ts";
 import { KEEP_RECEIVED, TIMED_OUT } from "./saga-names.ts";
@@ -94,7 +94,8 @@ function timeoutOf(name: string, timeoutMs: WaitDeclaration["timeoutMs"]): WaitS
     return timeoutMs;
   }
   checkFromContext(name, "timeoutMs", timeoutMs);
-  return (args) => wakeTimeAfter(unawaited(timeoutMs(args)), engineNow(), "timeoutMs");
+  return ({ context }) =>
+    wakeTimeAfter(unawaited(callWithCopy(timeoutMs, context)), engineNow(), "timeoutMs");
 }
 
 /** Build the chart state of a wait. */

@@ -1,5 +1,6 @@
 import { engineTimeReads } from "../kernel/engine-time.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { observedContexts } from "../kernel/own-copy.ts";
 import { watchAmbientReads } from "./ambient-reads.ts";
 import { shapeOf } from "./code-shape.ts";
 
@@ -207,6 +208,7 @@ function viewOf(
     },
   });
   originals.set(view, target);
+  observedContexts.add(view);
   return view;
 }
 
