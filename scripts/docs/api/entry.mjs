@@ -163,7 +163,9 @@ function typeText(type, mentions) {
         });
       if (name === "Failed") return "{ context: { error: SagaFailure } }";
       if (name === "BuilderOfSchema") return "SagaBuilder";
-      if (name === "Loaded" || name === "ResultToUndo") return `Stored<${show(typeArguments[0])}>`;
+      if (name === "IfNotJson") return show(typeArguments[1]);
+      if (["Loaded", "AsJson", "ResultToUndo"].includes(name))
+        return `Stored<${show(typeArguments[0])}>`;
       if (name === "Notifying")
         return "{ notify?: (call: SagaCall & { round: number }) => unknown }";
       if (name === "ItemCompensation")

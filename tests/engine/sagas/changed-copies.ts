@@ -2,7 +2,6 @@
 import { expect } from "vitest";
 import type { Client } from "../../../packages/core/src/client/client.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import type { Project } from "../../../packages/core/src/projects/project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 
 type Lists = { list: number[] };
@@ -61,7 +60,7 @@ export function changingOrder(length: number) {
     })
     .onFailure(invokeAs("onFailure"))
     .machine();
-  const project: Project = defineProject({ name: "shop", machines: [order, child] });
+  const project = defineProject({ name: "shop", machines: [order, child] });
 
   /** The request times out, so the saga compensates. */
   async function expectUnchanged(client: Client): Promise<void> {

@@ -169,7 +169,7 @@ export function argumentsOf(call: EffectCall) {
   const copies = {
     ...own,
     input,
-    event: ownCopy(call.event as JsonValue, 1) as EffectCall["event"],
+    event: ownCopy(call.event as unknown as JsonValue, 1) as unknown as EffectCall["event"],
     context: copyOfContext(forEach?.context?.() ?? call.context),
     ...(call.progress !== undefined && { progress: ownCopy(call.progress) }),
   };

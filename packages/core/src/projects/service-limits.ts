@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { unawaited } from "../kernel/ignoring-rejections.ts";
-import type { JsonValue } from "../kernel/json.ts";
 import { copyOfContext, ownCopy } from "../kernel/own-copy.ts";
 import { isPromise } from "../kernel/realm.ts";
 import { describeThrown } from "../kernel/thrown.ts";
@@ -95,7 +94,7 @@ export function limitKeyOf(
     key = perKey.key({
       subject,
       context: copyOfContext(context),
-      event: ownCopy(event as JsonValue, 1) as typeof event,
+      event: ownCopy(event && { ...event }, 1),
       input: ownInput,
       params,
       ...(index !== undefined && { item: ownInput, index }),
