@@ -22,7 +22,7 @@ it("a project with ?schema=app upgrades beside a worker of 0.10, and then refuse
     bank.close();
     await Promise.all([previous.remove(), database.drop()]);
   });
-  const start = (begin: typeof startWorker, schema: string): WorkerProcess => {
+  const start = (begin: typeof previous.startWorker, schema: string): WorkerProcess => {
     const worker = begin(
       `${database.url}?schema=${schema}`,
       bank.urlFor(schema),
