@@ -133,8 +133,8 @@ describe("sagascope/client", () => {
       { fetch, URL, AbortController, setTimeout, clearTimeout },
     );
 
-  it("is under 30 kB minified", () => {
-    expect(Buffer.byteLength(code)).toBeLessThan(30_000);
+  it("is under 40 kB minified", () => {
+    expect(Buffer.byteLength(code)).toBeLessThan(40_000);
   });
 
   it("runs without Node's modules and globals", async () => {

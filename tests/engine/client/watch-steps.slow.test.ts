@@ -168,6 +168,17 @@ it("a watch in the background waits for the test to start and advance a machine,
   expect((await second).value).toMatchObject({ status: "done", value: "open" });
 });
 
+it("closing the test kit's client ends a watch that waits", async () => {
+  const { client, order } = openShop();
+  const thrown = client
+    .watch(order, "never")
+    .next()
+    .catch((error) => error);
+  await new Promise((resolve) => setImmediate(resolve));
+  await client.close();
+  expect((await thrown).message).toContain("the client was closed");
+});
+
 it("the names of the steps are typed", () => {
   const { order } = openShop();
   const watch = createClient({ url: "http://console.test", token: "t" }).watch(order, "o-1");

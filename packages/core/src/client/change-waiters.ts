@@ -3,7 +3,7 @@ import { sleep } from "../kernel/wait.ts";
 import type { ClientStore, ProgressReading, ProgressRequest, Settling } from "./client-store.ts";
 import { isOutage } from "./waits.ts";
 
-const closedError = (): Error =>
+export const closedWatchError = (): Error =>
   new StoreClosedError("watch an instance", { problem: "the client was closed" });
 
 /** The pause after a read, which bounds the rate of reads however many instances change. */
@@ -65,7 +65,7 @@ export function createChangeWaiters(
     wait: (request, signal) =>
       new Promise((resolve, reject) => {
         signal.throwIfAborted();
-        if (isClosed) throw closedError();
+        if (isClosed) throw closedWatchError();
         const name = `${request.key.machineId}/${request.key.subject}`;
         const onAbort = (): void => waiter.end({ error: signal.reason });
         const waiter: Waiter = {
@@ -89,7 +89,7 @@ export function createChangeWaiters(
     isEmpty: () => waiters.size === 0,
     close() {
       isClosed = true;
-      for (const waiter of named()) waiter.end({ error: closedError() });
+      for (const waiter of named()) waiter.end({ error: closedWatchError() });
     },
   };
 }

@@ -72,6 +72,21 @@ it("a watch over HTTP reconnects if its stream falls silent, and not while comme
   expect((await next).value).toEqual(DONE);
 });
 
+it("a watch over HTTP returns to long streams if a silence was not a proxy's", async () => {
+  const queries: string[] = [];
+  vi.stubGlobal("fetch", (url: string, { signal }: { signal: AbortSignal }) => {
+    const count = queries.push(new URL(url).search);
+    if (count === 1) return new Promise((_, reject) => signal.addEventListener("abort", reject));
+    const data = JSON.stringify(count === 2 ? ACTIVE : DONE);
+    return new Response(`data: ${data}\n\n`, { headers: { "content-type": "text/event-stream" } });
+  });
+  const watch = createHttpClient({ url: "http://console.test", token: "t" }).watch("order", "o-1");
+  const values = Promise.all([watch.next(), watch.next()]);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect((await values).map(({ value }) => value)).toEqual([ACTIVE, DONE]);
+  expect(queries).toEqual(["", "?timeoutMs=1000", ""]);
+});
+
 it("a watch over HTTP refuses a response that is no event stream, such as a proxy's sign-in page", async () => {
   vi.stubGlobal("fetch", async () => new Response("<h1>Sign in</h1>"));
   const watch = createHttpClient({ url: "http://console.test", token: "t" }).watch("order", "o-1");

@@ -59,8 +59,11 @@ export async function* streamProgress(
     try {
       const query = isBuffered ? `?timeoutMs=${BUFFERED_STREAM_MS}` : "";
       const headers: Record<string, string> = life === undefined ? {} : { "last-event-id": life };
+      const beganMs = Date.now();
       const { body } = await inTime(connection.open(query, headers, controller.signal));
       for await (const events of readEvents(body, inTime)) {
+        // A prompt answer shows that the earlier silence was an outage.
+        isBuffered &&= Date.now() - beganMs >= BUFFERED_STREAM_MS / 2;
         hasBytes = true;
         // Events that arrive together have waited for a slow consumer, who needs only the newest.
         const newest = events.findLast(({ event }) => event === undefined);

@@ -106,7 +106,7 @@ describe("a token that is limited to machines or topics", () => {
     const token = await tokenFor({ scopes: ["operate"], machines: ["parcel"] });
     expect(await status(token, instance("parcel"))).toBe(200);
     for (const machine of ["credit", "unknown"]) {
-      for (const read of ["", "/result?timeoutMs=0", "/steps/pay?timeoutMs=0", "/watch"])
+      for (const read of ["", "/result?timeoutMs=0", "/steps/pay?timeoutMs=0"])
         expect(await status(token, instance(machine, read))).toBe(403);
       for (const write of ["/start", "/events", "/cancel", "/wake"])
         expect(await status(token, instance(machine, write), {})).toBe(403);

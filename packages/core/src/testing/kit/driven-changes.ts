@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { closedWatchError } from "../../client/change-waiters.ts";
 import type { ClientStore, Settling } from "../../client/client-store.ts";
 import { DEFAULT_RESULT_TIMEOUT_MS } from "../../client/requests.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
@@ -13,11 +14,15 @@ const IDLE_POLL_MS = 5;
  * retries and sleeps. Otherwise it advances no further than for `result`, so that a wait does not time out before the test
  * has sent its event.
  */
-export function drivenChanges(engine: DrivenEngine, store: ClientStore): Settling["waitForChange"] {
-  return async (request, signal) => {
+export function drivenChanges(engine: DrivenEngine, store: ClientStore): Omit<Settling, "wait"> {
+  // Closing ends only the waits in progress, because an engine's one client stays usable.
+  let closings = 0;
+  const waitForChange: Settling["waitForChange"] = async (request, signal) => {
+    const closingsBefore = closings;
     const untilMs = engine.clock.now().getTime() + DEFAULT_RESULT_TIMEOUT_MS;
     for (;;) {
       signal.throwIfAborted();
+      if (closings > closingsBefore) throw closedWatchError();
       const [change] = await store.readProgress([request]);
       if (change !== undefined) return change;
       if (await engine.runPass()) continue;
@@ -27,6 +32,12 @@ export function drivenChanges(engine: DrivenEngine, store: ClientStore): Settlin
       if (!signal.aborted && !(await engine.runPass()) && !(await store.readProgress([request]))[0])
         engine.skipToNextWork(limitMs);
     }
+  };
+  return {
+    waitForChange,
+    async close() {
+      closings += 1;
+    },
   };
 }
 

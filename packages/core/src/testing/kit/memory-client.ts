@@ -78,8 +78,7 @@ function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
       await isEnough?.(last);
       return last;
     },
-    waitForChange: drivenChanges(engine, store),
-    close: async () => undefined,
+    ...drivenChanges(engine, store),
   };
 }
 
