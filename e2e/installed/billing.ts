@@ -2,9 +2,11 @@ import { spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { cpSync } from "node:fs";
 import path from "node:path";
-import { expect, test } from "@playwright/test";
+import { type Browser, expect, test } from "@playwright/test";
 import pg from "pg";
+import { createClient } from "../../packages/sagascope/src/client.ts";
 import { ROOT } from "../fixtures/test-stack.ts";
+import { checkProgressPage } from "./billing-page.ts";
 import { createDatabase } from "./deployment.ts";
 import { createFolder, type Folder, freePort } from "./folder.ts";
 
@@ -30,7 +32,7 @@ export function isPythonMissing(): boolean {
  * @param project - a folder with the tarball and a running `sagascope dev`, whose PostgreSQL server will host the
  *   example's database
  */
-export async function checkBillingExample(project: Folder): Promise<void> {
+export async function checkBillingExample(project: Folder, browser: Browser): Promise<void> {
   const folder = createFolder({ NEXT_TELEMETRY_DISABLED: "1", npm_config_ignore_scripts: "true" });
   const databaseUrl = await createDatabase(project, "billing");
   const db = new pg.Client({ connectionString: databaseUrl });
@@ -44,6 +46,9 @@ export async function checkBillingExample(project: Folder): Promise<void> {
       startExample(folder, databaseUrl));
     await test.step("create and cancel a subscription", () => subscribeAndCancel(example, db));
     await test.step("bill the customers for one month", () => billMonth(example, db));
+    await test.step("follow a subscription in a browser", () =>
+      checkProgressPage(browser, example));
+    await test.step("watch a subscription through the console", () => watchOverHttp(example));
     expect((await db.query("SELECT reason FROM sagascope.dead_letter")).rows).toEqual([]);
     expect(await example.worker.stop("SIGTERM")).toBe(0);
   } finally {
@@ -87,10 +92,11 @@ async function startExample(folder: Folder, databaseUrl: string) {
     await running.waitFor(ready);
     return running;
   };
-  const [worker] = await Promise.all([
+  const startAccounts = () => start("python3 services/accounts.py", /listening/);
+  const [worker, , accounts] = await Promise.all([
     start("node --import sagascope/register worker.ts", /billing worker started/),
     start("node --import sagascope/register services/bank.ts", /listening/),
-    start("python3 services/accounts.py", /listening/),
+    startAccounts(),
     start(`npx sagascope console --port ${consolePort}`, /welcome\?token=/),
     start(`npm start -- --port ${appPort}`, /Ready/),
   ]);
@@ -99,6 +105,12 @@ async function startExample(folder: Folder, databaseUrl: string) {
 print(json.dumps(sqlite3.connect("accounts.db").execute("SELECT email, status FROM account ORDER BY 1").fetchall()))`;
   return {
     worker,
+    url: `http://127.0.0.1:${appPort}`,
+    stopAccounts: () => accounts.stop("SIGTERM").then(() => startAccounts),
+    client: createClient({
+      url: settings.SAGASCOPE_URL,
+      token: await cli("token create --scope client | tail -n 1"),
+    }),
     subscribe: (email: string) =>
       fetch(subscriptions, { method: "POST", body: new URLSearchParams({ email }) }),
     cancel: (id: string) => fetch(`${subscriptions}/${id}`, { method: "DELETE" }),
@@ -124,6 +136,17 @@ async function subscribeAndCancel(example: Example, db: pg.Client): Promise<void
   await expect
     .poll(async () => amountsByEmail(await example.ledger()), SLOW)
     .toEqual({ "ada@example.com": [2_000], "grace@example.com": [2_000, -2_000] });
+}
+
+/** The console's own server must pass each event on at once, because the cancellation waits for one. */
+async function watchOverHttp(example: Example): Promise<void> {
+  const { id } = (await (await example.subscribe("http@example.com")).json()) as { id: string };
+  let last: string | undefined;
+  for await (const { shownStatus, step } of example.client.watch("subscription", id)) {
+    if (step === "refundPeriod") await example.cancel(id);
+    last = shownStatus;
+  }
+  expect(last).toBe("cancelled");
 }
 
 async function billMonth(example: Example, db: pg.Client): Promise<void> {
