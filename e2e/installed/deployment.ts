@@ -1,4 +1,6 @@
 import { randomBytes } from "node:crypto";
+import { readFileSync } from "node:fs";
+import path from "node:path";
 import { type Browser, expect } from "@playwright/test";
 import pg from "pg";
 import { parse } from "yaml";
@@ -71,8 +73,13 @@ export async function runComposeFile(
 }
 
 /** A new database on the server that `sagascope dev` runs. */
-export async function createDatabase(folder: Folder, name: string): Promise<string> {
-  const { databaseUrl } = JSON.parse(folder.read(".sagascope/running.json"));
+export function createDatabase(folder: Folder, name: string): Promise<string> {
+  return createDatabaseIn(path.join(folder.dir, ".sagascope"), name);
+}
+
+/** {@link createDatabase} for the local stack that uses a data folder. */
+export async function createDatabaseIn(dataDir: string, name: string): Promise<string> {
+  const { databaseUrl } = JSON.parse(readFileSync(path.join(dataDir, "running.json"), "utf8"));
   const pool = new pg.Pool({ connectionString: databaseUrl });
   await pool.query(`CREATE DATABASE ${name}`).finally(() => pool.end());
   return new URL(`/${name}`, databaseUrl).href;

@@ -3,7 +3,7 @@ import type { Folder, Running } from "./folder.ts";
 
 const SAGA = "sagas/booking.ts";
 
-/** Check that `dev` reports broken edits, and that the last good version keeps handling events. */
+/** Check that `dev` reports broken edits, and that an event waits until the project is fixed. */
 export async function checkBrokenEdits(folder: Folder, dev: Running): Promise<void> {
   const good = folder.read(SAGA);
   for (const [broken, cause] of [
@@ -17,17 +17,17 @@ export async function checkBrokenEdits(folder: Folder, dev: Running): Promise<vo
     folder.write(SAGA, broken);
     await dev.waitFor(cause);
     await dev.waitFor(
-      /reload failed after a change to sagas.booking\.ts; the last good version is still running/,
+      /reload failed after a change to sagas.booking\.ts; no worker runs until you fix the error/,
     );
   }
   await folder.run("TOKEN=$(cat .sagascope/ingest.token) node send.mjs booking-3 GBP");
+  folder.write(SAGA, good);
+  await dev.waitFor(/reloaded/);
   await expect(async () => {
     expect(
       await folder.run("node_modules/.bin/sagascope instances show booking booking-3"),
     ).toContain("completed");
   }).toPass({ timeout: 60_000 });
-  folder.write(SAGA, good);
-  await dev.waitFor(/reloaded/);
 }
 
 /** Check that the project's code sees its folder, `.env` and tsconfig paths, and one engine under both package names. */

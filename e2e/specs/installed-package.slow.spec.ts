@@ -46,7 +46,7 @@ test.describe("the npm package, installed outside the repository without install
     );
   });
 
-  test("reports a broken edit to the project under 'sagascope dev', and keeps the last working version running", () =>
+  test("reports a broken edit to the project under 'sagascope dev', and processes waiting events once it is fixed", () =>
     checkBrokenEdits(folder, dev));
 
   // The soak installs the package again, and follows the whole tutorial on that version.

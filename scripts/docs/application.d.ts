@@ -94,3 +94,11 @@ declare module "*/services.js" {
   export const licences: { grant(sku: string, key: string): Promise<void> };
   export const mail: { send(to: string, text: string): Promise<void> };
 }
+
+declare module "*/lib/sagas" {
+  export function sagas(): import("sagascope/client/postgres").Client;
+}
+
+declare module "*/sagas/booking" {
+  export const booking: typeof import("../../templates/starter/sagas/booking.js").booking;
+}

@@ -27,8 +27,8 @@ export interface ReloadOptions {
 }
 
 /**
- * Run a worker and replace it whenever the project changes. As in a rolling deploy, the old worker stops only after the new
- * one has started, so a broken edit leaves the last good version running.
+ * Run a worker and replace it whenever the project changes. The old worker stops at once, so that no work runs code that has
+ * been edited. Work waits in the database until a version loads.
  *
  * @throws {CannotStartError} if the first version does not start
  */
@@ -39,30 +39,41 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
   let attempt = new AbortController();
   let debounce: NodeJS.Timeout | undefined;
   let queue: Promise<unknown> = Promise.resolve();
+  let retired: Promise<unknown> = Promise.resolve();
 
+  /** Stop the current worker. It finishes its calls in flight while the next one loads. */
+  const retire = (): void => {
+    const last = current;
+    current = undefined;
+    retired = Promise.all([retired, last?.stop()]);
+  };
   const replace = async (cancel: AbortSignal): Promise<boolean> => {
+    retire(); // the first worker is not cancelled by a change
     const [next] = await Promise.all([startWorker(options, cancel), watcher.followImports()]);
     if (next === undefined) return false;
-    const previous = current;
     current = next;
+    if (cancel.aborted) retire(); // the project changed again while its imports were listed
     void next.ended.then((how) => {
       if (current !== next) return;
       current = undefined;
       note(`the worker exited (${how}); save a file to restart it`);
     });
-    await previous?.stop();
+    await retired;
     return true;
   };
   const reload = (file: string) => {
-    attempt.abort(); // cancel a version that is still loading: it is out of date, and may never finish
     attempt = new AbortController();
     const cancel = attempt.signal;
     const change = `after a change to ${path.relative(worker.cwd, file)}`;
     queue = queue.then(async () => {
       if (cancel.aborted) return;
-      if (await replace(cancel)) return note(`reloaded ${change}`);
-      const state = current ? "the last good version is still running" : "no worker is running";
-      if (!cancel.aborted) note(`reload failed ${change}; ${state}`);
+      const isStarted = await replace(cancel);
+      if (cancel.aborted) return;
+      note(
+        isStarted
+          ? `reloaded ${change}`
+          : `reload failed ${change}; no worker runs until you fix the error`,
+      );
     });
   };
   const watcher = await watchProject(
@@ -74,6 +85,8 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
     },
     {
       onChange: (file) => {
+        attempt.abort(); // cancel a version that is still loading: it is out of date, and may never finish
+        retire();
         clearTimeout(debounce);
         debounce = setTimeout(reload, DEBOUNCE_MS, file);
       },
@@ -90,9 +103,8 @@ export async function startReloadingWorker(options: ReloadOptions): Promise<Runn
     clearTimeout(debounce);
     attempt.abort();
     await queue;
-    const last = current;
-    current = undefined;
-    await last?.stop();
+    retire();
+    await retired;
     onStopped("stopped");
   };
 

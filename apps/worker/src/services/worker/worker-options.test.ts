@@ -1,5 +1,5 @@
 import { defineProject, sagaBuilder } from "@sagascope/core";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { readWorkerOptions } from "./worker-options.ts";
 
 const saga = sagaBuilder("order").step("pay", { invoke: async () => null });
@@ -17,3 +17,19 @@ it.each([
   if (advice === undefined) expect(read().project).toBe(project);
   else expect(read).toThrow(`${caller}() has the unknown option ${advice}`);
 });
+
+it.each([
+  ["startWorker", "nodejs", "development", true],
+  ["startWorker", "nodejs", "production", false],
+  ["startWorker", undefined, "development", false],
+  ["runOnce", "nodejs", "development", false],
+] as const)(
+  "%s with NEXT_RUNTIME %s in %s is refused only if it would outlive an edit",
+  (caller, runtime, mode, isRefused) => {
+    vi.stubEnv("NEXT_RUNTIME", runtime);
+    vi.stubEnv("NODE_ENV", mode);
+    const read = () => readWorkerOptions(caller, project, { databaseUrl: "postgresql:///a" });
+    if (isRefused) expect(read).toThrow("cannot run inside 'next dev'");
+    else expect(read().project).toBe(project);
+  },
+);

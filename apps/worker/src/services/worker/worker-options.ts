@@ -70,6 +70,12 @@ export function readWorkerOptions(
   }
   const unknown = describeUnknownOption(options ?? {}, OPTIONS_OF[caller]);
   if (unknown !== undefined) throw new InvalidConfigError(`${caller}()`, unknown);
+  // Next.js runs `instrumentation.ts` once, and never stops what an edited module has started.
+  if (caller === "startWorker" && processEnv.NEXT_RUNTIME && processEnv.NODE_ENV === "development")
+    throw new InvalidConfigError(
+      "startWorker()",
+      "cannot run inside 'next dev', where it would keep running a step's old code after an edit; run 'sagascope dev' beside it, and call startWorker only if NODE_ENV is 'production'",
+    );
   const { directDatabaseUrl, password, sealKeys, migrate, logger, env } = options ?? {};
   const databaseUrl = requirePostgresUrl("databaseUrl", options?.databaseUrl);
   if (directDatabaseUrl) requirePostgresUrl("directDatabaseUrl", directDatabaseUrl);
