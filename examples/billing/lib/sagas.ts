@@ -1,9 +1,10 @@
 import { type Client, createClient } from "sagascope/client/postgres";
 
-let client: Client | undefined;
+// `next dev` runs a module again after an edit.
+const shared = globalThis as { sagas?: Client };
 
 /** The client is created on first use, because `next build` loads the routes without a DATABASE_URL. */
 export function sagas(): Client {
-  client ??= createClient({ databaseUrl: process.env.DATABASE_URL ?? "" });
-  return client;
+  shared.sagas ??= createClient({ databaseUrl: process.env.DATABASE_URL ?? "" });
+  return shared.sagas;
 }

@@ -179,6 +179,14 @@ it("closing the test kit's client ends a watch that waits", async () => {
   expect((await thrown).message).toContain("the client was closed");
 });
 
+it.each([
+  ["x".repeat(1_025), "at most 1024 characters"],
+  ["a\0b", "NUL"],
+])("a watch refuses a subject that no instance can have (%#)", async (subject, problem) => {
+  const { client, order } = openShop();
+  await expect(client.watch(order, subject).next()).rejects.toThrow(problem);
+});
+
 it("the names of the steps are typed", () => {
   const { order } = openShop();
   const watch = createClient({ url: "http://console.test", token: "t" }).watch(order, "o-1");

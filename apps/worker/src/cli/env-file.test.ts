@@ -53,10 +53,9 @@ function readAsNext(mode: string, environment: Texts): Texts {
 describe("env files", () => {
   it("give the values that Next.js gives", () => {
     const plain = fc.stringMatching(/^[a-z:/.@]{1,6}$/);
-    // Next.js resolves a reference only within its file and the earlier ones, so each file sets what it refers to.
     const piece = fc.oneof(
       plain,
-      fc.constantFrom("${V0}", "${V1}", "${NONE}", "${NONE:-other}", "\\$x"),
+      fc.constantFrom("${V0}", "${V1}", "${V1:-other}", "${NONE}", "${NONE:-other}", "\\$x"),
     );
     const value = fc.array(piece, { maxLength: 3 }).map((pieces) => pieces.join(""));
     const quote = fc.constantFrom("", '"', "'");
@@ -64,11 +63,11 @@ describe("env files", () => {
       fc
         .dictionary(fc.constantFrom("V0", "V1", "V2"), plain)
         .map((values) => Object.entries(values).map(([name, text]) => `${name}=${text}`)),
-      fc.tuple(plain, plain, value, quote).chain(([first, second, third, mark]) =>
-        fc.shuffledSubarray([`V0=${first}`, `V1=${second}`, `V2=${mark}${third}${mark}`], {
-          minLength: 3,
-        }),
-      ),
+      fc
+        .tuple(plain, plain, value, quote)
+        .chain(([first, second, third, mark]) =>
+          fc.shuffledSubarray([`V0=${first}`, `V1=${second}`, `V2=${mark}${third}${mark}`]),
+        ),
     );
     const files = fc.tuple(...FILES.map(() => file));
     const given = fc.dictionary(fc.constantFrom("V0", "V1", "V2"), plain, { maxKeys: 1 });
@@ -83,7 +82,7 @@ describe("env files", () => {
         expect(read(texts, environment, mode)).toEqual(readAsNext(mode, environment));
       },
     );
-    fc.assert(check, { numRuns: 60 });
+    fc.assert(check, { numRuns: 100 });
   });
 
   it("leave a password with dollar signs intact, also where another value refers to it", () => {
@@ -98,10 +97,10 @@ describe("env files", () => {
     fc.assert(check, { numRuns: 50 });
   });
 
-  it("expand references across files and in defaults, and end at a cycle", () => {
+  it("expand references in defaults, and end at a cycle", () => {
     const files = {
-      ".env.local": "URL=https://${SITE}/${PAGE:-${HOME_PAGE}}\nSITE=localhost",
-      ".env": "SITE=shop\nHOME_PAGE=index\nA=${B}1\nB=${A}2\nC=${C:-own}\nD=\\${SITE}${toString}",
+      ".env.local": "URL=https://${SITE}/${PAGE:-${HOME_PAGE}}\nSITE=localhost\nHOME_PAGE=index",
+      ".env": "SITE=shop\nA=${B}1\nB=${A}2\nC=${C:-own}\nD=\\${SITE}${toString}",
     };
     expect(read(files)).toMatchObject({
       URL: "https://localhost/index",

@@ -35,31 +35,35 @@ export function readEnvFiles(
   environment: Variables,
   warn: (text: string) => void,
 ): EnvFiles {
-  const written = new Map<string, string>();
+  const variables: Record<string, string> = {};
   const sources: Record<string, string> = {};
+  const unsetOf = new Map<string, string | undefined>();
   for (const file of listEnvFiles(mode)) {
-    const overridden = listOverridden(environment, Object.fromEntries(written));
-    for (const [name, value] of Object.entries(parse(readText(path.join(folder, file), warn)))) {
-      if (environment[name] !== undefined || written.has(name) || overridden.includes(name))
-        continue;
-      written.set(name, value);
+    const known = { ...environment, ...variables };
+    const overridden = listOverridden(environment, variables);
+    const written = new Map(
+      Object.entries(parse(readText(path.join(folder, file), warn))).filter(
+        ([name]) => known[name] === undefined && !overridden.includes(name),
+      ),
+    );
+    // As in Next.js, a reference does not see later files. Otherwise the application and its worker could differ.
+    for (const name of written.keys()) {
+      const { value, unset } = expandVariable(name, written, known);
+      variables[name] = value;
       sources[name] = file;
+      unsetOf.set(name, unset[0]);
     }
   }
   const placeOf = (name: string) => `'${path.join(folder, sources[name] ?? "")}'`;
-  const hasOwnDatabase =
-    environment.SAGASCOPE_DATABASE_URL || written.get("SAGASCOPE_DATABASE_URL");
-  const variables: Record<string, string> = {};
-  for (const name of written.keys()) {
-    const { value, unset } = expandVariable(name, written, environment);
+  const hasOwnDatabase = environment.SAGASCOPE_DATABASE_URL || variables.SAGASCOPE_DATABASE_URL;
+  for (const [name, unset] of unsetOf) {
     // The files often belong to an application, whose variables may refer to some that only its host sets.
     const isOurs = name.startsWith("SAGASCOPE_") || (name === "DATABASE_URL" && !hasOwnDatabase);
-    if (isOurs && unset.length > 0) {
+    if (isOurs && unset !== undefined) {
       throw new UsageError(
-        `${placeOf(name)}: ${name} refers to \${${unset[0]}}, which is not set; set it, or write \\$ for a dollar sign`,
+        `${placeOf(name)}: ${name} refers to \${${unset}}, which is not set in that file or with higher precedence; set it, or write \\$ for a dollar sign`,
       );
     }
-    variables[name] = value;
   }
   if (hasOwnDatabase || isPostgresUrl(variables.DATABASE_URL || undefined))
     return { variables, sources };

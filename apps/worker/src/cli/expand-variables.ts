@@ -5,7 +5,7 @@ const REFERENCE = /\\\$|\$\{(\w+)(?::-((?:\$\{\w+\}|[^}])*))?\}/g;
  * The value of an env file's variable, with its references expanded. Unlike `dotenv-expand`, this leaves `$NAME` alone, so
  * that a password may contain a dollar sign. A variable that is unset, or that refers to itself, is empty.
  *
- * @param written - the files' values
+ * @param written - the file's values
  * @param environment - the other variables, whose values are not expanded
  */
 export function expandVariable(

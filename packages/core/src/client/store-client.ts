@@ -1,7 +1,7 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
-import type { Envelope } from "../envelope/envelope.ts";
+import { type Envelope, MAX_ATTRIBUTE_CHARACTERS } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
@@ -72,6 +72,12 @@ export async function requireAwaitedKey(
 ): Promise<InstanceKey> {
   const key = await requireKey(store, machine, subject);
   if (subject.includes("\0")) throw new InvalidConfigError("subject", "must not contain NUL");
+  // No instance can have such a subject, so a watch would wait forever.
+  if ([...subject].length > MAX_ATTRIBUTE_CHARACTERS)
+    throw new InvalidConfigError(
+      "subject",
+      `must be at most ${MAX_ATTRIBUTE_CHARACTERS} characters`,
+    );
   return key;
 }
 

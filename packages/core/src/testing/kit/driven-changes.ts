@@ -4,7 +4,7 @@ import type { ClientStore, Settling } from "../../client/client-store.ts";
 import { DEFAULT_RESULT_TIMEOUT_MS } from "../../client/requests.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
-import type { DrivenEngine } from "./memory-client.ts";
+import type { DrivenEngine } from "./driven-engine.ts";
 
 /** How often, in real time, a watch that cannot continue checks whether the test has acted. */
 const IDLE_POLL_MS = 5;

@@ -13,40 +13,24 @@ import {
 import { UnknownMachineError } from "../../client/errors.ts";
 import { createStoreClient } from "../../client/store-client.ts";
 import { CANCEL_EVENT, defaultEventName, START_EVENT } from "../../envelope/event-names.ts";
-import type { Clock } from "../../kernel/clock.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { isLimitQueue, isWithdrawn } from "../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
-import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
 import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import { findFirstStart } from "../../stores/memory/lanes/first-start.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
 import { descendantsOf, readOpenCalls, readState } from "../../stores/memory/lanes/read-state.ts";
-import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
 import type { LetterRow } from "../../stores/memory/rows.ts";
 import { keyOf } from "../../stores/memory/table.ts";
 import { drivenChanges } from "./driven-changes.ts";
+import type { DrivenEngine } from "./driven-engine.ts";
 
 /** Real-time polling interval for an instance that a callback actor may advance. */
 const CALLBACK_POLL_MS = 5;
-
-/** The parts of an in-memory engine that its client uses. */
-export interface DrivenEngine {
-  readonly database: MemoryDatabase;
-  readonly clock: Clock;
-  readonly lanes: Pick<LaneStore, "load">;
-  /** Advance simulated time, stopping as soon as `isOver` returns true. */
-  advance(ms: number, isOver: () => Promise<boolean>): Promise<unknown>;
-  /** Process what is due now, once, and return whether there was any work. */
-  runPass(): Promise<boolean>;
-  /** Advance simulated time to the next work, unless there is none until then. */
-  skipToNextWork(untilMs: number): void;
-  hasCallbacks(): boolean;
-  heldBecause(chartId: number): string | undefined;
-}
 
 /** The client of an in-memory engine. Only `result`, `step` and `watch` run the engine, and a timeout is simulated time. */
 export function createMemoryClient(engine: DrivenEngine): Client {

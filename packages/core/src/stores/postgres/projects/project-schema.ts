@@ -64,7 +64,7 @@ function mismatchText({ project, schema }: ProjectSchema, who: string, own: stri
 
 function workerMismatch(recorded: ProjectSchema, own: string): SchemaMismatchError {
   return new SchemaMismatchError(
-    `${mismatchText(recorded, "worker", own)}. If this is the same environment, correct ?schema= or search_path in its URL, PGOPTIONS or role, or run 'sagascope project set-schema ${recorded.project}' with its settings`,
+    `${mismatchText(recorded, "worker", own)}. If this is the same environment, correct ?schema= or search_path in its URL, PGOPTIONS or role, or run 'sagascope project set-schema ${recorded.project}' with its settings to move all instances to it`,
   );
 }
 
