@@ -11,6 +11,7 @@ import {
 } from "../../testing/fixtures/faults/fault-scene.ts";
 import { FAULT_STORIES } from "../../testing/fixtures/faults/fault-stories.ts";
 import type { SubjectStory } from "../../testing/fixtures/operations/subject-story.ts";
+import type { FaultTarget } from "../../testing/fixtures/postgres/faulty-pool.ts";
 import { IS_SOAK } from "../../testing/fixtures/soak.ts";
 
 /**
@@ -18,8 +19,6 @@ import { IS_SOAK } from "../../testing/fixtures/soak.ts";
  * very busy machine.
  */
 const STORY_TIMEOUT_MS = 600_000;
-
-const TRIES_MAX = 10;
 
 const WRITES = writesOfEngineStores();
 const failedWrites = new Set<string>();
@@ -65,10 +64,10 @@ describe.each(Object.entries(FAULT_STORIES))(
         expect(points).not.toEqual([]);
         const sample = new Set([...points.filter(isNew), ...points.slice(-1)]);
         let runs = 0;
-        const inject = async ({ n, fault, text }: FaultPoint) => {
-          const what = `${fault}: ${n}. ${text}`;
+        const inject = async (target: FaultTarget) => {
+          const what = JSON.stringify(target);
           runs += 1;
-          const told = await scene.tell(`${subjectPrefix}.${runs}`, story, { n, fault });
+          const told = await scene.tell(`${subjectPrefix}.${runs}`, story, target);
           expect(told.failed, what).toBeDefined();
           failedWrites.add(told.failed?.operation ?? "");
           expect(withoutSecondArrivals(told.stored), what).toEqual(
@@ -79,12 +78,9 @@ describe.each(Object.entries(FAULT_STORIES))(
           expect(offersOf(told), what).toBeGreaterThanOrEqual(offersOf(undisturbed));
         };
         for (const point of new Set([...sample, ...(IS_SOAK ? points : [])])) await inject(point);
-        // The n-th statement is not the same in every run, so a write can be missed. Aim at it again, from a new run.
-        for (let tries = 0; tries < TRIES_MAX && undisturbed.sent.some(isMissed); tries += 1) {
-          const { sent } = await scene.tell(`${subjectPrefix}.again.${tries}`, story);
-          for (const [at, statement] of sent.entries())
-            if (isMissed(statement)) await inject({ ...statement, n: at + 1, fault: "refused" });
-        }
+        // The n-th statement is not the same in every run, so a write can be missed. Aim at it by its name.
+        for (const { operation } of undisturbed.sent)
+          if (isMissed({ operation })) await inject({ operation, fault: "refused" });
       },
       STORY_TIMEOUT_MS,
     );

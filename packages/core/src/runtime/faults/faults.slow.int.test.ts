@@ -78,7 +78,7 @@ const project = defineProject({
 let database: TestDatabase;
 let engine: Engine;
 let found = 0; // commits found to have succeeded although their response was lost
-const faulty = makeFaultyPools("transactions");
+const faulty = makeFaultyPools("commits");
 
 beforeAll(async () => {
   database = await createTestDatabase();
