@@ -12,6 +12,9 @@ import { buildScenario, type Scenario } from "../simulation/scenario.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { Backend } from "../simulation/worker.ts";
 
+/** Keys and the subjects of children contain a tag of their database. */
+const OWN_TO_STORE = ["deadLetterId", "key", "subject"];
+
 interface Sample extends InstanceKey {
   readonly state: InstanceState;
   /** The first value of a watch. */
@@ -65,7 +68,7 @@ async function sample(
     const samples = tick % 3 === 0 ? (await Promise.all(keys.map(read))).flat() : [];
     await onTick?.(samples);
     expect(samples.flatMap(contradictionsOf)).toEqual([]);
-    for (const { subject, state, progress } of samples) {
+    for (const [at, { machineId, state, progress }] of samples.entries()) {
       const { status, shownStatus, step } = state;
       expect([progress.status, progress.shownStatus, progress.step]).toEqual([
         status,
@@ -73,8 +76,8 @@ async function sample(
         step,
       ]);
       const facts = JSON.stringify(
-        [tick, subject, state.status, state.value, state.ledger],
-        (key, value) => (key === "deadLetterId" ? true : value),
+        [tick, at, machineId, state.status, state.value, state.ledger],
+        (key, value) => (OWN_TO_STORE.includes(key) ? true : value),
       );
       statuses.set(facts, [shownStatus, ...progress.steps.map((one) => one.status)].join());
     }
