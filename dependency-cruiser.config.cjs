@@ -48,7 +48,7 @@ const CORE = "^packages/core/src";
 const ROUTER = "^apps/web/src/server/trpc/router\\.ts$";
 /** Shared helpers of the console's tests. `no-test-code-in-production` keeps them out of pages. */
 const WEB_TESTING = "^apps/web/src/.*testing/";
-const TESTS = "\\.(test|contract)\\.(tsx?|mjs)$";
+const TESTS = "\\.test\\.(tsx?|mjs)$";
 
 const sliceRules = Object.entries(MAY_IMPORT).map(([slice, allowed]) => ({
   name: `core-${slice}-imports-down`,
@@ -143,7 +143,7 @@ module.exports = {
     {
       name: "no-test-code-in-production",
       severity: "error",
-      comment: "contracts, testing/ and vitest are for tests",
+      comment: "testing/ and vitest are for tests",
       from: { path: "^(packages|apps|prisma)/", pathNot: `${TESTS}|/testing/` },
       to: { path: `${TESTS}|/testing/|^tests/|^node_modules/vitest/` },
     },

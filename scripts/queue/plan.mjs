@@ -25,7 +25,7 @@ export const SUITES = {
   sql: /(^prisma\/|stores\/postgres\/|runtime\/engine(?=\.)|server\/reads\/|access\/limited-role|separate-roles|compatibility\/|read-plans).*\.int\./,
   rabbitmq:
     /(brokers\/rabbitmq\/|brokers\/dead-letter-queue\.(slow|soak)|rabbitmq-round-trip).*\.int\./,
-  clients: /(core\/src\/brokers\/|rabbitmq-round-trip).*\.int\./,
+  clients: /((core\/src|^tests)\/brokers\/|rabbitmq-round-trip).*\.int\./,
   versions:
     /\/(src\/migrate|separate-roles|postgres-engine-stores|due-work-plans|runtime\/engine|instances\/list-instances|rabbitmq-broker)(\.slow|\.soak)?\.int\./,
   "newest-node":

@@ -6,7 +6,6 @@ import { createClient } from "redis";
 import { expect, it, onTestFinished } from "vitest";
 import type { Broker } from "../brokers/broker.ts";
 import type { BrokerAddress } from "../brokers/broker-address.ts";
-import { newTopic } from "../brokers/contract/contract-bench.ts";
 import { decodeJson, encodeJson, type JsonMapping } from "../brokers/json-mapping.ts";
 import { kafkaBroker } from "../brokers/kafka/kafka-broker.ts";
 import { natsBroker } from "../brokers/nats/nats-broker.ts";
@@ -17,6 +16,7 @@ import { toRedisStream } from "../feeds/sinks/redis-stream/to-redis-stream.ts";
 import type { Project } from "../projects/define-project.ts";
 import { brokersOf, type IntakeDefinition, toBroker } from "../projects/intake.ts";
 import { machineDocumentOf, systemDocumentOf } from "../projects/project-documents.ts";
+import { newTopic } from "../testing/contracts/brokers/contract-bench.ts";
 import {
   openDocumentClient,
   type Transport,

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe } from "vitest";
+import { deadLetterQueueContract } from "../testing/contracts/brokers/dead-letter-queue.contract.ts";
 import { failingServices } from "../testing/fixtures/failing-services/failing-services.ts";
 import {
   createTestDatabase,
   type TestDatabase,
 } from "../testing/fixtures/postgres/test-database.ts";
-import { deadLetterQueueContract } from "./dead-letter-queue.contract.ts";
 
 let database: TestDatabase;
 beforeAll(async () => {

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { envelopeOf, newTopic } from "../testing/contracts/brokers/contract-bench.ts";
 import { awsError, startSqsProxy } from "../testing/fixtures/brokers/sqs-proxy.ts";
 import { type TestBrokerServer, testBrokers } from "../testing/fixtures/brokers/test-brokers.ts";
 import { closedAfterTest } from "../testing/fixtures/closed-after-test.ts";
@@ -7,7 +8,6 @@ import { startSqs } from "../testing/fixtures/failing-services/sqs-service.ts";
 import { hasProgram, startOwnServer } from "../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
 import type { EndCheck } from "./broker-driver.ts";
-import { envelopeOf, newTopic } from "./contract/contract-bench.ts";
 import { redisCommands } from "./redis-streams/redis-commands.ts";
 import { redisStreamsBroker } from "./redis-streams/redis-streams-broker.ts";
 import { sqsBroker } from "./sqs/sqs-broker.ts";

@@ -1,10 +1,10 @@
 import { describe, it, type TestContext } from "vitest";
-import { envelopeOf } from "../brokers/contract/contract-bench.ts";
 import type { DeadLetterAdapter } from "../brokers/dead-letter-queue.ts";
 import { kafkaDeadLetters } from "../brokers/kafka/kafka-dead-letters.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { sqsBroker } from "../brokers/sqs/sqs-broker.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
+import { envelopeOf } from "../testing/contracts/brokers/contract-bench.ts";
 import { isKafkaMissing, loadTestKafka } from "../testing/fixtures/brokers/kafka-installation.ts";
 import { kafka, nats, type OtherStream, redis } from "../testing/fixtures/brokers/other-streams.ts";
 import { sharedKafka } from "../testing/fixtures/brokers/test-kafka.ts";

@@ -1,12 +1,6 @@
 import { createClient } from "redis";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { BrokerOptions } from "../brokers/broker-options.ts";
-import {
-  envelopeOf,
-  firstDeliveries,
-  numberOf,
-  pausable,
-} from "../brokers/contract/contract-bench.ts";
 import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import { TAKE } from "../brokers/redis-streams/shard-scripts.ts";
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
@@ -14,6 +8,12 @@ import { systemClock } from "../kernel/clock.ts";
 import { newId } from "../kernel/ids.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
+import {
+  envelopeOf,
+  firstDeliveries,
+  numberOf,
+  pausable,
+} from "../testing/contracts/brokers/contract-bench.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/brokers/test-redis.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";

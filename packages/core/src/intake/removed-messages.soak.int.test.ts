@@ -2,13 +2,13 @@ import { jetstream, jetstreamManager, type StreamConfig } from "@nats-io/jetstre
 import { connect } from "@nats-io/transport-node";
 import { createClient } from "redis";
 import { describe, it, type TestContext } from "vitest";
-import { envelopeOf } from "../brokers/contract/contract-bench.ts";
 import { natsBroker } from "../brokers/nats/nats-broker.ts";
 import { natsDeadLetters } from "../brokers/nats/nats-dead-letters.ts";
 import { redisStreamsBroker } from "../brokers/redis-streams/redis-streams-broker.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { newId } from "../kernel/ids.ts";
 import { sleep } from "../kernel/wait.ts";
+import { envelopeOf } from "../testing/contracts/brokers/contract-bench.ts";
 import { type WatchedInput, watchedInputs } from "../testing/fixtures/brokers/watched-inputs.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { hasProgram, startOwnServer } from "../testing/fixtures/network/own-server.ts";

@@ -1,6 +1,6 @@
 import { describe } from "vitest";
-import { brokerContract } from "../brokers/broker.contract.ts";
 import { createMemoryOutbox } from "../stores/memory/outbox/memory-outbox.ts";
+import { brokerContract } from "../testing/contracts/brokers/broker.contract.ts";
 import { outboxBroker } from "./outbox-broker.ts";
 
 describe("a broker on an in-memory outbox table [BRK-15]", () => {

@@ -1,27 +1,15 @@
-export { brokerContract } from "../brokers/broker.contract.ts";
+export { brokerContract } from "./contracts/brokers/broker.contract.ts";
 export {
   type BrokerFaults,
   brokerFaultsContract,
   type FaultAbilities,
-} from "../brokers/broker-faults.contract.ts";
-export type { BrokerContractOptions, BrokerUnderTest } from "../brokers/contract/contract-bench.ts";
+} from "./contracts/brokers/broker-faults.contract.ts";
+export type { BrokerContractOptions, BrokerUnderTest } from "./contracts/brokers/contract-bench.ts";
 export {
   deadLetterQueueContract,
   type FailingService,
-} from "../brokers/dead-letter-queue.contract.ts";
-export { feedStoresContract } from "../feeds/feed-stores.contract.ts";
-export { outboxCrashesContract } from "../outbox/outbox-crashes.contract.ts";
-export { outboxLaterContract } from "../outbox/outbox-later.contract.ts";
-export { outboxStorageContract } from "../outbox/outbox-storage.contract.ts";
-export { commandStoreContract } from "../ports/contracts/command-store.contract.ts";
-export { effectStoreContract } from "../ports/contracts/effect-store.contract.ts";
-export {
-  engineStoresContract,
-  laneStoreContract,
-} from "../ports/contracts/engine-stores.contract.ts";
-export { instanceWorkContract } from "../ports/contracts/instance-work.contract.ts";
-export { replayJobStoreContract } from "../ports/contracts/replay-job-store.contract.ts";
-export { workerStoreContract } from "../ports/contracts/worker-store.contract.ts";
+} from "./contracts/brokers/dead-letter-queue.contract.ts";
+export { outboxStorageContract } from "./contracts/outbox/outbox-storage.contract.ts";
 export {
   type BrokerElsewhere,
   type DoomedConsumer,

@@ -11,7 +11,7 @@ import { removeBrokerTopic } from "../../../../../bench/brokering/remove-broker-
 import {
   envelopeOf,
   newTopic,
-} from "../../../../../packages/core/src/brokers/contract/contract-bench.ts";
+} from "../../../../../packages/core/src/testing/contracts/brokers/contract-bench.ts";
 import {
   isServerMissing,
   TEST_NATS_URL,

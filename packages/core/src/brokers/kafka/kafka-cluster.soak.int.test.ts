@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
+import { envelopeOf, numberOf, takeOne } from "../../testing/contracts/brokers/contract-bench.ts";
 import {
   isKafkaMissing,
   KAFKA_VERSION,
@@ -13,7 +14,6 @@ import { eventually } from "../../testing/fixtures/eventually.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import type { Broker } from "../broker.ts";
-import { envelopeOf, numberOf, takeOne } from "../contract/contract-bench.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 import { kafkaDeadLetters } from "./kafka-dead-letters.ts";
 

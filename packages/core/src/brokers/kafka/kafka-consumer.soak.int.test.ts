@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { newTopic } from "../../testing/contracts/brokers/contract-bench.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
 } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
-import { newTopic } from "../contract/contract-bench.ts";
 import type { KafkaError, KafkaPackage, KafkaPartition, KafkaSettings } from "./kafka-client.ts";
 import { openConsumer } from "./kafka-consumer.ts";
 import { CODES } from "./kafka-errors.ts";

@@ -1,4 +1,6 @@
 import { describe } from "vitest";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
+import { deadLetterQueueContract } from "../../testing/contracts/brokers/dead-letter-queue.contract.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
@@ -6,8 +8,6 @@ import {
 } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
 import { startKafkaService } from "../../testing/fixtures/failing-services/kafka-service.ts";
-import { brokerContract } from "../broker.contract.ts";
-import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 
 describe.skipIf(isKafkaMissing()).each(["classic", "consumer"] as const)(

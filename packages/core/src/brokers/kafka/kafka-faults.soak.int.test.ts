@@ -1,4 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { brokerFaultsContract } from "../../testing/contracts/brokers/broker-faults.contract.ts";
+import { envelopeOf, newTopic, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
@@ -10,9 +12,7 @@ import { sharedKafka, testKafka } from "../../testing/fixtures/brokers/test-kafk
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { faultsOf } from "../../testing/fixtures/network/fault-proxy.ts";
 import type { Broker } from "../broker.ts";
-import { brokerFaultsContract } from "../broker-faults.contract.ts";
 import type { BrokerOptions } from "../broker-options.ts";
-import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 
 const LEASE_MS = 3_000;

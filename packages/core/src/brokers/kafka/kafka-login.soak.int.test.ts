@@ -1,4 +1,5 @@
 import { describe, it, type TestContext } from "vitest";
+import { envelopeOf, newTopic } from "../../testing/contracts/brokers/contract-bench.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
@@ -8,7 +9,6 @@ import { startKafkaProxy } from "../../testing/fixtures/brokers/kafka-proxy.ts";
 import { KAFKA_USER, type KafkaPorts } from "../../testing/fixtures/brokers/own-kafka.ts";
 import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { envelopeOf, newTopic } from "../contract/contract-bench.ts";
 import { isOutage } from "../errors.ts";
 import { SettingProblem } from "../setting-problem.ts";
 import { kafkaBroker } from "./kafka-broker.ts";

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
+  envelopeOf,
+  largeEnvelope,
+  newTopic,
+  takeOne,
+} from "../../testing/contracts/brokers/contract-bench.ts";
+import {
   isKafkaMissing,
   KAFKA_SKIP,
   loadTestKafka,
@@ -10,7 +16,6 @@ import { sharedKafka, type TestKafka } from "../../testing/fixtures/brokers/test
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
-import { envelopeOf, largeEnvelope, newTopic, takeOne } from "../contract/contract-bench.ts";
 import { kafkaBroker, kafkaSettingsOf } from "./kafka-broker.ts";
 import { kafkaConnection } from "./kafka-connection.ts";
 import type { KafkaOptions } from "./kafka-options.ts";

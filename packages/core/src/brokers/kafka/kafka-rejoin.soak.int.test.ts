@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { envelopeOf, newTopic, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import {
   isKafkaMissing,
   KAFKA_SKIP,
@@ -10,7 +11,6 @@ import { field } from "../../testing/fixtures/brokers/kafka-requests.ts";
 import { sharedKafka } from "../../testing/fixtures/brokers/test-kafka.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
 import { kafkaBroker } from "./kafka-broker.ts";
 
 const OFFSET_COMMIT = 8;

@@ -1,7 +1,7 @@
 // @soak: an imported file sets the size or the seed of these tests.
 import { describe } from "vitest";
-import { brokerContract } from "../broker.contract.ts";
-import { endedConsumerCase } from "../contract/run-through.contract.ts";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
+import { endedConsumerCase } from "../../testing/contracts/brokers/run-through.contract.ts";
 import { createMemoryBrokerServer, memoryBroker } from "./memory-broker.ts";
 
 describe("the in-memory broker [BRK-15]", () => {

@@ -2,9 +2,9 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, headers } from "@nats-io/transport-node";
 import { describe } from "vitest";
 import { newId } from "../../kernel/ids.ts";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
 import { isServerMissing, TEST_NATS_URL } from "../../testing/fixtures/network/test-servers.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { brokerContract } from "../broker.contract.ts";
 import { natsBroker } from "./nats-broker.ts";
 
 const isMissing = await isServerMissing(TEST_NATS_URL);

@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { consume, envelopeOf, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { freePort } from "../../testing/fixtures/network/free-port.ts";
@@ -12,7 +13,6 @@ import {
 } from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { brokerOfUrl } from "../broker-of-url.ts";
-import { consume, envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { deadLetterAdapterOfUrl } from "../dead-letter-adapter-of-url.ts";
 import type { DeadLetterQueue } from "../dead-letter-queue.ts";
 import { natsBroker } from "./nats-broker.ts";

@@ -3,13 +3,6 @@ import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
-import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
-import {
-  hasProgram,
-  type OwnServer,
-  startOwnServer,
-} from "../../testing/fixtures/network/own-server.ts";
-import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import {
   consume,
   envelopeOf,
@@ -17,7 +10,14 @@ import {
   largeEnvelope,
   numberOf,
   takeOne,
-} from "../contract/contract-bench.ts";
+} from "../../testing/contracts/brokers/contract-bench.ts";
+import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
+import {
+  hasProgram,
+  type OwnServer,
+  startOwnServer,
+} from "../../testing/fixtures/network/own-server.ts";
+import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 import { natsDeadLetters } from "./nats-dead-letters.ts";
 

@@ -2,6 +2,14 @@ import { writeFileSync } from "node:fs";
 import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import {
+  consume,
+  envelopeOf,
+  firstDeliveries,
+  largeEnvelope,
+  numberOf,
+  takeOne,
+} from "../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import {
@@ -10,14 +18,6 @@ import {
   startOwnServer,
 } from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import {
-  consume,
-  envelopeOf,
-  firstDeliveries,
-  largeEnvelope,
-  numberOf,
-  takeOne,
-} from "../contract/contract-bench.ts";
 import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 
 const isMissing = !(await hasProgram("nats-server"));

@@ -4,6 +4,12 @@ import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
+import {
+  consume,
+  envelopeOf,
+  numberOf,
+  takeOne,
+} from "../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import {
@@ -13,7 +19,6 @@ import {
 } from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import type { BrokerDelivery, BrokerSubscription } from "../broker.ts";
-import { consume, envelopeOf, numberOf, takeOne } from "../contract/contract-bench.ts";
 import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 
 const isMissing = !(await hasProgram("nats-server"));

@@ -2,11 +2,11 @@ import { connect } from "amqplib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
 import { newId } from "../../kernel/ids.ts";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
+import { consume, newTopic } from "../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { brokerContract } from "../broker.contract.ts";
-import { consume, newTopic } from "../contract/contract-bench.ts";
 import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 
 const SHARDS = 3;

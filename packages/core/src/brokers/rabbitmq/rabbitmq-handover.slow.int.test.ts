@@ -1,13 +1,13 @@
 import { connect } from "amqplib";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { newId } from "../../kernel/ids.ts";
+import { envelopeOf, newTopic, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
+import { recordFirstDelivery } from "../../testing/contracts/brokers/run-through.contract.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { isServerMissing, TEST_RABBITMQ_URL } from "../../testing/fixtures/network/test-servers.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
 import { sized } from "../../testing/fixtures/soak.ts";
 import type { Broker } from "../broker.ts";
-import { envelopeOf, newTopic, numberOf } from "../contract/contract-bench.ts";
-import { recordFirstDelivery } from "../contract/run-through.contract.ts";
 import { rabbitMqBroker } from "./rabbitmq-broker.ts";
 
 const SHARDS = 2;

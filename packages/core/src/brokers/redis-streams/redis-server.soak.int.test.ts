@@ -3,13 +3,13 @@ import { createClient, createCluster } from "redis";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import type { RawMessage } from "../../envelope/messages/raw-message.ts";
+import { consume, envelopeOf, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { startFaultProxy } from "../../testing/fixtures/network/fault-proxy.ts";
 import { freePort } from "../../testing/fixtures/network/free-port.ts";
 import { hasProgram, startOwnServer } from "../../testing/fixtures/network/own-server.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { consume, envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type RedisStreamsOptions, redisStreamsBroker } from "./redis-streams-broker.ts";
 
 const isMissing = !(await hasProgram("redis-server"));

@@ -2,10 +2,10 @@ import { createClient } from "redis";
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { newId } from "../../kernel/ids.ts";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
 import { isRedisMissing, TEST_REDIS_URL } from "../../testing/fixtures/brokers/test-redis.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { brokerContract } from "../broker.contract.ts";
 import type { IntakeSubscribeOptions } from "../subscription.ts";
 import { redisStreamsBroker } from "./redis-streams-broker.ts";
 

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe } from "vitest";
+import { brokerContract } from "../../testing/contracts/brokers/broker.contract.ts";
+import { deadLetterQueueContract } from "../../testing/contracts/brokers/dead-letter-queue.contract.ts";
 import { isMotoMissing, startMoto } from "../../testing/fixtures/brokers/moto.ts";
 import { startMotoFifoProxy } from "../../testing/fixtures/brokers/moto-fifo-proxy.ts";
 import { sqsContractServer } from "../../testing/fixtures/brokers/sqs-contract-server.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { connectSqs, sqsServiceOn } from "../../testing/fixtures/failing-services/sqs-service.ts";
 import { skipReason } from "../../testing/fixtures/skip-reason.ts";
-import { brokerContract } from "../broker.contract.ts";
-import { deadLetterQueueContract } from "../dead-letter-queue.contract.ts";
 
 const isMissing = isMotoMissing();
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { envelopeOf, numberOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import { startScriptedSqs } from "../../testing/fixtures/brokers/scripted-sqs.ts";
 import { closedAfterTest } from "../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../testing/fixtures/eventually.ts";
-import { envelopeOf, numberOf } from "../contract/contract-bench.ts";
 import { type SqsOptions, sqsBroker } from "./sqs-broker.ts";
 
 const QueueName = "sagascope-t.fifo";

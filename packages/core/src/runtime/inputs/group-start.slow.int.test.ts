@@ -1,9 +1,9 @@
 import { describe, expect, it, type TestContext } from "vitest";
 import type { BrokerAddress } from "../../brokers/broker-address.ts";
-import { envelopeOf } from "../../brokers/contract/contract-bench.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { ProjectDefinition } from "../../projects/project.ts";
+import { envelopeOf } from "../../testing/contracts/brokers/contract-bench.ts";
 import { isKafkaMissing } from "../../testing/fixtures/brokers/kafka-installation.ts";
 import { kafka, nats, redis } from "../../testing/fixtures/brokers/other-streams.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";

@@ -1,6 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { DecodeMessage } from "../../brokers/broker.ts";
-import { largeEnvelope } from "../../brokers/contract/contract-bench.ts";
 import { createBroker } from "../../brokers/create-broker.ts";
 import { decodeJson } from "../../brokers/json-mapping.ts";
 import {
@@ -12,6 +11,7 @@ import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { fromPgPool, requestCommand, unsealLetter } from "../../stores/postgres/index.ts";
+import { largeEnvelope } from "../../testing/contracts/brokers/contract-bench.ts";
 import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,

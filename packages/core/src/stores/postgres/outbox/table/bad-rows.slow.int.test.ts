@@ -1,10 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { envelopeOf, numberOf, takeOne } from "../../../../brokers/contract/contract-bench.ts";
 import { encodeEnvelope } from "../../../../envelope/encode-envelope.ts";
 import { type Logger, silentLogger } from "../../../../kernel/logger.ts";
 import { outboxBroker } from "../../../../outbox/outbox-broker.ts";
 import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
 import { createOutboxRelay } from "../../../../outbox/relay/outbox-relay.ts";
+import {
+  envelopeOf,
+  numberOf,
+  takeOne,
+} from "../../../../testing/contracts/brokers/contract-bench.ts";
 import { closedAfterTest } from "../../../../testing/fixtures/closed-after-test.ts";
 import { eventually } from "../../../../testing/fixtures/eventually.ts";
 import { claimOf } from "../../../../testing/fixtures/outbox/outbox-contract-bench.ts";

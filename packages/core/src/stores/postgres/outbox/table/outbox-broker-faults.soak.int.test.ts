@@ -1,7 +1,7 @@
 // @soak: an imported file sets the size or the seed of these tests.
 import type pg from "pg";
 import { afterAll, beforeAll, describe } from "vitest";
-import { brokerFaultsContract } from "../../../../brokers/broker-faults.contract.ts";
+import { brokerFaultsContract } from "../../../../testing/contracts/brokers/broker-faults.contract.ts";
 import {
   type FaultProxy,
   faultsOf,

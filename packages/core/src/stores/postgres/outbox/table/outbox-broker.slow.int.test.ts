@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { brokerContract } from "../../../../brokers/broker.contract.ts";
+import { brokerContract } from "../../../../testing/contracts/brokers/broker.contract.ts";
 import {
   BROKER_TABLE,
   outboxBrokerOn,
