@@ -14,7 +14,7 @@ export type FindingKind =
   | "unanswered_wait";
 
 /**
- * Most severe first. `silent`: nothing reports the problem. `warning`: also unreported, but it may be intended.
+ * Most severe first. `silent`: the chart neither handles nor reports the problem. `warning`: likewise, but it may be intended.
  * `dead_letter`: a dead letter reports it to an operator.
  */
 export const SEVERITIES = ["silent", "warning", "dead_letter"] as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Project } from "../projects/define-project.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
-import { reproducePath } from "../testing/fixtures/sagas/reproduce-path.ts";
+import { type Reproduction, reproducePath } from "../testing/fixtures/sagas/reproduce-path.ts";
 import {
   FAULTY,
   never,
@@ -11,12 +11,30 @@ import {
   twice,
   undoable,
 } from "../testing/fixtures/sagas/seeded-sagas.ts";
+import { modelOf } from "./model.ts";
 import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 
+/**
+ * The dead letters of each step, without those that the engine opens for a chart that does not handle a fault: an early
+ * event that it does not take, and a call that a machine interrupts. `verify` judges the chart, so it predicts neither.
+ */
+function withoutFallbacks(project: Project, path: Finding["path"], steps: Reproduction["steps"]) {
+  const isSaga = project.machines.some((one) => modelOf("p", one, false).saga !== undefined);
+  return steps.map(({ states, deadLetters }, at) => {
+    const isIgnored = path[at]?.kind === "event" && path[at].transitions.length === 0;
+    const hasInterrupted = path.slice(0, at + 1).some(({ interrupted }) => interrupted.length > 0);
+    const hasAbandoned = !isSaga && (hasInterrupted || path[at]?.kind === "cancel");
+    const isFallback = (reason: string) =>
+      (reason === "early_event" && isIgnored) || (reason === "unknown_outcome" && hasAbandoned);
+    return { states, deadLetters: deadLetters.filter((reason) => !isFallback(reason)) };
+  });
+}
+
 /** Follow a finding's path on the real engine, and judge it by the fake services' ledger and the dead letters. */
 async function expectReproduced(project: Project, { id, kind, severity, path }: Finding) {
-  const { engine, steps, applied, attempts } = await reproducePath(project, "m", path);
+  const { engine, applied, attempts, ...real } = await reproducePath(project, "m", path);
+  const steps = withoutFallbacks(project, path, real.steps);
   const name = id.slice(kind.length + 1).replace("paying/", "pay/");
   const instance = await engine.findInstance("m", "s");
   const letters = steps.flatMap(({ deadLetters }) => deadLetters);
@@ -56,6 +74,24 @@ describe("verify", () => {
       for (const finding of findings) await expectReproduced(project, finding);
     },
   );
+
+  it("would fail if a saga's dead letter for an unknown outcome were not predicted", async () => {
+    const project = projectOf(
+      sagaBuilder("m")
+        .step("pay", { ...undoable, timeoutMs: 5_000 })
+        .machine(),
+    );
+    const [{ findings = [] } = {}] = verifyProject(project);
+    const found = findings.find(({ path }) =>
+      path.some(({ deadLetters }) => deadLetters.includes("unknown_outcome")),
+    ) as Finding;
+    const path = found.path.map((step) => ({ ...step, deadLetters: [] }));
+
+    await expectReproduced(project, found);
+    await expect(expectReproduced(project, { ...found, severity: "silent", path })).rejects.toThrow(
+      "to deeply equal",
+    );
+  });
 
   it("finds the dead letters caused by failed forEach items, and the real engine reproduces each finding", async () => {
     const items = () => ["a", "b"];

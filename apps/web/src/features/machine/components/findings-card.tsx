@@ -128,9 +128,9 @@ function Findings({ result, ...choice }: Choice & { readonly result: MachineVeri
         </div>
       )}
       <p className="border-t border-line px-3.5 py-1.5 text-11 text-ink-2">
-        These are possible paths, not recorded ones. Silent: nothing would report it. Warning: the
-        same, but it may be intended. Select a finding to see its path. For a machine that is not a
-        saga, check the path against your services and clients.
+        These are possible paths, not recorded ones. Silent: the chart does not report it. Warning:
+        the same, but it may be intended. Select a finding to see its path. For a machine that is
+        not a saga, check the path against your services and clients.
       </p>
     </>
   );
