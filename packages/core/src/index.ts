@@ -404,7 +404,6 @@ export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-type
 export { fromSaga } from "./sagas/child-saga.ts";
 export { defineSaga } from "./sagas/define-saga.ts";
 export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";
-export { recommendedOptions } from "./sagas/recommended-options.ts";
 export type { RequestOptions } from "./sagas/request-types.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
 export { sagaBuilder } from "./sagas/saga-builder.ts";

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createBank } from "../children/family-shop.ts";
 import { startIncident } from "../repairs/incident-shop.ts";
 
@@ -14,7 +13,7 @@ describe.each(["the next transition fails", "its result cannot be stored"])(
       const bank = createBank();
       let broken: string | undefined = bug;
       const { invoke, compensate } = bank.step("charge");
-      const saga: SagaBuilder = sagaBuilder("order", recommendedOptions);
+      const saga: SagaBuilder = defineSaga("order");
       if (isAfterPivot) saga.step("ship", { invoke: bank.step("ship").invoke, pivot: true });
       saga.step("charge", {
         invoke: async (call) => ({

@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { PendingError } from "../../../packages/core/src/kernel/pending-error.ts";
 import type { RelayDefinition } from "../../../packages/core/src/projects/project.ts";
-import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
   createProviders,
@@ -37,10 +38,11 @@ interface Use {
 
 const ALL = Object.keys(VALUES) as Value[];
 const NOT_JSON: readonly Value[] = ["NaN", "[NaN]", "a Map"];
-const UNPAUSED: SagaOptions = { defaults: recommendedOptions.defaults };
+const unpaused = (name: string): SagaBuilder =>
+  sagaBuilder(name, { defaults: { retry: new RetryPolicy({ maxAttempts: 5, baseMs: 500 }) } });
 const REQUEST = { service: "bank", command: "hold", success: "held", timeoutMs: HOUR_MS / 2 };
 const invoke = async (): Promise<null> => null;
-const child = sagaBuilder("child").step("pack", { invoke }).machine();
+const child = defineSaga("child").step("pack", { invoke }).machine();
 const sleep: Add = (saga, until) => saga.sleep("it", { until });
 const LOOKUP = {
   unusable: ALL.filter((value) => value !== "a promise"),
@@ -127,13 +129,13 @@ const USES: Readonly<Record<string, Use>> = {
 async function run(
   add: Add,
   value: Value,
-  options: SagaOptions = recommendedOptions,
+  declare: (name: string) => SagaBuilder = defineSaga,
   isNested = false,
 ) {
   const shop = createProviders();
   let code: () => unknown = VALUES[value];
-  const saga: SagaBuilder = sagaBuilder("order", options);
-  const nested: SagaBuilder = sagaBuilder("nested", UNPAUSED);
+  const saga: SagaBuilder = declare("order");
+  const nested: SagaBuilder = unpaused("nested");
   saga.step("charge", shop.undoable("charge"));
   add(isNested ? nested : saga, () => code() as never);
   const children = isNested ? [nested.machine()] : [];
@@ -164,12 +166,7 @@ async function run(
 
 describe.each(Object.entries(USES))("%s", (_name, { add, unusable, valid, cause, compensates }) => {
   const pausesUntilFixed = async (value: Value, isNested: boolean): Promise<void> => {
-    const { engine, after, resume, shop, fix } = await run(
-      add,
-      value,
-      recommendedOptions,
-      isNested,
-    );
+    const { engine, after, resume, shop, fix } = await run(add, value, defineSaga, isNested);
     await after();
     expect(shop.books()).toEqual(["charge"]);
     const messages = (await engine.openLetters()).map(({ errors }) => errors.at(-1)?.message);
@@ -187,7 +184,7 @@ describe.each(Object.entries(USES))("%s", (_name, { add, unusable, valid, cause,
   it("pauses a child that inherits pauseOn", () => pausesUntilFixed(unusable[0] as Value, true));
 
   it(`${compensates ? "compensates" : "also stops"} a saga without pauseOn`, async () => {
-    const { after, shop } = await run(add, unusable[0] as Value, UNPAUSED);
+    const { after, shop } = await run(add, unusable[0] as Value, unpaused);
     await after();
     expect(shop.books()).toEqual(compensates ? [] : ["charge"]);
   });
@@ -224,7 +221,7 @@ describe("a sleep with an invalid date", () => {
       const { after, resume, replay, shop, fix } = await run(
         add,
         "undefined",
-        recommendedOptions,
+        defineSaga,
         isNested,
       );
       expect(await after()).toMatchObject({ letters: ["max_attempts"] });
@@ -295,10 +292,12 @@ describe("a sleep with an invalid date", () => {
   });
 
   it("lets an operator undo the saga without a fix", async () => {
-    const { after, operate, resume, shop } = await run(sleep, "undefined");
+    const { after, operate, replay, shop } = await run(sleep, "undefined");
     await after();
     await operate({ kind: "compensate" });
-    await resume();
+    // The charge is not sent again, and its refund has no result to work with.
+    expect(await after()).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
+    await replay();
     expect(await after()).toMatchObject({ state: "failed", letters: [] });
     expect(shop.books()).toEqual([]);
   });
@@ -333,7 +332,7 @@ describe("a sleep with an invalid date", () => {
     ["matches nothing", () => false, "failed"],
     ["returns a promise", VALUES["a promise"] as never, "steps.charge"],
   ])("follows a pauseOn function that %s", async (_kind, pauseOn, state) => {
-    const { after } = await run(sleep, "undefined", { pauseOn });
+    const { after } = await run(sleep, "undefined", (name) => defineSaga(name, { pauseOn }));
     expect(await after()).toMatchObject({ state });
   });
 });

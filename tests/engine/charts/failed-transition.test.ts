@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { isAfterSuccess } from "../../../packages/core/src/dead-letters/error-fields.ts";
-import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { readLedger } from "../../../packages/core/src/stores/memory/lanes/read-ledger.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { createProviders, refusal, startOrder } from "../sagas/forward-shop.ts";
 
+type Declare = (name: string) => SagaBuilder;
+
 /** Reserve and charge, and then stop because the sleep's function throws. */
 async function stopAfterCharge(
-  options: SagaOptions,
+  declare: Declare,
   thrown: Error,
   isPivot: boolean,
   redactKeys: string[] = [],
@@ -19,7 +21,7 @@ async function stopAfterCharge(
   const charge = shop.undoable("charge");
   const invoke: typeof charge.invoke = (args) =>
     code.isRefused ? Promise.reject(refusal) : charge.invoke(args);
-  const saga: SagaBuilder = sagaBuilder("order", options);
+  const saga: SagaBuilder = declare("order");
   saga.step("reserve", shop.undoable("reserve"));
   saga.step("charge", isPivot ? { invoke, pivot: true } : charge);
   saga.sleep("cool", {
@@ -34,13 +36,13 @@ async function stopAfterCharge(
   return { ...order, shop, code, cause };
 }
 
-describe.each([
-  ["a bug", {}, new TypeError("no date")],
-  ["a bug, with the recommended options", recommendedOptions, new TypeError("no date")],
-  ["an error that looks like a refusal", recommendedOptions, refusal],
-])("a call that succeeded, before a transition threw %s", (_, options, thrown) => {
+describe.each<[string, Declare, Error]>([
+  ["a bug, with sagaBuilder", sagaBuilder, new TypeError("no date")],
+  ["a bug", defineSaga, new TypeError("no date")],
+  ["an error that looks like a refusal", defineSaga, refusal],
+])("a call that succeeded, before a transition threw %s", (_, declare, thrown) => {
   it("is not diagnosed as failed, and takes effect once after a resume", async () => {
-    const { cause, code, operate, after, shop } = await stopAfterCharge(options, thrown, false);
+    const { cause, code, operate, after, shop } = await stopAfterCharge(declare, thrown, false);
     expect.soft(cause()?.text).toContain("charge succeeded, but the transition after it failed");
     code.isFixed = true;
     await operate({ kind: "resume" });
@@ -49,15 +51,19 @@ describe.each([
   });
 
   it("is not left in effect silently if the saga is undone", async () => {
-    const { operate, after, shop } = await stopAfterCharge(options, thrown, false);
+    const { operate, replay, after, shop } = await stopAfterCharge(declare, thrown, false);
     await operate({ kind: "compensate" });
-    await operate({ kind: "resume" });
+    if (declare === defineSaga) {
+      // The charge is not sent again, and its refund has no result to work with.
+      expect(await after()).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
+      await replay();
+    } else await operate({ kind: "resume" });
     expect(await after()).toMatchObject({ state: "failed", letters: [] });
     expect(shop.books()).toEqual([]);
   });
 
   it("stays in the ledger if the saga is terminated", async () => {
-    const { operate, engine } = await stopAfterCharge(options, thrown, false);
+    const { operate, engine } = await stopAfterCharge(declare, thrown, false);
     await operate({ kind: "cancel" });
     const [read] = engine.database.instances.rows().map((row) => readLedger(engine.database, row));
     expect(read?.ledger.map(({ step, state }) => `${step} ${state}`)).toEqual([
@@ -67,7 +73,7 @@ describe.each([
   });
 
   it("still counts as a successful pivot if its retry is refused", async () => {
-    const { cause, code, operate, after, shop } = await stopAfterCharge(options, thrown, true);
+    const { cause, code, operate, after, shop } = await stopAfterCharge(declare, thrown, true);
     code.isRefused = true;
     await operate({ kind: "resume" });
     expect(await after()).toMatchObject({ state: "steps.charge" });
@@ -76,13 +82,13 @@ describe.each([
   });
 
   it("stores its error's fields masked", async () => {
-    const { engine } = await stopAfterCharge(options, thrown, false, ["event"]);
+    const { engine } = await stopAfterCharge(declare, thrown, false, ["event"]);
     const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
     expect(error).toMatchObject({ isAfterSuccess: true, fields: { event: "***" } });
   });
 
   it("is recognised without the flag, as 0.6 stores its error", async () => {
-    const { engine } = await stopAfterCharge(options, thrown, false);
+    const { engine } = await stopAfterCharge(declare, thrown, false);
     const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
     expect(isAfterSuccess({ fields: error?.fields ?? {} })).toBe(true);
   });
@@ -90,7 +96,7 @@ describe.each([
   it.each([[[]], [["event"]]])(
     "cannot be abandoned if it is the pivot, with the keys %j redacted",
     async (keys) => {
-      const { cause, operate, after, shop } = await stopAfterCharge(options, thrown, true, keys);
+      const { cause, operate, after, shop } = await stopAfterCharge(declare, thrown, true, keys);
       expect.soft(cause()?.actions.map(({ kind }) => kind)).toEqual(["resume", "skip"]);
       expect.soft(cause()?.text).not.toContain("abandon");
       await operate({ kind: "compensate", abandonPivot: true, answer: "no-effect" });

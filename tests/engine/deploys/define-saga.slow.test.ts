@@ -4,7 +4,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createMemoryDatabase } from "../../../packages/core/src/stores/memory/memory-database.ts";
 import {
@@ -55,7 +55,17 @@ describe("moving a deployed saga from sagaBuilder to defineSaga", () => {
         .step("ship", { invoke: call("ship"), pivot: true })
         .step("mail", { invoke: call("mail") })
         .machine();
-    const before = stepsOf(sagaBuilder("order", { ...recommendedOptions, version: "1" }));
+    const before = stepsOf(
+      sagaBuilder("order", {
+        version: "1",
+        unrecognizedErrors: "unknown",
+        pauseOn: "programming-error",
+        defaults: {
+          retry: new RetryPolicy({ maxAttempts: 5, baseMs: 500 }),
+          compensateRetry: new RetryPolicy({ maxAttempts: 10, baseMs: 1_000 }),
+        },
+      }),
+    );
     const projectOf = (machine: MachineDefinition) =>
       defineProject({ name: "shop", machines: [machine] });
     const startWorker = (machine: MachineDefinition, workerId: string) => {
@@ -232,8 +242,8 @@ describe("editing a deployed defineSaga", () => {
   });
 
   it("holds the instances if the saga returns to sagaBuilder, whose end event has every result", () => {
-    const [before, after] = [defineSaga("order"), sagaBuilder("order", recommendedOptions)].map(
-      (saga) => saga.step("ship", { invoke: nothing }).machine(),
+    const [before, after] = [defineSaga("order"), sagaBuilder("order")].map((saga) =>
+      saga.step("ship", { invoke: nothing }).machine(),
     );
     expect(verdictOf(before as MachineDefinition, after as MachineDefinition).problem).toContain(
       "under 'previous'",

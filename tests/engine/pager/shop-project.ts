@@ -1,7 +1,6 @@
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
 import type { ScheduleDefinition } from "../../../packages/core/src/projects/schedule.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 
@@ -31,6 +30,15 @@ const PATIENT = new RetryPolicy({
   maxMs: 60_000,
   jitter: "none",
 });
+/** These sagas compensate after an outage, where those of `defineSaga` pause. */
+const COMPENSATING = {
+  unrecognizedErrors: "unknown",
+  pauseOn: "programming-error",
+  defaults: {
+    retry: new RetryPolicy({ maxAttempts: 5, baseMs: 500 }),
+    compensateRetry: new RetryPolicy({ maxAttempts: 10, baseMs: 1_000 }),
+  },
+} as const;
 const nothing = async (): Promise<void> => {};
 
 export interface Deployment {
@@ -45,7 +53,7 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
     if (error) throw error;
   };
   const paying = (id: string, retry = BRIEF, own = "1") =>
-    sagaBuilder(id, { ...recommendedOptions, version: own })
+    sagaBuilder(id, { ...COMPENSATING, version: own })
       .step("reserve", { invoke: nothing, compensate: nothing })
       .step("charge", { invoke: charge, compensate: nothing, retry });
   const renewal = paying("renewal", PATIENT).machine();
@@ -56,7 +64,7 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
     machines: [
       ...BANK_USERS.map((id) => paying(id).machine()),
       version ? { ...next, previous: [renewal] } : renewal,
-      sagaBuilder("checkout", recommendedOptions)
+      sagaBuilder("checkout", COMPENSATING)
         .step("reserve", { invoke: nothing, compensate: nothing })
         .waitFor("payment", { event: "PAID", timeoutMs: 30 * 60_000 })
         .machine(),
@@ -82,7 +90,7 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
       defineSaga("receipt")
         .step("mail", { invoke: charge, retry: BRIEF, continueOn: "any-error" })
         .machine(),
-      sagaBuilder("mailing", recommendedOptions)
+      sagaBuilder("mailing", COMPENSATING)
         .step("send", { invoke: nothing, limit: { rate: { limit: 1, perMs: 3_600_000 } } })
         .machine(),
     ],

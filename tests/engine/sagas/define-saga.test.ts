@@ -4,7 +4,6 @@ import { NonRetryableError } from "../../../packages/core/src/kernel/retry-error
 import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import type { ItemCall } from "../../../packages/core/src/sagas/for-each.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -151,23 +150,6 @@ describe("the end event of a saga", () => {
     expect(() => saga.machine()).toThrow(
       "names 'chrage', which is not a step with a result (charge)",
     );
-  });
-});
-
-describe("a saga whose defaults replace the recommended ones", () => {
-  const warningsOf = (defaults: SagaOptions["defaults"]) =>
-    sagaBuilder("order", { ...recommendedOptions, defaults })
-      .step("charge", { invoke: nothing, compensate: nothing })
-      .logic().warnings;
-
-  it("gets a warning that names the dropped retries", () => {
-    expect(warningsOf({ timeoutMs: 5 })).toEqual([
-      expect.stringContaining("lack retry and compensateRetry,"),
-    ]);
-    expect(warningsOf({ retry: new RetryPolicy() })).toEqual([
-      expect.stringContaining("lack compensateRetry,"),
-    ]);
-    expect(warningsOf({ ...recommendedOptions.defaults, timeoutMs: 5 })).toBeUndefined();
   });
 });
 

@@ -26,7 +26,6 @@ import { type FailureAction, failureActionsOf, failureKeysOf, failureLogic } fro
 import { withPendingMarks } from "./pending-options.ts";
 import { checkPivot, findPivot } from "./pivot.ts";
 import { checkPublishedResults, PUBLISHED_RESULTS_LOGIC } from "./published-results.ts";
-import { describeDroppedRetries } from "./recommended-options.ts";
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import { betweenOf } from "./rounds.ts";
 import { buildSagaChart } from "./saga-chart.ts";
@@ -254,8 +253,7 @@ function createBuilder(
   };
   const logic = (): MachineLogic => {
     const { stages, conditions, functions, limits, keys, itemLogic } = declared;
-    const dropped = describeDroppedRetries(name, sagaOptions, stages);
-    const warnings = [...described.warnings, ...declared.warnings, ...dropped];
+    const warnings = [...described.warnings, ...declared.warnings];
     const parts = [
       failureLogic(declared.onFailure, defaults),
       ...(publishResults ? [PUBLISHED_RESULTS_LOGIC] : []),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { defineSaga } from "../sagas/define-saga.ts";
-import { recommendedOptions } from "../sagas/recommended-options.ts";
+import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { cardOrder } from "../testing/fixtures/sagas/card-order.ts";
 import { verifyProject } from "./verify-project.ts";
@@ -30,12 +30,20 @@ describe("verify", () => {
     expect(many.states).toBeLessThan(4 * few.states);
   }, 120_000);
 
-  it("finds the same with defineSaga as with the recommended options", () => {
-    const [defined, recommended] = [defineSaga("o"), sagaBuilder("o", recommendedOptions)].map(
-      (saga) => verify(saga.step("a", undone).step("b", undone).step("c", pivot).machine()),
+  it("finds the same with defineSaga as with a sagaBuilder saga that retries in its chart", () => {
+    const options = {
+      unrecognizedErrors: "unknown",
+      pauseOn: "programming-error",
+      defaults: {
+        retry: new RetryPolicy({ maxAttempts: 5, baseMs: 500 }),
+        compensateRetry: new RetryPolicy({ maxAttempts: 10, baseMs: 1_000 }),
+      },
+    } as const;
+    const [defined, built] = [defineSaga("o"), sagaBuilder("o", options)].map((saga) =>
+      verify(saga.step("a", undone).step("b", undone).step("c", pivot).machine()),
     );
     expect(defined?.alarms).toEqual([]);
-    expect(defined?.ids).toEqual(recommended?.ids);
+    expect(defined?.ids).toEqual(built?.ids);
   });
 
   it("finds an irreversible step before the last refused round", () => {

@@ -9,10 +9,9 @@ import {
   createClient,
   createEnvelope,
   defineProject,
+  defineSaga,
   PendingError,
   RetryPolicy,
-  recommendedOptions,
-  sagaBuilder,
 } from "@sagascope/core";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
 import { createTestDatabase, eventually, type TestDatabase } from "@sagascope/core/testing";
@@ -24,20 +23,20 @@ const logger = { debug() {}, info() {}, warn() {}, error() {} };
 const pend = (): Promise<null> => Promise.reject(new PendingError());
 const spansOfFeed: unknown[] = [];
 
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("charge", { invoke: async () => 1 })
   .machine();
-const approval = sagaBuilder<object, { type: "YES" }>("approval")
+const approval = defineSaga<object, { type: "YES" }>("approval")
   .waitFor("verdict", { event: "YES", timeoutMs: 3_600_000 })
   .machine();
-const payment = sagaBuilder("payment", recommendedOptions)
+const payment = defineSaga("payment")
   .step("reserve", {
     retry: new RetryPolicy({ maxAttempts: 3, baseMs: 1 }),
     invoke: async ({ attempt }) => (attempt < 3 ? Promise.reject(new Error("socket hang up")) : 1),
   })
   .step("debit", { pendingMs: 600_000, invoke: pend, lookup: async () => ({ found: "pending" }) })
   .machine();
-const undeclared = sagaBuilder("undeclared").step("book", { invoke: pend }).machine();
+const undeclared = defineSaga("undeclared").step("book", { invoke: pend }).machine();
 const project = defineProject({
   name: "shop",
   machines: [order, approval, payment, undeclared],

@@ -6,9 +6,8 @@ import { evaluateAlerts } from "../../../alerts/watch-alerts.ts";
 import { silentLogger } from "../../../kernel/logger.ts";
 import { generateSealKey, parseSealKeys } from "../../../kernel/seal/seal-key-ring.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { recommendedOptions } from "../../../sagas/recommended-options.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../../sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
 import {
   createTestDatabase,
   type TestDatabase,
@@ -25,20 +24,21 @@ import { postgresAlertStore } from "./postgres-alert-store.ts";
 const PATIENT = { timeout: 60_000, interval: 50 };
 const keys = parseSealKeys(`k1:${generateSealKey()}`);
 let fault: Error | undefined;
-const payment = sagaBuilder("payment", recommendedOptions)
+const payment = defineSaga("payment")
   .step("charge", {
     invoke: async () => {
       if (fault) throw fault;
     },
+    retry: new RetryPolicy({ maxAttempts: 1 }),
   })
   .machine();
-const slowly = sagaBuilder("slowly")
+const slowly = defineSaga("slowly")
   .step("send", {
     invoke: () => Promise.reject(Object.assign(new Error("refused"), { code: "ECONNREFUSED" })),
     retry: new RetryPolicy({ baseMs: 3_600_000, jitter: "none" }),
   })
   .machine();
-const checkout = sagaBuilder("checkout")
+const checkout = defineSaga("checkout")
   .step("pay", { invoke: payment, input: () => ({}) })
   .machine();
 

@@ -1,28 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
-import { recommendedOptions } from "../../../packages/core/src/sagas/recommended-options.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
-import { createProviders, refusal, startOrder } from "./forward-shop.ts";
+import { createProviders, startOrder } from "../sagas/forward-shop.ts";
 
 const bug = new TypeError("address is undefined");
-
-describe("a saga with the recommended options", () => {
-  it.each([
-    ["a refusal", refusal, 1, "failed", [], []],
-    ["an unfamiliar error", new Error("odd"), 5, "failed", ["unknown_outcome"], []],
-    ["a bug", bug, 5, "steps.ship", ["paused"], ["charge"]],
-  ])("handles %s", async (_kind, error, attempts, state, letters, books) => {
-    const shop = createProviders();
-    shop.errors.set("ship", error);
-    const order = sagaBuilder("order", recommendedOptions)
-      .step("charge", shop.undoable("charge"))
-      .step("ship", shop.undoable("ship"));
-    const { after } = await startOrder([order.machine()]);
-    expect(await after()).toMatchObject({ state, letters });
-    expect(shop.calls.filter((call) => call === "ship")).toHaveLength(attempts);
-    expect(shop.books()).toEqual(books);
-  });
-});
 
 describe("a bug in a descendant", () => {
   function declare(options: SagaOptions, ofStep = {}) {
@@ -77,7 +58,7 @@ it("a resume that completes the cancellation of a child's read-only step has suc
   const fee = sagaBuilder("fee")
     .step("note", { invoke: shop.undoable("note").invoke, readOnly: true })
     .machine();
-  const order = sagaBuilder("order", recommendedOptions)
+  const order = sagaBuilder("order", { pauseOn: "programming-error" })
     .step("charge", shop.undoable("charge"))
     .step("fee", { invoke: fee, input: () => ({}) });
   const { engine, after, operate } = await startOrder([order.machine(), fee]);
