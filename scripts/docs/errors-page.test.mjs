@@ -8,7 +8,7 @@ const PAGE = readFileSync(FILE, "utf8");
 const GENERATED = /(?<=<!-- Generated .* -->\n\n)[\s\S]*?(?=^## )/m;
 
 /**
- * What the page adds to the texts that the console and the CLI show.
+ * What follows each reason's label. The console and the CLI show the full advice with the dead letter.
  *
  * @type {Record<keyof typeof REASON_TEXTS, string>}
  */
@@ -21,34 +21,35 @@ const GUIDANCE = {
   no_instance:
     "Check the event's subject. If the event only came too early, start the instance, then replay.",
   early_event:
-    "See [how to rewind](../how-to/manage-instances.md#rewind). To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
-  foreign_subject: "See [Send events](../how-to/use-several-databases.md#send-events).",
+    "Replay it in that state, or resolve it if it is a repeat. If the instance has moved on, [rewind it](../how-to/manage-instances.md#rewind) first, or handle the event manually. To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
+  foreign_subject:
+    "Correct the producer's [key or partitioner](../how-to/use-several-databases.md#send-events), then replay.",
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",
   causation_depth:
     "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/find-instances.md#trace-a-conversation) and break the cycle, then resolve the dead letter.",
-  missing_machine:
-    "This release creates no dead letters with this reason. If you have one, deploy a project that has the machine, then replay.",
-  missed_runs: "See [recurring schedules](../how-to/schedule-events.md#recurring-schedules).",
+  missing_machine: "Deploy a project that has the machine, then replay.",
+  missed_runs:
+    "Replay to start them, or resolve if a later run has done their work. To decide in advance, set the schedule's [`missed`](../how-to/schedule-events.md#recurring-schedules).",
   possible_duplicate:
-    "To avoid these, set a message id or [`idFrom`](../how-to/use-existing-queues.md#plain-json).",
+    "Resolve it if the producer sent it once, and replay it if twice. To avoid these, set a message id or [`idFrom`](../how-to/use-existing-queues.md#plain-json).",
   imported:
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:
-    "If the instance should not have ended, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
+    "Unless the event is a repeat, handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have ended, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
   start_conflict:
-    "A replay starts nothing. If the starts differ only in a field such as a timestamp, see [second starts](../how-to/use-the-client.md#second-starts).",
+    "If it is a new request, send it again under another subject. See [second starts](../how-to/use-the-client.md#second-starts).",
   too_late:
-    "See [the point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return).",
-  unused_event:
-    "After a [rewind](../how-to/manage-instances.md#rewind), you can replay the event instead.",
+    "The saga had passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return). Handle the request another way, for example as a return.",
+  unused_event: "Treat it like [`instance_done`](#instance_done).",
   unknown_outcome:
-    "If the call took effect and the step has a compensation, replay to undo it. See the [answers](ledger.md#answers), and [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
-  unstorable_result: "See [how to skip a call](../how-to/manage-instances.md#skip).",
+    "Check the downstream service first. A replay runs the step's compensation, and does not retry the call. Otherwise resolve it with an [answer](ledger.md#answers). See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
+  unstorable_result:
+    "[Skip the call](../how-to/manage-instances.md#skip) and supply its result. A replay calls the service again with the same key.",
   dead_letter_state:
-    "See [how to resume an instance](../how-to/manage-instances.md#resume), or [how to repair a failed compensation](../how-to/repair-a-saga.md#failed).",
+    "Fix the cause, then [resume the instance](../how-to/manage-instances.md#resume), or [repair its failed compensation](../how-to/repair-a-saga.md#failed).",
   paused:
-    "If the step took effect although it failed, [skip the call](../how-to/manage-instances.md#skip) and supply its result. At or after a pivot, cancelling may not compensate. See [how to repair a paused saga](../how-to/repair-a-saga.md#stuck).",
+    "Fix the cause, then replay, which repeats the step with the same key. You can also [skip the step or cancel the saga](../how-to/repair-a-saga.md#stuck).",
 };
 
 /** The ways in which the source declares a code: in an error class, on a plain error, as a fallback, and in the client API. */
@@ -71,7 +72,7 @@ it("docs/reference/errors.md has one entry for each error code in the source", (
         .map((file) => readFileSync(fromRoot(folder, file), "utf8")),
     )
     .flatMap((source) => [...source.matchAll(CODE)].map(([, code]) => code));
-  const documented = [...PAGE.matchAll(/^\| (`.+?`) \| .+ \| .+ \|$/gm)].flatMap(([, codes]) =>
+  const documented = [...PAGE.matchAll(/^\| (`.+?`) \| .+ \|$/gm)].flatMap(([, codes]) =>
     codes.match(/[A-Z_]+/g),
   );
   expect(documented.toSorted()).toEqual([...new Set(declared)].toSorted());
@@ -79,19 +80,6 @@ it("docs/reference/errors.md has one entry for each error code in the source", (
 
 /** @param {keyof typeof REASON_TEXTS} reason */
 function reasonSection(reason) {
-  const { label, advice, replay, resolving } = REASON_TEXTS[reason];
-  const paragraphs = [
-    `### \`${reason}\``,
-    `${sentences(label, advice?.action)} ${GUIDANCE[reason]}`,
-    sentences(replay, resolving && `resolving ${resolving.warning}`),
-  ];
-  return `${paragraphs.filter(Boolean).join("\n\n")}\n\n`;
-}
-
-/** @param {(string | null | undefined)[]} clauses */
-function sentences(...clauses) {
-  return clauses
-    .filter(Boolean)
-    .map((clause) => `${clause[0].toUpperCase()}${clause.slice(1)}.`)
-    .join(" ");
+  const { label } = REASON_TEXTS[reason];
+  return `### \`${reason}\`\n\n${label[0].toUpperCase()}${label.slice(1)}. ${GUIDANCE[reason]}\n\n`;
 }

@@ -24,7 +24,7 @@ export interface ServiceCall {
   readonly idempotencyKey: string;
   /**
    * Set only for a saga's compensation: the `idempotencyKey` of the step that is being compensated. Absent if that step
-   * is a `waitFor`, or ran before version 0.3.
+   * is a `waitFor`.
    */
   readonly stepIdempotencyKey?: string;
   /** `idempotencyKey` as a UUID, for a provider that limits the form or length of keys. The engine always sets it. */

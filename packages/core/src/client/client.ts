@@ -8,7 +8,7 @@ import type { StepStatus } from "./step-status.ts";
 /** The current state of an instance. */
 export interface InstanceState<Ref = string> {
   readonly status: "active" | "done" | "cancelled";
-  /** The status that the console shows, such as `paused` or `compensated`. Absent from a console before 0.9. */
+  /** The status that the console shows, such as `paused` or `compensated`. */
   readonly shownStatus?: Exclude<ShownStatus, "pending">;
   /**
    * The step that a saga is at, also between its rounds. In a `parallel` group, the first that has not ended. Absent

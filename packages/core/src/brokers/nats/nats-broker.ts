@@ -35,7 +35,7 @@ export interface NatsOptions extends BrokerOptions {
   readonly shards?: number;
   /**
    * Unacknowledged messages per shard, 1 to 1,000, stored with each topic that this client uses. If it is not set, a new
-   * topic gets 32 from its first subscriber, and an existing topic keeps its value. Above 1, only Sagascope 0.4 or later
+   * topic gets 32 from its first subscriber, and an existing topic keeps its value. Above 1, only Sagascope
    * can consume the topic.
    */
   readonly prefetch?: number;

@@ -1,4 +1,4 @@
-// The causes that lie in external services. docs/reference/diagnosis.md states these rules for users.
+// The causes that lie in external services. docs/reference/diagnosis.md summarises these rules for users.
 
 import { expectedSenders } from "../../projects/senders.ts";
 import type { FoundCause } from "./diagnosis.ts";

@@ -1,4 +1,4 @@
-// When an order has waited too long at a step. docs/reference/diagnosis.md states this rule for users.
+// When an order has waited too long at a step. docs/reference/diagnosis.md summarises this rule for users.
 
 import { groupBy } from "../../kernel/group-by.ts";
 import { DAY_MS, MINUTE_MS } from "../../kernel/time-units.ts";

@@ -1,4 +1,4 @@
-// Which instances with the same subject are about the same thing. docs/explanation/stories.md states these rules for users.
+// Which instances with the same subject are about the same thing. docs/explanation/stories.md summarises these rules for users.
 
 import type { StoredInstance, StoryRoute } from "./story-source.ts";
 

@@ -1,4 +1,4 @@
-// What belongs to a story. docs/explanation/stories.md states these rules for users.
+// What belongs to a story. docs/explanation/stories.md summarises these rules for users.
 
 import type { Story, StoryEnvelope } from "./story.ts";
 import type { MetInstance } from "./story-source.ts";
