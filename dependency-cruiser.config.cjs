@@ -86,7 +86,7 @@ module.exports = {
       name: "core-has-only-these-slices",
       severity: "error",
       comment: "a new folder of core needs its row in this file and in ARCHITECTURE.md",
-      from: { path: `${CORE}/(?!(${slices})/|(index|internal|deprecated)\\.ts$)` },
+      from: { path: `${CORE}/(?!(${slices})/|(index|internal)\\.ts$)` },
       to: {},
     },
     ...sliceRules,
@@ -102,7 +102,7 @@ module.exports = {
       severity: "error",
       comment: "entry points are for other packages",
       from: { path: `${CORE}/`, pathNot: `/index\\.ts$|${TESTS}` },
-      to: { path: `${CORE}/(.*/|)(index|internal|deprecated)\\.ts$` },
+      to: { path: `${CORE}/(.*/|)(index|internal)\\.ts$` },
     },
     {
       name: "core-knows-no-app",

@@ -4,6 +4,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config
 import { sized } from "./packages/core/src/testing/fixtures/soak.ts";
 import { FileOrder } from "./scripts/vitest/file-order.ts";
 import { otherClients } from "./scripts/vitest/other-clients.ts";
+import tsconfig from "./tsconfig.json" with { type: "json" };
 
 const NEVER = ["**/node_modules/**", "**/dist/**", "**/.next/**", "e2e/**"];
 const INT = "**/*.int.test.ts";
@@ -22,11 +23,12 @@ function project({ exclude = [INT], ...test }: ProjectOptions): TestProjectInlin
       alias: [
         { find: "@", replacement: path.resolve("apps/web/src") },
         // Templates and examples import the published package by its name.
-        {
-          find: "sagascope/brokers",
-          replacement: path.resolve("packages/sagascope/src/brokers.ts"),
-        },
-        { find: /^sagascope$/, replacement: path.resolve("packages/sagascope/src/index.ts") },
+        ...Object.entries(tsconfig.compilerOptions.paths)
+          .filter(([name]) => name.startsWith("sagascope"))
+          .map(([name, files]) => ({
+            find: new RegExp(`^${name}$`),
+            replacement: path.resolve(...files),
+          })),
       ],
     },
     test: {

@@ -1,6 +1,6 @@
 import { countStatuses } from "@sagascope/core/internal";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";

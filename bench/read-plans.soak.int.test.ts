@@ -1,4 +1,4 @@
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,4 +1,5 @@
-import { type Client, createClient, generateSealKey, type Project } from "@sagascope/core";
+import { type Client, createClient, type Project } from "@sagascope/core";
+import { generateSealKey } from "@sagascope/core/internal";
 import { startWorker } from "../../apps/worker/src/services/worker/embedded-worker.ts";
 import { logger } from "./bench-engine.ts";
 import { runInLoops } from "./closed-loops.ts";

@@ -1,4 +1,4 @@
-import { eventually, skipReason } from "@sagascope/core/testing";
+import { eventually, skipReason } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { hasProgram } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 import { type Deployment, type Partitions, startPartitions } from "./start-partitions.ts";

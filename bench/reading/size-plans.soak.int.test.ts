@@ -1,6 +1,6 @@
 import { countStuck } from "@sagascope/core/internal";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkEngine } from "../../apps/worker/src/services/doctor/check-engine.ts";
 import { seedShop } from "../seeding/seed-shop.ts";

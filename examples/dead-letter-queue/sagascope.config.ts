@@ -1,4 +1,4 @@
-import { defineProject } from "@sagascope/core";
+import { defineProject } from "sagascope";
 
 const { AMQP_URL = "amqp://127.0.0.1", BILLING_QUEUE = "billing" } = process.env;
 

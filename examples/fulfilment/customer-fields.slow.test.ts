@@ -1,4 +1,4 @@
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "sagascope/testing";
 import { expect, it, vi } from "vitest";
 import { readOrder } from "./order-details.ts";
 import project from "./sagascope.config.ts";

@@ -1,4 +1,4 @@
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "sagascope/testing";
 import { describe, expect, it, vi } from "vitest";
 import { purchase } from "./machines/purchase.ts";
 import { type OrderDetails, REVIEW_FROM_TOTAL } from "./order-details.ts";

@@ -1,5 +1,6 @@
-import { choreographyOfProject, createEnvelope } from "@sagascope/core";
-import { assertVerified, createMemoryEngine } from "@sagascope/core/memory";
+import { choreographyOfProject } from "@sagascope/core/internal";
+import { createEnvelope } from "sagascope";
+import { assertVerified, createMemoryEngine } from "sagascope/testing";
 import { describe, expect, it } from "vitest";
 import project from "./sagascope.config.ts";
 import { MACHINES } from "./testing/shop-in-memory.ts";

@@ -1,4 +1,4 @@
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "sagascope/testing";
 import { describe, expect, it, vi } from "vitest";
 import project from "./sagascope.config.ts";
 import { worldFetch } from "./testing/world-fetch.ts";

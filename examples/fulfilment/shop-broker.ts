@@ -1,4 +1,4 @@
-import { type Broker, brokerOfUrl } from "@sagascope/core";
+import { type Broker, brokerOfUrl } from "sagascope/brokers";
 
 /** The broker topic on which customers' orders arrive. */
 export const COMMANDS_AT_BROKER = "shop.commands";

@@ -1,4 +1,3 @@
-import { createEnvelope } from "@sagascope/core";
 import {
   createTestDatabase,
   eventually,
@@ -6,7 +5,8 @@ import {
   startTestEngine,
   type TestDatabase,
   testBrokers,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { createEnvelope } from "sagascope";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 import { shopOn } from "./shop-project.ts";

@@ -1,4 +1,5 @@
-import { type Broker, defineProject, type Project, type Route, toBroker } from "@sagascope/core";
+import { defineProject, type Project, type Route } from "sagascope";
+import { type Broker, toBroker } from "sagascope/brokers";
 import { fulfil } from "./machines/fulfil.ts";
 import { fulfilV1 } from "./machines/fulfil-v1.ts";
 import { order } from "./machines/order.ts";

@@ -1,4 +1,3 @@
-import { type Broker, BrokerUnavailableError } from "@sagascope/core";
 import {
   createTestDatabase,
   eventually,
@@ -8,7 +7,8 @@ import {
   type TestBrokerServer,
   type TestDatabase,
   testBrokers,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { type Broker, BrokerUnavailableError } from "sagascope/brokers";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { COMMANDS_AT_BROKER, EVENTS_AT_BROKER } from "./shop-broker.ts";
 import { shopOn } from "./shop-project.ts";

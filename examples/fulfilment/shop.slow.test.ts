@@ -1,4 +1,4 @@
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "sagascope/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { fulfil } from "./machines/fulfil.ts";
 import project from "./sagascope.config.ts";

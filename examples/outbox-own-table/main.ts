@@ -1,6 +1,8 @@
 // Usage: DATABASE_URL=postgresql://… npx tsx main.ts
-import { jsonLogger, stopOnSignals } from "@sagascope/core";
+
 import pg from "pg";
+import { jsonLogger } from "sagascope/core";
+import { stopOnSignals } from "sagascope/outbox";
 import { sendNotifications } from "./send-notifications.ts";
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import type { ClaimedRow, ClaimRequest, OutboxStorage, Receipt } from "@sagascope/core";
 import type pg from "pg";
+import type { ClaimedRow, ClaimRequest, Receipt } from "sagascope/core";
+import type { OutboxStorage } from "sagascope/outbox";
 
 /**
  * An advisory lock that serialises all storage operations, which keeps the SQL simple. It is taken in its own

@@ -1,12 +1,11 @@
 import { readFileSync } from "node:fs";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
+import pg from "pg";
 import {
-  createTestDatabase,
   type OutboxStorageUnderTest,
   outboxStorageContract,
   type StoredMessage,
-  type TestDatabase,
-} from "@sagascope/core/testing";
-import pg from "pg";
+} from "sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { buy } from "./buy.ts";
 import { notificationStorage } from "./notification-storage.ts";

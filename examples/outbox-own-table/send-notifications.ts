@@ -1,5 +1,6 @@
-import { createOutboxRelay, type Logger, type OutboxRelay } from "@sagascope/core";
 import type pg from "pg";
+import type { Logger } from "sagascope/core";
+import { createOutboxRelay, type OutboxRelay } from "sagascope/outbox";
 import { notificationStorage } from "./notification-storage.ts";
 
 export interface PurchaseNotice {

@@ -1,4 +1,4 @@
-import { createOutboxQueue, type OutboxQueue } from "@sagascope/core";
+import { createOutboxQueue, type OutboxQueue } from "sagascope/outbox";
 import type { PrismaClient } from "./generated/client.ts";
 import { prismaOutbox } from "./outbox.ts";
 import type { OrderNews } from "./place-order.ts";

@@ -1,13 +1,12 @@
 import { readFileSync } from "node:fs";
 import { PrismaPg } from "@prisma/adapter-pg";
-import { fromPrisma, publishMessages } from "@sagascope/core/postgres";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import {
-  createTestDatabase,
   type OutboxStorageUnderTest,
   outboxStorageContract,
   type StoredMessage,
-  type TestDatabase,
-} from "@sagascope/core/testing";
+} from "sagascope/core/testing";
+import { fromPrisma, publishMessages } from "sagascope/postgres";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { PrismaClient } from "./generated/client.ts";
 import { handleOrders } from "./handle-orders.ts";

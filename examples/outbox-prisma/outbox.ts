@@ -1,5 +1,5 @@
-import type { OutboxStorage } from "@sagascope/core";
-import { defineOutboxTable, fromPrismaClient, postgresOutbox } from "@sagascope/core/postgres";
+import type { OutboxStorage } from "sagascope/outbox";
+import { defineOutboxTable, fromPrismaClient, postgresOutbox } from "sagascope/postgres";
 import type { PrismaClient } from "./generated/client.ts";
 
 /** Describes the Prisma model `OutboxMessage` as an outbox table, using Prisma's column names. */

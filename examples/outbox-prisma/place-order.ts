@@ -1,5 +1,5 @@
-import { createMessage } from "@sagascope/core";
-import { fromPrisma, publishMessages } from "@sagascope/core/postgres";
+import { createMessage } from "sagascope/outbox";
+import { fromPrisma, publishMessages } from "sagascope/postgres";
 import type { PrismaClient } from "./generated/client.ts";
 import { outboxTable } from "./outbox.ts";
 

@@ -1,7 +1,9 @@
 // Usage: DATABASE_URL=postgresql://… KAFKA_BROKERS=host:9092 npx tsx main.ts
-import { jsonLogger, stopOnSignals } from "@sagascope/core";
-import { outboxTableSql } from "@sagascope/core/postgres";
+
 import pg from "pg";
+import { jsonLogger } from "sagascope/core";
+import { stopOnSignals } from "sagascope/outbox";
+import { outboxTableSql } from "sagascope/postgres";
 import { outboxTable } from "./outbox-table.ts";
 import type { KafkaProducer } from "./publish-to-kafka.ts";
 import { relayToKafka } from "./relay-to-kafka.ts";

@@ -1,4 +1,4 @@
-import { defineOutboxTable } from "@sagascope/core/postgres";
+import { defineOutboxTable } from "sagascope/postgres";
 
 /**
  * The application writes messages for Kafka to this table, in the same transaction as the change that they describe.

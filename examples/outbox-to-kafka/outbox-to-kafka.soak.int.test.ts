@@ -1,6 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { createMessage } from "@sagascope/core";
-import { fromPg, outboxTableSql, publishMessages } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
@@ -8,7 +6,9 @@ import {
   loadTestKafka,
   skipReason,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { createMessage } from "sagascope/outbox";
+import { fromPg, outboxTableSql, publishMessages } from "sagascope/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sharedKafka } from "../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";
 import { outboxTable } from "./outbox-table.ts";

@@ -1,4 +1,4 @@
-import type { Message } from "@sagascope/core";
+import type { Message } from "sagascope/outbox";
 
 /** The part of a Kafka producer that is used here. Both `@confluentinc/kafka-javascript` and `kafkajs` provide it. */
 export interface KafkaProducer {

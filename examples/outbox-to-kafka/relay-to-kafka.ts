@@ -1,6 +1,7 @@
-import { createOutboxRelay, type Logger, type OutboxRelay } from "@sagascope/core";
-import { fromPgPool, outboxWakeUps, postgresOutbox } from "@sagascope/core/postgres";
 import type pg from "pg";
+import type { Logger } from "sagascope/core";
+import { createOutboxRelay, type OutboxRelay } from "sagascope/outbox";
+import { fromPgPool, outboxWakeUps, postgresOutbox } from "sagascope/postgres";
 import { outboxTable } from "./outbox-table.ts";
 import { type KafkaProducer, publishToKafka } from "./publish-to-kafka.ts";
 

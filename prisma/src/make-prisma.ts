@@ -1,5 +1,5 @@
 import { PrismaPg } from "@prisma/adapter-pg";
-import { ConfiguredClient } from "@sagascope/core/postgres";
+import { ConfiguredClient } from "@sagascope/core/internal/migrations";
 import type { Pool } from "pg";
 import { PrismaClient } from "../generated/client.ts";
 

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { MIGRATIONS_DIR, readMigrations } from "./migrate.ts";
 import { checkSchema } from "./schema/check-schema.ts";

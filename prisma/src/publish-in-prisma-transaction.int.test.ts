@@ -1,4 +1,5 @@
 import { createClient, createEnvelope, defineProject, sagaBuilder } from "@sagascope/core";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import {
   cancelScheduled,
   fromPgPool,
@@ -7,7 +8,6 @@ import {
   registerProject,
   scheduleEvents,
 } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type { PrismaClient } from "../generated/client.ts";
 import { makePrisma } from "./make-prisma.ts";

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import path from "node:path";
 import { promisify } from "node:util";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
 const PRISMA_DIR = path.join(import.meta.dirname, "..");

@@ -1,6 +1,6 @@
 import path from "node:path";
 import ts from "typescript";
-import { SHARED_SUBPATHS, sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
+import { CORE_KEYS, sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { readManifest } from "../package/manifest.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 
@@ -10,6 +10,17 @@ export const ENTRY_POINTS = Object.fromEntries(
     .filter(([, target]) => target.startsWith("./dist/"))
     .map(([key, target]) => [`sagascope${key.slice(1)}`, fromRoot(sourceOf(target))]),
 );
+
+/** The same for both packages. The workspace `@sagascope/core` has most of its entry points only once it is packed. */
+export const IMPORT_PATHS = {
+  ...ENTRY_POINTS,
+  ...Object.fromEntries(
+    Object.entries(CORE_KEYS).map(([key, fullKey]) => [
+      `@sagascope/core${key.slice(1)}`,
+      ENTRY_POINTS[`sagascope${fullKey.slice(1)}`],
+    ]),
+  ),
+};
 
 /** Modules that exist only for the API reference. One that is named after an entry point stands in for it. */
 export const API_MODULES = {
@@ -29,14 +40,7 @@ export function createProgram(files) {
     moduleDetection: ts.ModuleDetectionKind.Force,
     types: ["node"],
     typeRoots: [fromRoot("node_modules/@types")],
-    paths: Object.fromEntries([
-      ...Object.entries(ENTRY_POINTS).map(([name, file]) => [name, [file]]),
-      // The workspace `@sagascope/core` has these entry points only once it is packed.
-      ...SHARED_SUBPATHS.map((key) => key.slice(1)).map((subpath) => [
-        `@sagascope/core${subpath}`,
-        [ENTRY_POINTS[`sagascope${subpath}`]],
-      ]),
-    ]),
+    paths: Object.fromEntries(Object.entries(IMPORT_PATHS).map(([name, file]) => [name, [file]])),
   };
   const host = ts.createCompilerHost(options);
   const { readFile } = host;

@@ -146,7 +146,6 @@ function emitDeclarations(entries, library, write) {
     noCheck: true, // `npm run check` does the type checking
     declaration: true,
     emitDeclarationOnly: true,
-    stripInternal: false, // released exports that are marked as internal keep their types
   });
   const files = new Set(entries);
   for (const file of files) {

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { transformSync } from "esbuild";
 import ts from "typescript";
-import { fullKeyOf, sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
+import { CORE_KEYS, sourceOf } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 
 const FOLDER = "./dist/entries";
@@ -53,8 +53,8 @@ export function writeEntries(packageFolder, version, targets) {
   mkdirSync(path.join(packageFolder, FOLDER));
   write(`${FOLDER}/full-package.cjs`, finderSource(version));
   const entries = Object.entries(targets).map(([key, target]) => {
-    const file = `${FOLDER}/${key.slice(2).replace("/", "-") || "index"}${path.extname(target)}`;
-    const name = `sagascope${fullKeyOf(key).slice(1)}`;
+    const file = `${FOLDER}/${key.slice(2).replaceAll("/", "-") || "index"}${path.extname(target)}`;
+    const name = `sagascope${CORE_KEYS[key].slice(1)}`;
     const own = path.posix.relative(FOLDER, target);
     const isCommonjs = target.endsWith(".cjs");
     write(

@@ -1,12 +1,12 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { fullKeyOf, SHARED_SUBPATHS } from "../../apps/worker/bin/engine-aliases.mjs";
+import { CORE_KEYS } from "../../apps/worker/bin/engine-aliases.mjs";
 import { npm } from "../steps/install.mjs";
 import { fromRoot } from "../steps/paths.mjs";
 import { compile, copyMigrations } from "./compile.mjs";
 import { writeEntries } from "./core-entries.mjs";
-import { listPublishedEntryPoints, readManifest } from "./manifest.mjs";
+import { readManifest } from "./manifest.mjs";
 import { listBundledFolders, writeNotices } from "./notices.mjs";
 
 /** The packages that are shipped as a copy instead of as dependencies. */
@@ -20,8 +20,9 @@ export async function packCore(destination) {
   const stage = mkdtempSync(path.join(os.tmpdir(), "sagascope-core-"));
   try {
     const root = readManifest(".");
-    const keys = [...listPublishedEntryPoints().map(([key]) => key), ...SHARED_SUBPATHS];
-    const targets = Object.fromEntries(keys.map((key) => [key, root.exports[fullKeyOf(key)]]));
+    const targets = Object.fromEntries(
+      Object.entries(CORE_KEYS).map(([key, fullKey]) => [key, root.exports[fullKey]]),
+    );
     const dist = path.join(stage, "dist");
     compile(dist, Object.values(targets), [], VENDORED);
     copyMigrations(dist);

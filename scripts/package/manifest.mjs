@@ -9,13 +9,6 @@ export const VENDORED = [
   "@trpc/client", // its peer dependency would dictate the user's TypeScript version
 ];
 
-/** The entry points of the workspace `@sagascope/core` that users can import, as pairs of key and source file. */
-export function listPublishedEntryPoints() {
-  return Object.entries(readManifest("packages/core").exports).filter(
-    ([key]) => !key.startsWith("./internal"),
-  );
-}
-
 /** The package.json of a folder, absolute or relative to the repository. */
 export function readManifest(folder) {
   return JSON.parse(readFileSync(path.resolve(ROOT, folder, "package.json"), "utf8"));

@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
-import { findEngineUrl, SHARED_SUBPATHS } from "../../apps/worker/bin/engine-aliases.mjs";
+import { findEngineUrl } from "../../apps/worker/bin/engine-aliases.mjs";
 import { fromRoot } from "../steps/paths.mjs";
-import { listPublishedEntryPoints, readManifest, VENDORED } from "./manifest.mjs";
+import { readManifest, VENDORED } from "./manifest.mjs";
 
 const [root, core, worker] = [".", "packages/core", "apps/worker"].map(readManifest);
 
@@ -24,21 +25,23 @@ it("every workspace and the changelog's top section have the same version as the
   expect(/^## (\S+)/m.exec(readFileSync(fromRoot("CHANGELOG.md"), "utf8"))[1]).toBe(root.version);
 });
 
-it("the package does not expose the internal entry point", () => {
-  expect(JSON.stringify([root.exports, listPublishedEntryPoints()])).not.toContain("internal");
+const resolve = (name, key) => findEngineUrl(name + key.slice(1));
+
+it("the CLI resolves each published entry point of the workspace @sagascope/core to its source, and no internal one", () => {
+  for (const [key, source] of Object.entries(core.exports)) {
+    const url = pathToFileURL(fromRoot("packages/core", source)).href;
+    expect(resolve("@sagascope/core", key), key).toBe(
+      key.startsWith("./internal") ? undefined : url,
+    );
+  }
 });
 
-it.each(listPublishedEntryPoints())(
-  "the package includes entry point %s of @sagascope/core",
-  (key, source) => {
-    const url = findEngineUrl(`@sagascope/core${key.slice(1)}`);
-    expect(url).toContain(`packages/core${source.slice(1)}`);
-    expect(existsSync(new URL(url))).toBe(true);
-  },
-);
-
-it.each(SHARED_SUBPATHS)("the CLI resolves %s of both packages to the same file", (key) => {
-  const url = findEngineUrl(`@sagascope/core${key.slice(1)}`);
-  expect(url).toBe(findEngineUrl(`sagascope${key.slice(1)}`));
-  expect(existsSync(new URL(url))).toBe(true);
+it("@sagascope/core has every subpath of sagascope", () => {
+  const subpaths = Object.keys(root.exports).filter(
+    (key) => ![".", "./register", "./package.json"].includes(key),
+  );
+  for (const key of subpaths) {
+    expect(resolve("@sagascope/core", key), key).toBe(resolve("sagascope", key));
+    expect(existsSync(new URL(resolve("sagascope", key))), key).toBe(true);
+  }
 });

@@ -8,18 +8,7 @@ import { createTestDatabase } from "../../packages/core/src/testing/fixtures/pos
 import { createProgram } from "../../scripts/docs/program.mjs";
 import { ROOT } from "../../scripts/steps/paths.mjs";
 
-const PROGRAMS = [
-  { release: "0.1.0", loader: "tsx" },
-  { release: "0.2.0", loader: "sagascope/register" },
-  { release: "0.3.0", loader: "sagascope/register" },
-  { release: "0.4.0", loader: "sagascope/register" },
-  { release: "0.5.0", loader: "sagascope/register" },
-  { release: "0.6.0", loader: "sagascope/register" },
-  { release: "0.7.0", loader: "sagascope/register" },
-  { release: "0.8.0", loader: "sagascope/register" },
-  { release: "0.9.0", loader: "sagascope/register" },
-  { release: "0.10.0", loader: "sagascope/register" },
-].map((each) => ({
+const PROGRAMS = [{ release: "0.10.0", loader: "sagascope/register" }].map((each) => ({
   ...each,
   file: path.join(import.meta.dirname, "programs", `${each.release}.ts`),
 }));

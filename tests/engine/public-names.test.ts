@@ -38,44 +38,21 @@ const PUBLIC_NAMES: Readonly<Record<string, string>> = {
 const NOT_NEEDED = "not needed: ";
 const ROOT = new URL("../../", import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), "utf8");
-const entryPoints: Readonly<Record<string, string>> = JSON.parse(
-  read("packages/core/package.json"),
-).exports;
 
 interface NameRow {
   readonly there: string;
   readonly here: string;
-  readonly door: string;
 }
 
-/** The rows of the docs page that maps xstate-statemachine's names to ours. */
+/** The rows of the docs page that maps xstate-statemachine's names to ours. `scripts/docs/exports.test.mjs` checks that ours exist. */
 const rows: readonly NameRow[] = read("docs/reference/xstate-statemachine-api.md")
   .split("\n")
   .filter((line) => line.startsWith("| `"))
   .map((line) => line.split("|").map((cell) => cell.trim()))
-  .map(([, there = "", here = "", door = ""]) => ({
+  .map(([, there = "", here = ""]) => ({
     there: there.replaceAll("`", ""),
     here,
-    door: door.replaceAll("`", ""),
   }));
-
-/** The source code of a package entry point, which names its exports. */
-function sourceOf(door: string): string {
-  const file = entryPoints[door.replace("@sagascope/core", ".")];
-  if (file === undefined) throw new Error(`'${door}' is not an entry point of the package`);
-  return read(`packages/core/${file}`);
-}
-
-function isExportedBy(source: string, name: string): boolean {
-  const listed = [...source.matchAll(/^export (?:type )?\{([^}]*)\}/gms)].flatMap(
-    ([, names = ""]) => names.split(",").map((each) => each.replace(/^\s*type\s+/, "").trim()),
-  );
-  const declared = new RegExp(
-    `^export (?:async )?(?:function|const|class|interface|type) ${name}\\b`,
-    "m",
-  );
-  return listed.includes(name) || declared.test(source);
-}
 
 const namesIn = (here: string) =>
   [...here.matchAll(/`([A-Za-z_]+)`/g)].map(([, name = ""]) => name);
@@ -90,20 +67,6 @@ describe("the migration table for xstate-statemachine's API", () => {
         const isDocumented =
           row?.here.startsWith(NOT_NEEDED) === true || namesIn(row?.here ?? "").length > 0;
         expect(isDocumented, name).toBe(true);
-      }
-    },
-  );
-
-  it.each(rows.filter(({ here }) => !here.startsWith(NOT_NEEDED)))(
-    "maps $there to $here, which is exported by $door",
-    ({ here, door }) => {
-      const sources = [sourceOf(door), sourceOf("@sagascope/core")];
-      for (const name of namesIn(here)) {
-        if (name === "onResult" || name === "runUntilQuiet") continue;
-        expect(
-          sources.some((source) => isExportedBy(source, name)),
-          name,
-        ).toBe(true);
       }
     },
   );
@@ -129,14 +92,5 @@ describe("the migration table for xstate-statemachine's API", () => {
       ["InvalidProjectError", "INVALID_PROJECT", "caller"],
     ]);
     expect(errors[1]).toBeInstanceOf(EnvelopeCorruptError);
-  });
-
-  it("is verified by a test helper that detects missing exports and entry points", () => {
-    const source = 'export { one, type Two } from "./x.ts";\nexport function three() {}\n';
-
-    expect(["one", "Two", "three", "four", "ne"].map((name) => isExportedBy(source, name))).toEqual(
-      [true, true, true, false, false],
-    );
-    expect(() => sourceOf("@sagascope/core/nowhere")).toThrow("is not an entry point");
   });
 });

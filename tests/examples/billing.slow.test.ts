@@ -1,4 +1,4 @@
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { db } from "../../examples/billing/lib/db.ts";
 import { monthlyBilling } from "../../examples/billing/sagas/monthly-billing.ts";

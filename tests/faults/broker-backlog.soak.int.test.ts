@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { createEnvelope, rabbitMqBroker, redisStreamsBroker } from "@sagascope/core";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { describe, it, type TestContext } from "vitest";
 import {
   startWorker,

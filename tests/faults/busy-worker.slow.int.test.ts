@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";

@@ -1,7 +1,7 @@
 // Two real workers that read one broker with default settings, and a record of what its producer has sent.
 
 import { randomUUID } from "node:crypto";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import {
   startWorker,
   type WorkerProcess,

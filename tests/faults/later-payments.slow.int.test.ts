@@ -3,7 +3,7 @@ import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import type { BankRequest } from "../../apps/worker/src/services/worker/testing/later-project.ts";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";

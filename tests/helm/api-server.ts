@@ -7,7 +7,7 @@ import https from "node:https";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
-import { eventually, freePort } from "@sagascope/core/testing";
+import { eventually, freePort } from "@sagascope/core/internal/testing";
 import { startOwnServer } from "../../packages/core/src/testing/fixtures/network/own-server.ts";
 
 const READY_MS = 170_000;

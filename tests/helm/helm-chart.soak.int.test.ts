@@ -8,7 +8,7 @@ import {
   freePort,
   skipReason,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createSealKeys } from "../../apps/worker/src/services/up/seal-keys.ts";
 import { hasProgram } from "../../packages/core/src/testing/fixtures/network/own-server.ts";

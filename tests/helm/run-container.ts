@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
-import { freePort } from "@sagascope/core/testing";
+import { freePort } from "@sagascope/core/internal/testing";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 

@@ -1,5 +1,5 @@
+import { createTestDatabase, publish } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, publish } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { countOverdue } from "../../packages/core/src/stores/postgres/incidents/read-engine-facts.ts";

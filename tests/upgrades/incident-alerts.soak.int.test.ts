@@ -1,4 +1,4 @@
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";

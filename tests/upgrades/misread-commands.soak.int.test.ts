@@ -1,6 +1,6 @@
 import { freezeAnswer, freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import {

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { createAlertSender } from "../../packages/core/src/alerts/sending/create-sender.ts";
 import { evaluateAlerts } from "../../packages/core/src/alerts/watch-alerts.ts";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";

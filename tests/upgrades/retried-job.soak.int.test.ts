@@ -1,4 +1,4 @@
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";

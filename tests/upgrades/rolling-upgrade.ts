@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, onTestFinished } from "vitest";
 import { createOperator } from "../../apps/worker/src/services/operator/create-operator.ts";
 import type { Operator } from "../../apps/worker/src/services/operator/operator.ts";

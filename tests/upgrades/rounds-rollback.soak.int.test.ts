@@ -1,4 +1,4 @@
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import {
   startWorker,

@@ -15,13 +15,18 @@ export function sourceOf(target) {
   return target.replace(/^\.\/dist\/(.+)\.[cm]js$/, "./$1.ts");
 }
 
-/** The entry points that both packages have under the same subpath. The others of `@sagascope/core` are under `sagascope/core`. */
-export const SHARED_SUBPATHS = ["./client", "./client/postgres", "./worker"];
-
-/** The key in the `exports` of `sagascope` for a key in those of `@sagascope/core`. */
-export function fullKeyOf(coreKey) {
-  return SHARED_SUBPATHS.includes(coreKey) ? coreKey : `./core${coreKey.slice(1)}`;
-}
+/**
+ * The keys in the `exports` of `@sagascope/core`, each with the key of `sagascope` that it equals. It has every subpath of
+ * `sagascope`. It is also named after `sagascope/core`, so it has that at its root, and needs no second `core` in a free subpath.
+ */
+export const CORE_KEYS = Object.fromEntries(
+  Object.keys(exports)
+    .filter((key) => exports[key].startsWith("./dist/"))
+    .flatMap((key) => {
+      const short = key.replace(/^\.\/core\b/, ".");
+      return (short === "." || !(short in exports) ? [key, short] : [key]).map((own) => [own, key]);
+    }),
+);
 
 /**
  * The URL of the engine entry point that a specifier names, if any.
@@ -32,7 +37,7 @@ export function findEngineUrl(specifier, importer) {
   const [, name, subpath = ""] = /^(sagascope|@sagascope\/core)(\/.+)?$/.exec(specifier) ?? [];
   if (name && importer) refuseNewerVersion(name, importer);
   const key = `.${subpath}`;
-  const target = name && exports[name === "sagascope" ? key : fullKeyOf(key)];
+  const target = name && exports[name === "sagascope" ? key : CORE_KEYS[key]];
   return target && new URL(isCheckout ? sourceOf(target) : target, ROOT).href;
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { RetentionPolicy } from "@sagascope/core";
+import type { RetentionPolicy } from "@sagascope/core/internal";
 import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { readShare, type Share, shareProblem } from "@sagascope/core/internal/share";
 import { followUrlFile } from "@sagascope/core/internal/url-files";

@@ -1,9 +1,4 @@
-import {
-  type MachineDefinition,
-  RetryPolicy,
-  type ServiceCall,
-  sagaBuilder,
-} from "@sagascope/core";
+import { type MachineDefinition, RetryPolicy, type ServiceCall, sagaBuilder } from "sagascope";
 import { type OrderDetails, readOrder } from "../order-details.ts";
 import { chargeCard, refundCard } from "../services/card.ts";
 import { bookShipment } from "../services/carrier.ts";

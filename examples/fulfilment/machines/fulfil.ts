@@ -1,4 +1,4 @@
-import { defineSaga } from "@sagascope/core";
+import { defineSaga } from "sagascope";
 import type { OrderDetails } from "../order-details.ts";
 import { chargeCard, refundCard } from "../services/card.ts";
 import { bookShipment } from "../services/carrier.ts";

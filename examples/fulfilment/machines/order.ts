@@ -1,4 +1,4 @@
-import { assign, type MachineDefinition, type ServiceCall } from "@sagascope/core";
+import { assign, type MachineDefinition, type ServiceCall } from "sagascope";
 import chart from "../charts/order.json" with { type: "json" };
 import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import { sendMail } from "../services/mail.ts";

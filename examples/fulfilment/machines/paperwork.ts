@@ -1,4 +1,4 @@
-import { defineSaga } from "@sagascope/core";
+import { defineSaga } from "sagascope";
 import type { OrderDetails } from "../order-details.ts";
 import { addToManifest, printLabel, removeFromManifest } from "../services/carrier.ts";
 

@@ -1,4 +1,4 @@
-import { defineSaga, RetryPolicy } from "@sagascope/core";
+import { defineSaga, RetryPolicy } from "sagascope";
 import { type OrderDetails, REVIEW_FROM_TOTAL } from "../order-details.ts";
 import { chargeCard, findCapture, refundCard, screenCard } from "../services/card.ts";
 import { bookShipment, cancelShipment, quoteShipment } from "../services/carrier.ts";

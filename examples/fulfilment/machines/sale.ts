@@ -1,4 +1,4 @@
-import { assign, type MachineDefinition } from "@sagascope/core";
+import { assign, type MachineDefinition } from "sagascope";
 import chart from "../charts/sale.json" with { type: "json" };
 import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import type { Heard } from "./seen-events.ts";

@@ -1,5 +1,5 @@
 // Argument types for the machines' actions and guards.
-import type { JsonObject } from "@sagascope/core";
+import type { JsonObject } from "sagascope";
 
 /** The arguments of an action or guard that handles an external event. The event's data is in `event.payload`. */
 export interface Heard<Data> {

@@ -1,4 +1,4 @@
-import { assign, type MachineDefinition } from "@sagascope/core";
+import { assign, type MachineDefinition } from "sagascope";
 import chart from "../charts/settlement.json" with { type: "json" };
 import { CUSTOMER_FIELDS } from "../order-details.ts";
 import { type CaptureAnswer, captureCard, type Payment } from "../services/card.ts";

@@ -1,4 +1,4 @@
-import { assign, type JsonObject, type MachineDefinition } from "@sagascope/core";
+import { assign, type JsonObject, type MachineDefinition } from "sagascope";
 import chart from "../charts/shipment.json" with { type: "json" };
 import { CUSTOMER_FIELDS } from "../order-details.ts";
 import { bookPickup, type Destination } from "../services/carrier.ts";

@@ -1,4 +1,4 @@
-import { assign, type MachineDefinition } from "@sagascope/core";
+import { assign, type MachineDefinition } from "sagascope";
 import chart from "../charts/warehouse.json" with { type: "json" };
 import { CUSTOMER_FIELDS, readOrder } from "../order-details.ts";
 import { printLabel } from "../services/carrier.ts";

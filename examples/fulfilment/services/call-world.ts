@@ -1,4 +1,4 @@
-import { NonRetryableError } from "@sagascope/core";
+import { NonRetryableError } from "sagascope";
 
 const WORLD_URL = process.env.WORLD_URL ?? "http://127.0.0.1:4290";
 

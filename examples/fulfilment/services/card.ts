@@ -1,4 +1,4 @@
-import { type LookupResult, NonRetryableError, PendingError } from "@sagascope/core";
+import { type LookupResult, NonRetryableError, PendingError } from "sagascope";
 import type { OrderDetails } from "../order-details.ts";
 import { acceptedBody, callWorld, type OutsideCall, reasonOf, textIn } from "./call-world.ts";
 

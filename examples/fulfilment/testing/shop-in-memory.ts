@@ -3,15 +3,15 @@ import {
   compileChart,
   type PlannedEffect,
   type PlannedTimer,
-  parseChart,
-  type Service,
   type StepResult,
   serviceDone,
   serviceFailed,
   startInstance,
   stepInstance,
   timerFired,
-} from "@sagascope/core";
+} from "@sagascope/core/internal";
+import type { Service } from "sagascope";
+import { parseChart } from "sagascope/core";
 import project from "../sagascope.config.ts";
 
 /** Every machine of the project, compiled. */

@@ -1,4 +1,4 @@
-import type { Broker } from "@sagascope/core";
+import type { Broker } from "sagascope/brokers";
 import { COMMANDS_AT_BROKER } from "../shop-broker.ts";
 import type { CloudEvent } from "./order-events.ts";
 import type { PostOutcome } from "./post-events.ts";

@@ -1,4 +1,4 @@
-import type { Client } from "@sagascope/core";
+import type { Client } from "sagascope";
 
 /** Stands in for the card company's webhook, and for the shop's endpoint that receives it. */
 export interface Webhook {
@@ -14,7 +14,7 @@ export function createWebhook(databaseUrl: string | undefined): Webhook {
     async deliver(order, key) {
       if (!databaseUrl) return;
       // Imported at the first webhook, so that the simulator starts before the worker.
-      client ??= import("@sagascope/core").then(({ createClient }) =>
+      client ??= import("sagascope/client/postgres").then(({ createClient }) =>
         createClient({ databaseUrl }),
       );
       try {

@@ -1,18 +1,13 @@
+// `sagascope/core`: everything of `sagascope`, `sagascope/brokers` and `sagascope/outbox`, and the low-level API.
 export { assign, cancel, enqueueActions, raise } from "xstate";
 export { asyncapiDocument } from "./asyncapi/asyncapi-document.ts";
 export {
   ASYNCAPI_VERSION,
-  ASYNCAPI_VERSIONS,
   type AsyncapiOptions,
   type AsyncapiServer,
   type AsyncapiVersion,
   type InboundRoute,
 } from "./asyncapi/asyncapi-options.ts";
-export {
-  type AsyncapiSystem,
-  asyncapiSystemDocument,
-} from "./asyncapi/asyncapi-system-document.ts";
-export { InvalidDocumentError } from "./asyncapi/errors.ts";
 export {
   type AsyncapiProblem,
   loadAsyncapiSchema,
@@ -106,8 +101,6 @@ export type {
 export type { TakenTransition } from "./charts/markers.ts";
 export { parseChart } from "./charts/parse-chart.ts";
 export { type PublicationSpec, publicationsOf } from "./charts/publications.ts";
-export type { Choreography, ChoreographyCycle } from "./choreography/choreography.ts";
-export { choreographyOfProject } from "./choreography/choreography-of-project.ts";
 export type {
   CancelOptions,
   Client,
@@ -132,7 +125,6 @@ export { progressResponse } from "./client/event-stream.ts";
 export type { StepStatus } from "./client/step-status.ts";
 export type { ErrorRecord, NewDeadLetter } from "./dead-letters/letter.ts";
 export { letterEnvelope } from "./dead-letters/letter-envelope.ts";
-export * from "./deprecated.ts";
 export type { BatchResult } from "./dispatcher/batches/batch-result.ts";
 export { safeExtensions } from "./envelope/check-extensions.ts";
 export {
@@ -154,12 +146,7 @@ export { envelopeFromTransition } from "./envelope/envelope-from-transition.ts";
 export { EnvelopeCorruptError, EnvelopeTooLargeError } from "./envelope/errors.ts";
 export { defaultEventName } from "./envelope/event-names.ts";
 export { decodeHttpEvents } from "./envelope/http/decode-http-events.ts";
-export {
-  encodeHttpBatch,
-  encodeHttpBinary,
-  encodeHttpStructured,
-} from "./envelope/http/encode-http-events.ts";
-export { HttpEventRefusedError } from "./envelope/http/errors.ts";
+export { encodeHttpBinary, encodeHttpStructured } from "./envelope/http/encode-http-events.ts";
 export { envelopeOfMessage, messageOf } from "./envelope/messages/envelope-message.ts";
 export {
   createMessage,
@@ -177,13 +164,7 @@ export {
   type StateChangeOptions,
   stateChangeEncoding,
 } from "./feeds/encoding/state-change-encoding.ts";
-export {
-  BatchRefusedError,
-  FeedOperationRefusedError,
-  ForeignCursorError,
-  SinkTimeoutError,
-  UnknownFeedError,
-} from "./feeds/errors.ts";
+export { BatchRefusedError } from "./feeds/errors.ts";
 export {
   createFeedRunner,
   type FeedRun,
@@ -200,46 +181,30 @@ export type { FeedCycleResult } from "./feeds/tally.ts";
 export type { DedupKey } from "./inbox/dedup-key.ts";
 export { type DurableCall, durableCall } from "./instances/actors/remote-actors.ts";
 export type { ContextChange } from "./instances/context-diff.ts";
-export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
-export { type Clock, systemClock } from "./kernel/clock.ts";
+export type { Clock } from "./kernel/clock.ts";
 export { engineNow } from "./kernel/engine-time.ts";
 export { type Fault, SagascopeError, StoreUnavailableError } from "./kernel/errors.ts";
 export { newId } from "./kernel/ids.ts";
 export type { JsonObject, JsonValue } from "./kernel/json.ts";
-export { jsonLogger, type LogFields, type Logger, silentLogger } from "./kernel/logger.ts";
+export { jsonLogger, type Logger, silentLogger } from "./kernel/logger.ts";
 export { PendingError } from "./kernel/pending-error.ts";
 export type { RedactionSettings } from "./kernel/redaction/redaction-settings.ts";
 export { createRedactor, type Redactor, redact } from "./kernel/redaction/redactor.ts";
 export { NonRetryableError, RetryAfterError } from "./kernel/retry-errors.ts";
 export { saveProgress } from "./kernel/save-progress.ts";
-export { generateSealKey, parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
+export { parseSealKeys, type SealKeyRing } from "./kernel/seal/seal-key-ring.ts";
 export { shareOf } from "./kernel/share.ts";
-export { NotDurableError } from "./kernel/stored-value.ts";
 export { OperationRefusedError, ReplayRefusedError } from "./operations/errors.ts";
-export {
-  INSTANCE_ACTIONS,
-  type InstanceAction,
-  type InstanceActionKind,
-} from "./operations/instances/instance-action.ts";
+export type { InstanceAction, InstanceActionKind } from "./operations/instances/instance-action.ts";
 export type {
   CommandReport,
   InstanceOutcome,
   InstanceReport,
 } from "./operations/instances/instance-report.ts";
 export type { EditChange, EditStep } from "./operations/letters/letter-edit.ts";
-export type {
-  ReplayBranch,
-  ReplayCheck,
-  ReplayOutcome,
-  ReplayReport,
-} from "./operations/letters/replay-report.ts";
-export {
-  DeliveriesSpentError,
-  MessageHandedBackError,
-  MessageRejectedError,
-  NotAQueueOperationError,
-} from "./outbox/errors.ts";
-export { type DecodeBody, decodeBody } from "./outbox/message-body.ts";
+export type { ReplayOutcome, ReplayReport } from "./operations/letters/replay-report.ts";
+export { MessageRejectedError, NotAQueueOperationError } from "./outbox/errors.ts";
+export type { DecodeBody } from "./outbox/message-body.ts";
 export { type OutboxBrokerOptions, outboxBroker } from "./outbox/outbox-broker.ts";
 export type {
   ClaimedRow,
@@ -255,20 +220,10 @@ export type {
 } from "./outbox/outbox-storage.ts";
 export {
   DROP_ON_FAILURE_QUEUE,
-  /** @deprecated Use `DROP_ON_FAILURE_QUEUE`. */
-  DROP_ON_FAILURE_QUEUE as F_QUEUE,
   KEEP_EXISTING_TIMERS,
-  /** @deprecated Use `KEEP_EXISTING_TIMERS`. */
-  KEEP_EXISTING_TIMERS as F_TIMERS,
   ORDERED_RETRY_RELAY,
-  /** @deprecated Use `ORDERED_RETRY_RELAY`. */
-  ORDERED_RETRY_RELAY as T_RELAY,
   RETRY_THEN_DROP_QUEUE,
-  /** @deprecated Use `RETRY_THEN_DROP_QUEUE`. */
-  RETRY_THEN_DROP_QUEUE as F_QUEUE_LATER,
   STOP_ON_FAILURE_RELAY,
-  /** @deprecated Use `STOP_ON_FAILURE_RELAY`. */
-  STOP_ON_FAILURE_RELAY as X_RELAY,
 } from "./outbox/presets.ts";
 export {
   forwardResult,
@@ -311,7 +266,6 @@ export {
   exponentialRetry,
   linearRetry,
   noRetry,
-  policyRetry,
   type RetryJitter,
 } from "./outbox/retry/retry-strategies.ts";
 export type { MessageFailure, RetryLimits, RetryStrategy } from "./outbox/retry/retry-strategy.ts";
@@ -319,24 +273,9 @@ export { type SignalSource, type Stoppable, stopOnSignals } from "./outbox/stop-
 export type { OutboxPoisonPolicy } from "./outbox/work/decide-failure.ts";
 export type { LeasePhase } from "./outbox/work/lease-watch.ts";
 export { DEFAULT_ATTEMPTS_MAX } from "./planner/failures/settle-failure.ts";
-export type {
-  CommandStore,
-  EffectStore,
-  LaneStore,
-  TimerPage,
-  TimerPlace,
-  WorkerStore,
-} from "./ports/engine-store.ts";
 export type { EngineStores } from "./ports/engine-stores.ts";
 export type { Answer, LedgerEntry } from "./ports/ledger-entry.ts";
 export type { ChartRecord, LetterRecord } from "./ports/records.ts";
-export {
-  type Purged,
-  type PurgeReport,
-  RETAINED,
-  type RetentionPolicy,
-  type RetentionStore,
-} from "./ports/retention.ts";
 export type { ScheduledEvent, ScheduleTime } from "./ports/schedule-store.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export type { DeadLetterSourceDefinition } from "./projects/dead-letter-source.ts";

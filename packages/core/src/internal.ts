@@ -14,6 +14,7 @@ export { listEngineProblems } from "./alerts/engine-problems.ts";
 export { type IncidentFacts, SEVERITIES } from "./alerts/incident-facts.ts";
 export { LATE_MS, WORKER_ALIVE_MS } from "./alerts/raised-within.ts";
 export { createAlertSender } from "./alerts/sending/create-sender.ts";
+export { ASYNCAPI_VERSIONS } from "./asyncapi/asyncapi-options.ts";
 export {
   type ChangeClass,
   compareDocuments,
@@ -27,6 +28,7 @@ export {
   parseAsyncapiInThread,
   toYamlInThread,
 } from "./asyncapi/document-thread.ts";
+export { InvalidDocumentError } from "./asyncapi/errors.ts";
 export {
   type ForeignDocument,
   readComparableDocument,
@@ -79,7 +81,9 @@ export { readArrival } from "./brokers/read-arrival.ts";
 export type { Sample, Sampling } from "./brokers/sample.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
+export type { Choreography } from "./choreography/choreography.ts";
 export { choreographyOf } from "./choreography/choreography.ts";
+export { choreographyOfProject } from "./choreography/choreography-of-project.ts";
 export {
   findSharedTopics,
   type SharedTopicFinding,
@@ -99,6 +103,7 @@ export type { InputStatus } from "./dead-letters/input-status.ts";
 export { maskError, maskLetter } from "./dead-letters/letter-display.ts";
 export type { SendStatus } from "./dead-letters/send-status.ts";
 export { isReservedEventName, START_EVENT } from "./envelope/event-names.ts";
+export { HttpEventRefusedError } from "./envelope/http/errors.ts";
 export { withTraceparent } from "./envelope/with-traceparent.ts";
 export { childMachinesOf } from "./instances/actors/child-machines.ts";
 export { maskKeptErrors } from "./instances/actors/error-masks.ts";
@@ -106,6 +111,7 @@ export { diffContext } from "./instances/context-diff.ts";
 export { deferredEventsOf } from "./instances/deferred-events.ts";
 export { serviceDone, serviceFailed, timerFired } from "./instances/machine-events.ts";
 export { startInstance, stepInstance } from "./instances/step.ts";
+export type { PlannedEffect, PlannedTimer, StepResult } from "./instances/step-result.ts";
 export { validTraceparent } from "./kernel/caller-trace.ts";
 export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
@@ -117,6 +123,7 @@ export { redactorOf } from "./kernel/redaction/redaction-settings.ts";
 export { isReleaseBefore, KEY_TAG_RELEASE, RELEASE } from "./kernel/release.ts";
 export { ReleaseTooOldError } from "./kernel/release-too-old.ts";
 export { findRequestTraceparent } from "./kernel/request-trace.ts";
+export { generateSealKey } from "./kernel/seal/seal-key-ring.ts";
 export { isTracing, outsideTrace } from "./kernel/tracing.ts";
 export { describeUnknownOption, fieldsOf } from "./kernel/unknown-options.ts";
 export { sleep, waitAtMost } from "./kernel/wait.ts";
@@ -216,7 +223,10 @@ export { type LastLookup, maskLastLookup } from "./ports/last-lookup.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";
 export type { Seen } from "./ports/records.ts";
 export { isReferring } from "./ports/referring-form.ts";
-export { isBulkAction, type LetterFilter } from "./ports/replay-jobs.ts";
+export type { LetterSelection, SelectionPurpose } from "./ports/replay-jobs.ts";
+export { isBulkAction, type LetterFilter, SELECTION_PURPOSES } from "./ports/replay-jobs.ts";
+export type { Purged, RetentionPolicy } from "./ports/retention.ts";
+export { RETAINED } from "./ports/retention.ts";
 export { checkPublishable, type TopicRouting } from "./projects/check-publishable.ts";
 export {
   type ConnectionCheck,
@@ -330,6 +340,7 @@ export {
   followProgressOn,
 } from "./stores/postgres/client/postgres-client.ts";
 export { canListen } from "./stores/postgres/connections/can-listen.ts";
+export { ConfiguredClient } from "./stores/postgres/connections/configured-client.ts";
 export { throttleRejectedPasswords } from "./stores/postgres/connections/log-rejections.ts";
 export { CONSOLE_POOL, openCheckedPool } from "./stores/postgres/connections/open-pool.ts";
 export { isPasswordRejected } from "./stores/postgres/connections/rejected-passwords.ts";
@@ -462,6 +473,7 @@ export {
   hasKey,
   parentOfRow,
 } from "./stores/postgres/instances/family-sql.ts";
+export { findInstance } from "./stores/postgres/instances/find-instance.ts";
 export {
   isInLife,
   isOfEarlierLife,
@@ -469,6 +481,7 @@ export {
   lifeStartOf,
 } from "./stores/postgres/instances/life-sql.ts";
 export { listAncestors } from "./stores/postgres/instances/list-ancestors.ts";
+export { listHistory } from "./stores/postgres/instances/list-history.ts";
 export {
   type InstanceSummary,
   type ListedInstance,
@@ -620,6 +633,7 @@ export {
   identifyDatabase,
 } from "./stores/postgres/shares/find-share.ts";
 export { listTopicPartitions } from "./stores/postgres/shares/topic-partitions.ts";
+export { fromPgPrepared } from "./stores/postgres/sql.ts";
 export { readLongLivedCharts, readStory } from "./stores/postgres/story/read-story.ts";
 export type { StoryReport } from "./stores/postgres/story/report-story.ts";
 export {

@@ -1,4 +1,4 @@
-import { createMemoryOutbox } from "@sagascope/core/memory";
+import { createMemoryOutbox } from "@sagascope/core/testing";
 import { describe, expect, it } from "vitest";
 import { createMessage, createOutboxQueue, createOutboxRelay, RetryPolicy } from "./outbox.ts";
 

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { checkSchema } from "./check-schema.ts";
 import { readSchema } from "./read-schema.ts";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
 const PAGE = new URL("../../../docs/how-to/size-a-deployment.md", import.meta.url);

@@ -42,7 +42,7 @@ import {
   createTestDatabase,
   type TestDatabase,
 } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
-import { skipReason } from "../../../packages/core/src/testing/index.ts";
+import { skipReason } from "../../../packages/core/src/testing/fixtures/skip-reason.ts";
 
 const WAIT = { timeout: 60_000, interval: 100 };
 const LONG = { timeout: 300_000 };

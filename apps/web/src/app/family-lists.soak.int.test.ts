@@ -7,8 +7,8 @@ import {
   NonRetryableError,
   sagaBuilder,
 } from "@sagascope/core";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { setup } from "xstate";
 import { laneOf, readEnvelopes } from "../features/conversation-graph/layout/envelope-facts.ts";

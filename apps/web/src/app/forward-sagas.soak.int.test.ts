@@ -1,5 +1,5 @@
 import { type Client, createClient, defineProject, type Engine } from "@sagascope/core";
-import { startTestEngine } from "@sagascope/core/testing";
+import { startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { headlineOf, pathText } from "../components/diagnosis/cause-words.ts";
 import { FORWARD_MACHINES } from "../server/testing/forward-sagas.ts";

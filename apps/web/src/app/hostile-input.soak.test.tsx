@@ -1,8 +1,8 @@
 // @soak: an imported file sets the size or the seed of these tests.
 // @vitest-environment node
-import { type Envelope, HttpEventRefusedError } from "@sagascope/core";
-import { isReservedEventName } from "@sagascope/core/internal";
-import type { HostileKind } from "@sagascope/core/testing";
+import type { Envelope } from "@sagascope/core";
+import { HttpEventRefusedError, isReservedEventName } from "@sagascope/core/internal";
+import type { HostileKind } from "@sagascope/core/internal/testing";
 import { describe, expect, it, vi } from "vitest";
 import { EnvelopeDock } from "@/features/conversation/components/envelope-dock.tsx";
 import { LetterPage } from "@/features/dead-letters/letter-page.tsx";

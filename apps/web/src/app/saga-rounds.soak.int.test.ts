@@ -1,6 +1,6 @@
 import { type Client, createClient, defineProject, type Engine } from "@sagascope/core";
 import { labelsOf } from "@sagascope/core/internal/sagas";
-import { startTestEngine } from "@sagascope/core/testing";
+import { startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { labelReport } from "../components/command/label-report.ts";
 import { branchLines } from "../components/command/report-format.ts";

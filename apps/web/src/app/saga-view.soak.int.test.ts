@@ -7,8 +7,8 @@ import {
   RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { withLastBackoff } from "../../../../packages/core/src/testing/fixtures/sagas/with-last-backoff.ts";
 import { backgroundOf, headlineOf } from "../components/diagnosis/cause-words.ts";

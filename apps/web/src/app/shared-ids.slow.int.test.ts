@@ -5,8 +5,8 @@ import {
   NonRetryableError,
   sagaBuilder,
 } from "@sagascope/core";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg, publishEvents } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createMachine, fromPromise } from "xstate";
 import { readEnvelopes } from "@/features/conversation-graph/layout/envelope-facts.ts";

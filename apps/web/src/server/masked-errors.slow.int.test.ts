@@ -1,7 +1,7 @@
 import { defineProject, fromXState, jsonLogger, sagaBuilder } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
+import { eventually, publish, sized, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, publish, sized, startTestEngine } from "@sagascope/core/testing";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { assign, fromPromise, setup } from "xstate";

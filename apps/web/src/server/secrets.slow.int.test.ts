@@ -8,7 +8,7 @@ import {
   publish,
   SECRET_DATA,
   startTestEngine,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import superjson from "superjson";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { listenForChanges } from "./live/listen-for-changes.ts";

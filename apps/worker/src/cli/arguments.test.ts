@@ -1,4 +1,4 @@
-import { readGolden } from "@sagascope/core/testing";
+import { readGolden } from "@sagascope/core/internal/testing";
 import { describe, expect, it } from "vitest";
 import { argumentsOf, oneOf, parseDurationOption, parseInstantOption } from "./arguments.ts";
 import { UsageError } from "./errors.ts";

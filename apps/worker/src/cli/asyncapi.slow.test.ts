@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { MissingExtraError } from "@sagascope/core/errors";
-import { readGolden } from "@sagascope/core/testing";
+import { readGolden } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requireValid } from "../services/documents/require-valid.ts";
 import { UsageError } from "./errors.ts";

@@ -3,8 +3,8 @@ import os from "node:os";
 import path from "node:path";
 import { defineProject } from "@sagascope/core";
 import { listAudit } from "@sagascope/core/internal";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { main } from "./main.ts";
 

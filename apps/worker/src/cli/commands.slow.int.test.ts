@@ -3,14 +3,14 @@ import os from "node:os";
 import path from "node:path";
 import { assign, defineProject, type Engine } from "@sagascope/core";
 import { verifyApiToken } from "@sagascope/core/internal";
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   publish,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCli } from "./testing/run-cli.ts";
 import { runHere } from "./testing/run-here.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { defineProject } from "@sagascope/core";
-import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
+import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { addNatsStream } from "../../../../packages/core/src/testing/fixtures/brokers/nats-stream.ts";
 import { startRabbitService } from "../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";

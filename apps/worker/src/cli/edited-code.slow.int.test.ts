@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { createClient } from "@sagascope/core";
 import { checkDeploy, listVersionsInUse, withSampledInstances } from "@sagascope/core/internal";
+import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { projectWith } from "./testing/edited-project.ts";
 import { runHere } from "./testing/run-here.ts";

@@ -1,11 +1,11 @@
 import { createEnvelope, defineProject, type Engine } from "@sagascope/core";
-import { fromPg, publishEvents } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPg, publishEvents } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runInProcess } from "./testing/run-in-process.ts";
 

@@ -7,7 +7,7 @@ import {
   eventually,
   isKafkaMissing,
   skipReason,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { testKafkaFile } from "../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";

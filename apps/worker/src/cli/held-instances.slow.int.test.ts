@@ -6,8 +6,13 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { checkDeploy, listVersionsInUse } from "@sagascope/core/internal";
+import {
+  createTestDatabase,
+  eventually,
+  publish,
+  startTestEngine,
+} from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import type { Finding } from "../services/doctor/finding.ts";
 import { runHere } from "./testing/run-here.ts";

@@ -9,14 +9,14 @@ import {
   type Engine,
   sagaBuilder,
 } from "@sagascope/core";
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   publish,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { main } from "./main.ts";
 import { runCli } from "./testing/run-cli.ts";

@@ -3,14 +3,14 @@ import os from "node:os";
 import path from "node:path";
 import { assign, defineProject, type Engine } from "@sagascope/core";
 import { purgeLetters } from "@sagascope/core/internal";
-import { fromPgPool } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   publish,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "./testing/run-here.ts";
 

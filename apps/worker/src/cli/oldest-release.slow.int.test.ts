@@ -6,6 +6,7 @@ import {
   silentLogger,
 } from "@sagascope/core";
 import { openCheckedPool, RELEASE } from "@sagascope/core/internal";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import {
   awaitCommand,
   cancelScheduled,
@@ -15,7 +16,6 @@ import {
   requestCommand,
   scheduleEvents,
 } from "@sagascope/core/postgres";
-import { createTestDatabase } from "@sagascope/core/testing";
 import { makePrisma } from "@sagascope/database";
 import { migrate } from "@sagascope/database/migrate";
 import { expect, it, onTestFinished, vi } from "vitest";

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createEnvelope, createMessage, defineProject } from "@sagascope/core";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import {
   DEFAULT_OUTBOX_TABLE,
   fromPg,
@@ -9,7 +10,6 @@ import {
   publishMessages,
   registerProject,
 } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { runInProcess } from "./testing/run-in-process.ts";
 

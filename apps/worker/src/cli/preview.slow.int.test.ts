@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { findReplayJob, freezeSelection, startReplayJob } from "@sagascope/core/internal";
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   publish,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import {
   type Deploy,

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { createClient, defineProject, type NoResultError } from "@sagascope/core";
 import { listVersionsInUse } from "@sagascope/core/internal";
+import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import raised, { projectAt } from "./testing/raised-project.ts";
 import { projectWith } from "./testing/renamed-step-project.ts";

@@ -1,6 +1,10 @@
 import path from "node:path";
-import { InvalidDocumentError, type JsonObject } from "@sagascope/core";
-import { DOCUMENT_BYTES_MAX, type ForeignDocument } from "@sagascope/core/internal";
+import type { JsonObject } from "@sagascope/core";
+import {
+  DOCUMENT_BYTES_MAX,
+  type ForeignDocument,
+  InvalidDocumentError,
+} from "@sagascope/core/internal";
 import type { Invocation } from "./command.ts";
 import { UsageError } from "./errors.ts";
 import { readText, STDIN } from "./read-text.ts";

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { defineProject, redisStreamsBroker, silentLogger } from "@sagascope/core";
-import { createTestDatabase, publish } from "@sagascope/core/testing";
+import { createTestDatabase, publish } from "@sagascope/core/internal/testing";
 import { expect, it, type TestContext } from "vitest";
 import { redis } from "../../../../packages/core/src/testing/fixtures/brokers/other-streams.ts";
 import { uniqueName } from "../../../../packages/core/src/testing/fixtures/failing-services/bodies.ts";

@@ -1,4 +1,4 @@
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { migrate } from "../index.ts";
 import { checkDatabaseState } from "../services/doctor/check-database-state.ts";

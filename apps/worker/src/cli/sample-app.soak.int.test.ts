@@ -10,13 +10,17 @@ import {
   silentLogger,
 } from "@sagascope/core";
 import {
+  createTestDatabase,
+  TEST_SEAL_KEYS,
+  type TestDatabase,
+} from "@sagascope/core/internal/testing";
+import {
   fromPgPool,
   openEnginePools,
   postgresEngineStores,
   publishEvents,
   registerProject,
 } from "@sagascope/core/postgres";
-import { createTestDatabase, TEST_SEAL_KEYS, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runCli } from "./testing/run-cli.ts";
 

@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { defineProject } from "@sagascope/core";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { runInProcess } from "./testing/run-in-process.ts";
 

@@ -1,6 +1,5 @@
-import { generateSealKey, parseSealKeys } from "@sagascope/core";
-import { postgresAlertStore, saveChannel } from "@sagascope/core/internal";
-import { fromPgPool } from "@sagascope/core/postgres";
+import { parseSealKeys } from "@sagascope/core";
+import { generateSealKey, postgresAlertStore, saveChannel } from "@sagascope/core/internal";
 import {
   createTestDatabase,
   eventually,
@@ -9,7 +8,8 @@ import {
   type TestDatabase,
   type Till,
   tillProject,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "./testing/run-here.ts";
 

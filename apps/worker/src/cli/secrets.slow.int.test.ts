@@ -14,7 +14,7 @@ import {
   SEEDED_SECRETS,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "./testing/run-here.ts";
 

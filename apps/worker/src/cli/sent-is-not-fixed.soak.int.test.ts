@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { describe, expect, it, type TestContext } from "vitest";
 import {
   closing,

@@ -1,4 +1,4 @@
-/** The browser-safe chart API: parsing, graphs and reachability. It excludes compiling and stepping. */
+// `sagascope/core/charts`: parses charts and reads their events. Browser-safe.
 export type {
   Chart,
   ChartAction,
@@ -10,7 +10,6 @@ export type {
 } from "./chart.ts";
 export { consumedEventsOf } from "./consumed-events.ts";
 export { DEAD_LETTER_TAG } from "./dead-letter-tag.ts";
-export * from "./deprecated.ts";
 export { type ChartProblem, InvalidChartError } from "./errors.ts";
 export { parseChart } from "./parse-chart.ts";
 export { type PublicationSpec, publicationsOf } from "./publications.ts";

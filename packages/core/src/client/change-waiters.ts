@@ -1,4 +1,4 @@
-import { StoreClosedError } from "../kernel/errors.ts";
+import { StoreClosedError } from "../kernel/store-closed.ts";
 import { sleep } from "../kernel/wait.ts";
 import type { ClientStore, ProgressReading, ProgressRequest, Settling } from "./client-store.ts";
 import { isOutage } from "./waits.ts";

@@ -1,4 +1,4 @@
-import { StoreClosedError } from "../kernel/errors.ts";
+import { StoreClosedError } from "../kernel/store-closed.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
 import { createChangeWaiters } from "./change-waiters.ts";

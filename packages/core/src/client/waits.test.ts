@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreClosedError } from "../kernel/store-closed.ts";
 import type { ResultOptions } from "./client.ts";
 import { createStoreClient } from "./store-client.ts";
 import { waitForStep } from "./waits.ts";

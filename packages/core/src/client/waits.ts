@@ -1,7 +1,8 @@
 // The reads with which `result` and `step` end their waits.
 
-import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
 import { ReleaseTooOldError } from "../kernel/release-too-old.ts";
+import { StoreClosedError } from "../kernel/store-closed.ts";
 import { sleep } from "../kernel/wait.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { StepOutcome } from "./client.ts";

@@ -1,4 +1,5 @@
-import { StoreClosedError, StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreUnavailableError } from "../kernel/errors.ts";
+import { StoreClosedError } from "../kernel/store-closed.ts";
 import { sleep } from "../kernel/wait.ts";
 import { WorkerStoppingError } from "./errors.ts";
 

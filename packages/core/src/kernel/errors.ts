@@ -40,9 +40,6 @@ export class StoreUnavailableError extends SagascopeError {
   }
 }
 
-/** This process closed its connections to the store, so retrying is pointless. */
-export class StoreClosedError extends StoreUnavailableError {}
-
 /** A setting or argument is invalid. */
 export class InvalidConfigError extends SagascopeError {
   readonly code = "INVALID_CONFIG";

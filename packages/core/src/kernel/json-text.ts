@@ -19,11 +19,7 @@ const LONG_NUMBER = /(?:^|[\s:,[])-?[\d.]{16}/;
 /** The most significant digits needed to serialize any double. */
 const DOUBLE_DIGITS = 17;
 
-/**
- * Whether a JSON text may hold a number that a double would round.
- *
- * @internal
- */
+/** Whether a JSON text may hold a number that a double would round. */
 export function hasLongNumber(text: string): boolean {
   return LONG_NUMBER.test(text);
 }
@@ -34,7 +30,6 @@ export function hasLongNumber(text: string): boolean {
  *
  * @param parsed - the result of `JSON.parse(text)`, if the caller has it
  * @throws {SyntaxError} if the text is not JSON
- * @internal
  */
 export function parseExact(text: string, parsed: JsonValue = readJson(text)): JsonValue {
   if (!hasLongNumber(text)) return parsed;
@@ -46,7 +41,6 @@ export function parseExact(text: string, parsed: JsonValue = readJson(text)): Js
  * survives any JSON transport and which {@link stringifyTagged} writes as a number again.
  *
  * @throws {SyntaxError} if the text is not JSON
- * @internal
  */
 export function parseTagged(text: string): JsonValue {
   const parsed: JsonValue = readJson(text);
@@ -54,31 +48,19 @@ export function parseTagged(text: string): JsonValue {
   return reparse(text, parsed, (number) => (losesDigits(number) ? tagOf(number) : undefined));
 }
 
-/**
- * Like {@link parseTagged}, and also tags numbers whose spelling would change, such as `1.50`.
- *
- * @internal
- */
+/** Like {@link parseTagged}, and also tags numbers whose spelling would change, such as `1.50`. */
 export function parseVerbatim(text: string): JsonValue {
   return reparse(text, readJson(text), (number) =>
     String(Number(number)) === number ? undefined : tagOf(number),
   );
 }
 
-/**
- * `JSON.stringify` that writes tagged numbers as numbers.
- *
- * @internal
- */
+/** `JSON.stringify` that writes tagged numbers as numbers. */
 export function stringifyTagged(value: unknown, indent?: number): string {
   return (JSON.stringify(value, undefined, indent) ?? "null").replace(TAGGED, "$1");
 }
 
-/**
- * The digits of a number that {@link parseTagged} tagged; undefined for any other value.
- *
- * @internal
- */
+/** The digits of a number that {@link parseTagged} tagged; undefined for any other value. */
 export function taggedDigits(value: unknown): string | undefined {
   if (!hasNumberTag(value) || Object.keys(value).length > 1) return undefined;
   const digits = value[NUMBER_TAG];
@@ -87,20 +69,12 @@ export function taggedDigits(value: unknown): string | undefined {
     : undefined;
 }
 
-/**
- * Whether an object is a tagged number.
- *
- * @internal
- */
+/** Whether an object is a tagged number. */
 export function hasNumberTag(value: unknown): value is { readonly [NUMBER_TAG]: unknown } {
   return typeof value === "object" && value !== null && NUMBER_TAG in value;
 }
 
-/**
- * The source text of each member of a valid JSON object, or of each array item by index. The last duplicate wins.
- *
- * @internal
- */
+/** The source text of each member of a valid JSON object, or of each array item by index. The last duplicate wins. */
 export function memberTexts(text: string): ReadonlyMap<string, string> {
   const members = new Map<string, string>();
   let depth = 0;
@@ -125,11 +99,7 @@ export function memberTexts(text: string): ReadonlyMap<string, string> {
   }
 }
 
-/**
- * How deeply a valid JSON text nests, including values that a duplicate key overrides.
- *
- * @internal
- */
+/** How deeply a valid JSON text nests, including values that a duplicate key overrides. */
 export function textDepth(text: string): number {
   let depth = 0;
   let deepest = 0;

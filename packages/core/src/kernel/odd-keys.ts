@@ -6,8 +6,6 @@ const ODD_KEYS = ["__proto__", "constructor", "prototype"] as const;
  * and the CLI. Payloads are untrusted, and without this transformer a single payload would make a whole response fail.
  * `JSON.parse` restores the key as an ordinary property, and payloads are plain JSON, so nothing is lost. Register the
  * transformer at both ends under the same name.
- *
- * @internal
  */
 export const oddKeys = {
   isApplicable: (value: unknown): value is object =>
@@ -20,9 +18,5 @@ export const oddKeys = {
   deserialize: ([json]: [json: string]): object => JSON.parse(json) as object,
 } as const;
 
-/**
- * The name under which both ends register {@link oddKeys}.
- *
- * @internal
- */
+/** The name under which both ends register {@link oddKeys}. */
 export const ODD_KEYS_NAME = "odd-keys";

@@ -1,4 +1,4 @@
-import { StoreClosedError } from "./errors.ts";
+import { StoreClosedError } from "./store-closed.ts";
 
 /**
  * The database requires a newer release than this process runs. The engine treats it as an outage that never ends, so

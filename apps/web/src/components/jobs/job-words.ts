@@ -1,4 +1,4 @@
-import type { LetterAction, LetterWork } from "@sagascope/core/internal";
+import type { LetterAction, LetterWork, SelectionPurpose } from "@sagascope/core/internal";
 import { parseFold } from "@sagascope/core/internal/reasons";
 import {
   ANSWER_WORDS,
@@ -8,7 +8,6 @@ import {
   outcomeWords,
   replayActionOf,
 } from "@sagascope/core/internal/words";
-import type { SelectionPurpose } from "@sagascope/core/postgres";
 import { formatPlural } from "@/lib/format-number.ts";
 import type { RouterOutputs } from "@/trpc/react.tsx";
 

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { defineProject, sagaBuilder } from "@sagascope/core";
 import { checkApiToken, searchAudit } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { wire } from "@/trpc/wire.ts";
 import { findDirectHandler } from "../direct/direct-routes.ts";

@@ -1,6 +1,5 @@
-import { findShare } from "@sagascope/core/internal";
+import { findShare, fromPgPrepared } from "@sagascope/core/internal";
 import { SHARE_HEADER, shareText } from "@sagascope/core/internal/share";
-import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { JsonAnswer, RequestHeaders } from "../http/api-exchange.ts";
 

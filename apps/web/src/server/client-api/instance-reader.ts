@@ -1,6 +1,5 @@
 import type { Client, InstanceState, StepOutcome } from "@sagascope/core";
-import { answerJson, maskLedger, type TokenGrant } from "@sagascope/core/internal";
-import { fromPgPrepared } from "@sagascope/core/postgres";
+import { answerJson, fromPgPrepared, maskLedger, type TokenGrant } from "@sagascope/core/internal";
 import { AccessRefusedError } from "../access/errors.ts";
 import { ownersMayUnseal } from "../access/unmasked-access.ts";
 import { database } from "../database/database.ts";

@@ -4,8 +4,8 @@ import {
   displayClientOn,
   type FollowProgress,
   followProgressOn,
+  fromPgPrepared,
 } from "@sagascope/core/internal";
-import { fromPgPrepared } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { liveHub } from "../live/process-hub.ts";
 

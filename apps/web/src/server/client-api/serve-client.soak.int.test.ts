@@ -8,8 +8,8 @@ import {
 } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { ownSubject } from "@sagascope/core/internal/share";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { assign, createMachine } from "xstate";
 import type { Actor } from "../access/actor.ts";

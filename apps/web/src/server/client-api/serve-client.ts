@@ -1,8 +1,12 @@
 import { NoResultError, type ResultOptions } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { findRequestTraceparent, REQUEST_TRACE, type TokenGrant } from "@sagascope/core/internal";
+import {
+  findRequestTraceparent,
+  fromPgPrepared,
+  REQUEST_TRACE,
+  type TokenGrant,
+} from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
-import { fromPgPrepared } from "@sagascope/core/postgres";
 import type { z } from "zod";
 import { admitToken } from "../access/admit.ts";
 import { database } from "../database/database.ts";

@@ -1,5 +1,4 @@
-import { eventStream, stoppable } from "@sagascope/core/internal";
-import { fromPgPrepared } from "@sagascope/core/postgres";
+import { eventStream, fromPgPrepared, stoppable } from "@sagascope/core/internal";
 import { admitToken } from "../access/admit.ts";
 import { database } from "../database/database.ts";
 import { type ApiRequest, queryOf } from "../http/api-exchange.ts";

@@ -9,14 +9,14 @@ import {
   RetryPolicy,
 } from "@sagascope/core";
 import { createApiToken, planErasure, runErasure } from "@sagascope/core/internal";
-import { fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   sized,
   startFaultProxy,
   startTestEngine,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
 import { seededRandom } from "../../../../../packages/core/src/testing/fixtures/inputs/error-texts.ts";

@@ -8,16 +8,16 @@ import {
   defineSaga,
 } from "@sagascope/core";
 import { createApiToken, revokeApiToken } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
 import {
-  createMemoryEngine,
   createTestDatabase,
   eventually,
   freePort,
   publish,
   startTestEngine,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPg } from "@sagascope/core/postgres";
+import { createMemoryEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
 import { instanceProgress } from "./schemas.ts";

@@ -1,4 +1,3 @@
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   CONTRACT_PROJECT,
   createTestDatabase,
@@ -6,7 +5,8 @@ import {
   hasPgBouncer,
   publish,
   startPgBouncer,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { checkSchema } from "@sagascope/database/schema-check";
 import { expect, it, onTestFinished } from "vitest";
 import { checkHealth } from "../health/check-health.ts";

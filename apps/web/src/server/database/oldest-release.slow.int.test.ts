@@ -1,4 +1,4 @@
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 

@@ -1,4 +1,4 @@
-import { createTestDatabase, startFaultProxy } from "@sagascope/core/testing";
+import { createTestDatabase, startFaultProxy } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callerAs } from "../trpc/testing/caller-as.ts";
 import { openDatabase } from "./database.ts";

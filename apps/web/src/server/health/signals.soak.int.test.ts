@@ -1,7 +1,7 @@
 import { defineProject } from "@sagascope/core";
 import { createApiToken, listDueWork, postgresAlertStore } from "@sagascope/core/internal";
+import { publish } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { publish } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type Database, openDatabase } from "../database/database.ts";
 import { serveMetrics } from "../metrics/serve-metrics.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment node
 import type { IncomingMessage, RequestListener, Server } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
-import { eventually } from "@sagascope/core/testing";
+import { eventually } from "@sagascope/core/internal/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { createGuardedServer, stopServer } from "../../../serve/guarded-server.mjs";
 import { readBody } from "./read-body.ts";

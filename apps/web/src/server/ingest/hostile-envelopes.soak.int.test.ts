@@ -1,13 +1,13 @@
 import type { Engine } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
 import {
   eventually,
   type HostileRequest,
   hostileRequest,
   sized,
   startTestEngine,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { requestWith } from "../testing/hostile-flow.ts";
 import { HOSTILE_NAMES, hostileProject, NUMBERS_KEPT } from "../testing/hostile-project.ts";

@@ -1,6 +1,5 @@
-import { HttpEventRefusedError } from "@sagascope/core";
 import { StoreUnavailableError } from "@sagascope/core/errors";
-import { fromPgPrepared } from "@sagascope/core/postgres";
+import { fromPgPrepared, HttpEventRefusedError } from "@sagascope/core/internal";
 import { TooManyRequestsError } from "../access/errors.ts";
 import { database } from "../database/database.ts";
 import { isDatabaseUnavailable } from "../database/is-database-unavailable.ts";

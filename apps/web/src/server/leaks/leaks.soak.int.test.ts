@@ -9,10 +9,10 @@ import {
   NodeTracerProvider,
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-node";
-import { createClient, generateSealKey, parseSealKeys } from "@sagascope/core";
-import { createApiToken, postgresAlertStore } from "@sagascope/core/internal";
+import { createClient, parseSealKeys } from "@sagascope/core";
+import { createApiToken, generateSealKey, postgresAlertStore } from "@sagascope/core/internal";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { evaluateAlerts } from "../../../../../packages/core/src/alerts/watch-alerts.ts";
 import { COMMANDS } from "../../../../worker/src/cli/testing/for-console.ts";

@@ -1,7 +1,7 @@
 import { defineProject, type Engine, sagaBuilder } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { tablesMentioning } from "../../../../../packages/core/src/testing/fixtures/postgres/tables-mentioning.ts";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";

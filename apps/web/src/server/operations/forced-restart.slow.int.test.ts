@@ -1,5 +1,5 @@
 import { createClient } from "@sagascope/core";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { keyedPayment } from "../../../../../packages/core/src/testing/fixtures/operations/keyed-payment.ts";
 import { openTestDatabase } from "../testing/open-test-database.ts";

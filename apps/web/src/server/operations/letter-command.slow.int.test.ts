@@ -1,5 +1,5 @@
 import type { Engine } from "@sagascope/core";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { letterShop } from "../testing/letter-shop.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

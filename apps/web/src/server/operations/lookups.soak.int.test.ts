@@ -5,7 +5,7 @@ import {
   type Engine,
   sagaBuilder,
 } from "@sagascope/core";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

@@ -1,3 +1,4 @@
+import type { LetterSelection, SelectionPurpose } from "@sagascope/core/internal";
 import {
   type ApprovalRequester,
   changeReplayJob,
@@ -15,12 +16,7 @@ import {
   setJobPace,
   startReplayJob,
 } from "@sagascope/core/internal";
-import {
-  fromPg,
-  fromPgPool,
-  type LetterSelection,
-  type SelectionPurpose,
-} from "@sagascope/core/postgres";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import type pg from "pg";
 import type { Actor } from "../access/actor.ts";
 import { requireVisibleChildren } from "../access/hidden-children.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { freePort } from "@sagascope/core/testing";
+import { freePort } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Actor } from "../access/actor.ts";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";

@@ -1,7 +1,7 @@
 import type { Envelope } from "@sagascope/core";
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { type HostileRequest, hostileRequest } from "@sagascope/core/internal/testing";
 import type { Sql } from "@sagascope/core/postgres";
-import { type HostileRequest, hostileRequest } from "@sagascope/core/testing";
+import { createMemoryEngine } from "@sagascope/core/testing";
 import { SLICE, sized } from "../../../../../packages/core/src/testing/fixtures/soak.ts";
 import { ingestEvents } from "../ingest/ingest-events.ts";
 import { HOSTILE_NAMES, hostileProject } from "./hostile-project.ts";

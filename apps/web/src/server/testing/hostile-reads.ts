@@ -1,5 +1,5 @@
 import { type Envelope, encodeEnvelope } from "@sagascope/core";
-import type { MemoryEngine } from "@sagascope/core/memory";
+import type { MemoryEngine } from "@sagascope/core/testing";
 import type { PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 import { wire } from "@/trpc/wire.ts";

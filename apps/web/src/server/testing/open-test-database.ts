@@ -1,4 +1,4 @@
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { makePrisma, type PrismaClient } from "@sagascope/database";
 import type pg from "pg";
 

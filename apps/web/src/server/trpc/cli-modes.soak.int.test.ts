@@ -14,8 +14,13 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken, listFeeds, setApprovalRequired } from "@sagascope/core/internal";
+import {
+  eventually,
+  publish,
+  startTestEngine,
+  tillProject,
+} from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine, tillProject } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { CONSOLE_COMMANDS } from "../../../../worker/src/cli/testing/console-commands.ts";
 import { type HereRun, runHere } from "../../../../worker/src/cli/testing/run-here.ts";

@@ -1,14 +1,14 @@
 import type { Server } from "node:http";
 import type { Engine } from "@sagascope/core";
 import { createApiToken, type TokenScope } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
 import {
   eventually,
   publish,
   startTestEngine,
   type Till,
   tillProject,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../database/database.ts";

@@ -8,8 +8,8 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../database/database.ts";

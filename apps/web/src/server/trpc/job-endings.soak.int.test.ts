@@ -6,8 +6,8 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken, setApprovalRequired } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { runHere } from "../../../../worker/src/cli/testing/run-here.ts";
 import { database as processDatabase } from "../database/database.ts";

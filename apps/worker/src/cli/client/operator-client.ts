@@ -25,6 +25,7 @@ import type {
   LetterFilter,
   LetterGroup,
   LetterPurge,
+  LetterSelection,
   LetterVersions,
   ListedInstance,
   MovedFeed,
@@ -43,7 +44,7 @@ import type {
 import type { PauseInDoubt } from "@sagascope/core/internal/reasons";
 import type { Share } from "@sagascope/core/internal/share";
 import type { FilterStatus } from "@sagascope/core/internal/status";
-import type { LetterSelection, LetterSummary, LetterView } from "@sagascope/core/postgres";
+import type { LetterSummary, LetterView } from "@sagascope/core/postgres";
 
 export interface InstanceAct {
   readonly machineId: string;

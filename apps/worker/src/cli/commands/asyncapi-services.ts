@@ -40,7 +40,7 @@ export const asyncapiImport = defineCommand({
   arguments: ["FILE"],
   options: { name: text("service name (default: the document's title)") },
   run: async (invocation) => {
-    const { InvalidDocumentError } = await import("@sagascope/core");
+    const { InvalidDocumentError } = await import("@sagascope/core/internal");
     const { readForeignDocument, importDocument, listImportedServices } = await import(
       "@sagascope/core/internal"
     );

@@ -87,7 +87,8 @@ async function documentFromFile({
   positionals,
   cwd,
 }: Invocation<typeof OPTIONS>): Promise<JsonObject> {
-  const { ASYNCAPI_VERSIONS, asyncapiDocument } = await import("@sagascope/core");
+  const { ASYNCAPI_VERSIONS } = await import("@sagascope/core/internal");
+  const { asyncapiDocument } = await import("@sagascope/core");
   const { loadMachine } = await import("../../services/documents/load-machine.ts");
   const { FILE: file } = argumentsOf(positionals, ["FILE"]);
   const chart = await loadMachine(file, cwd);

@@ -1,7 +1,7 @@
 import { createClient, defineProject, RetryPolicy, sagaBuilder } from "@sagascope/core";
 import { findCommand, readRepairResult } from "@sagascope/core/internal";
+import { createTestDatabase, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, startTestEngine } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runInProcess } from "../testing/run-in-process.ts";
 

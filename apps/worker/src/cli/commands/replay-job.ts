@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
+import type { JobChange, LetterSelection, ReplayJobView } from "@sagascope/core/internal";
 import { EVIDENCES, mixedEvidenceText } from "@sagascope/core/internal/reasons";
-import type { LetterSelection } from "@sagascope/core/postgres";
 import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
 import { ANSWER, CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
 import { awaitJobItems } from "../await-outcome.ts";

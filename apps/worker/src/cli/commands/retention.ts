@@ -1,4 +1,4 @@
-import type { Purged, RetentionPolicy } from "@sagascope/core";
+import type { Purged, RetentionPolicy } from "@sagascope/core/internal";
 import { sizeText } from "../../services/size-text.ts";
 import { currentActor } from "../actor.ts";
 import { parseDurationOption } from "../arguments.ts";

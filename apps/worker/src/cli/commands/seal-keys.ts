@@ -85,7 +85,8 @@ export const sealKeysNew = defineCommand({
   usage: "[--id k2]",
   options: { id: text("key id (default: today's date and a random suffix)") },
   run: async ({ options, output }) => {
-    const { generateSealKey, parseSealKeys } = await import("@sagascope/core");
+    const { generateSealKey } = await import("@sagascope/core/internal");
+    const { parseSealKeys } = await import("@sagascope/core");
     const day = new Date().toISOString().slice(0, 10).replaceAll("-", "");
     const id = options.id ?? `k${day}${randomBytes(3).toString("hex")}`;
     const entry = `${id}:${generateSealKey()}`;

@@ -1,5 +1,5 @@
-import { canListen } from "@sagascope/core/internal";
-import { ConfiguredClient, fromPgPool, openEnginePools, type Sql } from "@sagascope/core/postgres";
+import { ConfiguredClient, canListen } from "@sagascope/core/internal";
+import { fromPgPool, openEnginePools, type Sql } from "@sagascope/core/postgres";
 import { checkDatabase } from "../up/check-database.ts";
 import { type Finding, ok, problem, warning } from "./finding.ts";
 

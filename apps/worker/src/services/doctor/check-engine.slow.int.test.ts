@@ -1,6 +1,6 @@
 import { createClient, defineProject, defineSaga, silentLogger } from "@sagascope/core";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { createTestDatabase } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runOnce } from "../worker/embedded-worker.ts";
 import { checkEngine } from "./check-engine.ts";

@@ -1,7 +1,7 @@
 import { identifyDatabase } from "@sagascope/core/internal";
 import type { SiblingSettings } from "@sagascope/core/internal/siblings";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { createTestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { checkShares } from "./check-shares.ts";
 

@@ -6,7 +6,7 @@ import {
   type FaultProxy,
   faultsOf,
   startFaultProxy,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import pg from "pg";
 import { afterAll, beforeAll, describe } from "vitest";
 import { sendSignal, waitUntilGone } from "../processes/running-process.ts";

@@ -2,6 +2,7 @@ import { OperationRefusedError } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import {
   diagnoseSubject,
+  findInstance,
   findShare,
   openCheckedPool,
   readName,
@@ -10,7 +11,6 @@ import {
 import { requireOwnSubject } from "@sagascope/core/internal/share";
 import {
   type DatabasePassword,
-  findInstance,
   findLetterView,
   fromPgPool,
   requestCommand,

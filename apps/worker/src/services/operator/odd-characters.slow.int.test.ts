@@ -5,8 +5,9 @@ import {
   sagaBuilder,
   silentLogger,
 } from "@sagascope/core";
-import { findCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { findCommand } from "@sagascope/core/internal";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
+import { fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { MIGRATIONS_DIR, readMigrations } from "@sagascope/database/migrate";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { createOperator, type Operator, startWorker, type Worker } from "../../index.ts";

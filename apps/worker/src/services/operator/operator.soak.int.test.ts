@@ -5,8 +5,8 @@ import {
   sagaBuilder,
   silentLogger,
 } from "@sagascope/core";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createBank } from "../../../../../tests/engine/children/family-shop.ts";
 import {

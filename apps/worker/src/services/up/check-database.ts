@@ -1,4 +1,5 @@
-import { ConfiguredClient, type DatabasePassword } from "@sagascope/core/postgres";
+import { ConfiguredClient } from "@sagascope/core/internal";
+import type { DatabasePassword } from "@sagascope/core/postgres";
 import { describeDatabase } from "../../postgres-url.ts";
 import { CannotStartError } from "./errors.ts";
 

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createFirstAdminInvite } from "./first-admin-invite.ts";
 

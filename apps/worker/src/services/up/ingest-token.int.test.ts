@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { verifyApiToken } from "@sagascope/core/internal";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ensureIngestToken } from "./ingest-token.ts";
 

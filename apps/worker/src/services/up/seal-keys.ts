@@ -1,5 +1,5 @@
-import { generateSealKey, parseSealKeys } from "@sagascope/core";
-import { listUnusableSealKeys, openCheckedPool } from "@sagascope/core/internal";
+import { parseSealKeys } from "@sagascope/core";
+import { generateSealKey, listUnusableSealKeys, openCheckedPool } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 
 /** A key ring with one new key, in the format of SAGASCOPE_SEAL_KEYS. */

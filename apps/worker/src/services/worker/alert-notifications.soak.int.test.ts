@@ -1,10 +1,10 @@
 import { createHmac } from "node:crypto";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { generateSealKey, parseSealKeys } from "@sagascope/core";
-import { saveChannel, saveRule } from "@sagascope/core/internal";
+import { parseSealKeys } from "@sagascope/core";
+import { generateSealKey, saveChannel, saveRule } from "@sagascope/core/internal";
+import { eventually } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 

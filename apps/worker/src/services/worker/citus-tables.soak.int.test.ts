@@ -1,5 +1,5 @@
 import { defineProject } from "@sagascope/core";
-import { createTestDatabase, type TestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { checkDatabaseState } from "../doctor/check-database-state.ts";
 import { runOnce, startWorker } from "./embedded-worker.ts";

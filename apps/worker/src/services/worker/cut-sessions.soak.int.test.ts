@@ -1,4 +1,4 @@
-import { eventually } from "@sagascope/core/testing";
+import { eventually } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 

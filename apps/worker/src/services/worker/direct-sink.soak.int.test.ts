@@ -1,4 +1,4 @@
-import { createTestDatabase, eventually, publish } from "@sagascope/core/testing";
+import { createTestDatabase, eventually, publish } from "@sagascope/core/internal/testing";
 import { expect, it } from "vitest";
 import { startServices } from "./testing/start-services.ts";
 import { startWorker } from "./testing/start-worker.ts";

@@ -13,8 +13,12 @@ import {
   PendingError,
   RetryPolicy,
 } from "@sagascope/core";
+import {
+  createTestDatabase,
+  eventually,
+  type TestDatabase,
+} from "@sagascope/core/internal/testing";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { runOnce, startWorker, type Worker } from "../../index.ts";
 

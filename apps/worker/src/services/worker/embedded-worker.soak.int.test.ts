@@ -9,8 +9,8 @@ import {
   sagaBuilder,
   toBroker,
 } from "@sagascope/core";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
-import { createTestDatabase } from "@sagascope/core/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import {
   isServerMissing,

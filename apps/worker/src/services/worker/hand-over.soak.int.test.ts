@@ -8,7 +8,7 @@ import {
   silentLogger,
 } from "@sagascope/core";
 import { HAND_OVER } from "@sagascope/core/internal";
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { createMachine } from "xstate";
 import { startWorker } from "../../index.ts";

@@ -1,6 +1,6 @@
 import { findReplayJob, freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import { eventually, publish } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually, publish } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 

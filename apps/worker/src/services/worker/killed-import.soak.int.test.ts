@@ -1,8 +1,12 @@
 import { createHash, randomBytes } from "node:crypto";
-import { generateSealKey } from "@sagascope/core";
-import { findReplayJob, freezeSelection, startReplayJob } from "@sagascope/core/internal";
+import {
+  findReplayJob,
+  freezeSelection,
+  generateSealKey,
+  startReplayJob,
+} from "@sagascope/core/internal";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { startRabbitService } from "../../../../../packages/core/src/testing/fixtures/failing-services/rabbitmq-service.ts";
 import { TEST_RABBITMQ_URL } from "../../../../../packages/core/src/testing/fixtures/network/test-servers.ts";

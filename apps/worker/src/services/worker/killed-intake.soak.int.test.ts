@@ -5,7 +5,7 @@ import {
   sized,
   skipReason,
   startFaultProxy,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
 import { it } from "vitest";
 import { removeBrokerTopic } from "../../../../../bench/brokering/remove-broker-topic.ts";
 import {

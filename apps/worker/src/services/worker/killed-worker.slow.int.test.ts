@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { storyOf } from "@sagascope/core/testing";
+import { storyOf } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { createClient, defineProject, fromXState } from "@sagascope/core";
+import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually } from "@sagascope/core/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { createMachine } from "xstate";
 import { runInProcess } from "../../cli/testing/run-in-process.ts";

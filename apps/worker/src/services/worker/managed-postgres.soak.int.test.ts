@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { ConfiguredClient, fromPgPool, openPool, registerProject } from "@sagascope/core/postgres";
+import { ConfiguredClient } from "@sagascope/core/internal";
 import {
   CONTRACT_PROJECT,
   eventually,
@@ -8,7 +8,8 @@ import {
   makeTestCertificate,
   publish,
   startPgBouncer,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, openPool, registerProject } from "@sagascope/core/postgres";
 import { migrate } from "@sagascope/database/migrate";
 import type pg from "pg";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";

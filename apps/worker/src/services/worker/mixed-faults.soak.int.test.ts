@@ -1,6 +1,6 @@
 import { env, kill } from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
-import { sized } from "@sagascope/core/testing";
+import { sized } from "@sagascope/core/internal/testing";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { openLedger } from "./testing/ledger.ts";

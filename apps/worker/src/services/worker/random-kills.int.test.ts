@@ -1,4 +1,9 @@
-import { eventually, type SubjectStory, sized, subjectStories } from "@sagascope/core/testing";
+import {
+  eventually,
+  type SubjectStory,
+  sized,
+  subjectStories,
+} from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 import { killAtRandom } from "./testing/kill-at-random.ts";

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import { eventually, sized } from "@sagascope/core/testing";
+import { eventually, sized } from "@sagascope/core/internal/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type CrashScene, openCrashScene } from "./testing/crash-scene.ts";
 

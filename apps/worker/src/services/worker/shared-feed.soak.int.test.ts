@@ -1,7 +1,11 @@
 import { createEnvelope } from "@sagascope/core";
 import { listFeeds } from "@sagascope/core/internal";
+import {
+  createTestDatabase,
+  eventually,
+  type TestDatabase,
+} from "@sagascope/core/internal/testing";
 import { fromPg, fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase, eventually, type TestDatabase } from "@sagascope/core/testing";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import project from "./testing/shared-feed-project.ts";
 import { startServices, type TestServices } from "./testing/start-services.ts";

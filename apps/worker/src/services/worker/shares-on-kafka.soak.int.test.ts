@@ -1,6 +1,6 @@
 import { createClient } from "@sagascope/core";
 import { shareOf } from "@sagascope/core/internal/share";
-import { eventually, isKafkaMissing, sized, skipReason } from "@sagascope/core/testing";
+import { eventually, isKafkaMissing, sized, skipReason } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { testKafkaFile } from "../../../../../packages/core/src/testing/fixtures/brokers/kafka-installation.ts";
 import { sharedKafka } from "../../../../../packages/core/src/testing/fixtures/brokers/test-kafka.ts";

@@ -10,8 +10,8 @@ import {
 } from "@sagascope/core";
 import { actOnSchedule, listLimits, listSchedules } from "@sagascope/core/internal";
 import { shareOf } from "@sagascope/core/internal/share";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool, publishEvents, registerProject } from "@sagascope/core/postgres";
-import { createTestDatabase } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../cli/testing/run-here.ts";
 import { createOperator, startWorker, type Worker } from "../../index.ts";

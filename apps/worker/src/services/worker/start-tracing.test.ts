@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { context, diag, propagation, trace } from "@opentelemetry/api";
 import { createEnvelope, defineProject } from "@sagascope/core";
-import { createMemoryEngine } from "@sagascope/core/memory";
+import { createMemoryEngine } from "@sagascope/core/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { parseEnv } from "../../env.ts";
 import { startTracing } from "./start-tracing.ts";

@@ -1,7 +1,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import type { RetentionPolicy } from "../../ports/retention.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { fromPgPool, postgresRetentionStore } from "../../stores/postgres/index.ts";
+import { fromPgPool } from "../../stores/postgres/index.ts";
+import { postgresRetentionStore } from "../../stores/postgres/retention/postgres-retention-store.ts";
 import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,

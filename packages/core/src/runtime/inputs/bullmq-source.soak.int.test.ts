@@ -2,7 +2,7 @@ import { FlowProducer, type Job, type JobsOptions, Queue, Worker } from "bullmq"
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { bullMqDeadLetters } from "../../brokers/bullmq/bullmq-dead-letters.ts";
 import type { DeadLetterAdapter } from "../../brokers/dead-letter-queue.ts";
-import { unsealLetter } from "../../stores/postgres/index.ts";
+import { unsealLetter } from "../../stores/postgres/dead-letters/unseal-letter.ts";
 import { uniqueName } from "../../testing/fixtures/failing-services/bodies.ts";
 import { opsProject } from "../../testing/fixtures/failing-services/ops-project.ts";
 import {

@@ -10,7 +10,8 @@ import {
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../../envelope/encode-envelope.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { fromPgPool, requestCommand, unsealLetter } from "../../stores/postgres/index.ts";
+import { unsealLetter } from "../../stores/postgres/dead-letters/unseal-letter.ts";
+import { fromPgPool, requestCommand } from "../../stores/postgres/index.ts";
 import { largeEnvelope } from "../../testing/contracts/brokers/contract-bench.ts";
 import { createTestDatabase } from "../../testing/fixtures/postgres/test-database.ts";
 import {

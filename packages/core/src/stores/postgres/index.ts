@@ -10,13 +10,7 @@ export type {
   TimerOptions,
 } from "../../outbox/outgoing.ts";
 export type { DatabasePassword } from "../../ports/database-password.ts";
-export {
-  type LetterSelection,
-  SELECTION_PURPOSES,
-  type SelectionPurpose,
-} from "../../ports/replay-jobs.ts";
 export type { WorkCounted, WorkCounts } from "../../ports/work-counts.ts";
-export { ConfiguredClient } from "./connections/configured-client.ts";
 export { openPool, type PoolOptions } from "./connections/open-pool.ts";
 export { createServerPin, type ServerPin } from "./connections/server-pin.ts";
 export {
@@ -25,18 +19,15 @@ export {
   type LetterView,
   listLetters,
 } from "./dead-letters/list-letters.ts";
-export * from "./deprecated.ts";
 export { type EnginePools, openEnginePools } from "./engine-pools.ts";
 export { type LowestFeedCursor, lowestFeedCursor } from "./feeds/lowest-feed-cursor.ts";
 export { postgresFeedStores } from "./feeds/postgres-feed-stores.ts";
-export { findInstance, type InstanceView } from "./instances/find-instance.ts";
-export { type HistoryView, listHistory } from "./instances/list-history.ts";
 export { awaitCommand, type CommandView } from "./operations/find-command.ts";
 export { requestCommand } from "./operations/request-command.ts";
 export { cancelScheduled } from "./outbox/cancel-scheduled.ts";
 export type { OutgoingEvent } from "./outbox/event-rows.ts";
 export type { PublishedCounts } from "./outbox/publish-and-wake.ts";
-export { insertEvents, publishEvents } from "./outbox/publish-events.ts";
+export { publishEvents } from "./outbox/publish-events.ts";
 export { toPostgresQueue } from "./outbox/queue-relay.ts";
 export { type Scheduled, scheduleEvents } from "./outbox/schedule-events.ts";
 export {
@@ -69,7 +60,6 @@ export { registerProject } from "./projects/register-project.ts";
 export {
   fromPg,
   fromPgPool,
-  fromPgPrepared,
   fromPrisma,
   fromPrismaClient,
   type PrismaLikeClient,
@@ -79,4 +69,4 @@ export {
   type TransactionalSql,
 } from "./sql.ts";
 export type { Transaction } from "./transactions/transaction.ts";
-export { type AnswerPatience, watchAnswers } from "./watch-answers.ts";
+export type { AnswerPatience } from "./watch-answers.ts";

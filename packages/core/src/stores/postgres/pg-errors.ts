@@ -1,6 +1,7 @@
-import { SagascopeError, StoreClosedError, StoreUnavailableError } from "../../kernel/errors.ts";
+import { SagascopeError, StoreUnavailableError } from "../../kernel/errors.ts";
 import { isError } from "../../kernel/realm.ts";
 import { ReleaseTooOldError } from "../../kernel/release-too-old.ts";
+import { StoreClosedError } from "../../kernel/store-closed.ts";
 import { ResultMissingError } from "../../ports/errors.ts";
 
 /** SQLSTATE prefixes of errors that the data in a statement causes. Retrying the same data cannot help. */

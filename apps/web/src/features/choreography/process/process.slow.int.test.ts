@@ -1,7 +1,7 @@
 // Generated shops, whose orders know which event caused which, against what the console reads and draws.
 import { createEnvelope, defineProject } from "@sagascope/core";
+import { sized } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { sized } from "@sagascope/core/testing";
 import fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";

@@ -1,4 +1,4 @@
-import { InvalidDocumentError } from "@sagascope/core";
+import { InvalidDocumentError } from "@sagascope/core/internal";
 import { memoizeByTextHash } from "./memoize-by-text-hash.ts";
 import { runParser } from "./run-parser.ts";
 

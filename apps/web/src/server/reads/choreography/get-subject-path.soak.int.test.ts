@@ -1,5 +1,5 @@
 import { defineProject, type Engine } from "@sagascope/core";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";

@@ -10,8 +10,8 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { withLastBackoff } from "../../../../../../packages/core/src/testing/fixtures/sagas/with-last-backoff.ts";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";

@@ -1,6 +1,6 @@
 import { defineProject, type Engine, type ServiceCall, sagaBuilder } from "@sagascope/core";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { createSignalReader } from "../../../../../../packages/core/src/stores/postgres/alerts/read-signals.ts";
 import { groupFailures } from "../../../../../../packages/core/src/stores/postgres/saga-failures/group-failures.ts";

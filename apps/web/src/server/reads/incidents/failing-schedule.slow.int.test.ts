@@ -1,5 +1,5 @@
 import { defineProject, defineSaga, NonRetryableError } from "@sagascope/core";
-import { startTestEngine } from "@sagascope/core/testing";
+import { startTestEngine } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { openTestDatabase } from "../../testing/open-test-database.ts";
 import { createCallerFactory } from "../../trpc/init.ts";

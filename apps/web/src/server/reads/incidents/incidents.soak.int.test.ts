@@ -6,8 +6,8 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { RELEASE } from "@sagascope/core/internal";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type {
   Incident,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { type Client, createClient, type Engine } from "@sagascope/core";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import shop, { booked, type Faults } from "../../../../../../e2e/fixtures/outage-shop.ts";
 import type { Part } from "../../../../../../packages/core/src/operations/incidents/incident.ts";

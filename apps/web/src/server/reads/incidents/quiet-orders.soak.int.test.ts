@@ -1,8 +1,8 @@
 // A chart with overdue states, from the manual of 0.9 and 0.10, judged on generated traffic.
 import { readFileSync } from "node:fs";
 import { createEnvelope, defineProject } from "@sagascope/core";
+import { eventually, publish, sized, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool, publishEvents } from "@sagascope/core/postgres";
-import { eventually, publish, sized, startTestEngine } from "@sagascope/core/testing";
 import { transformSync } from "esbuild";
 import fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,6 +1,6 @@
 import type { ContextChange } from "@sagascope/core";
-import { diffContext, restoreSnapshots } from "@sagascope/core/internal";
-import { findInstance, fromPrisma } from "@sagascope/core/postgres";
+import { diffContext, findInstance, restoreSnapshots } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { InstanceNotFoundError, StepNotFoundError } from "../errors.ts";
 import { readRedaction, shownContext } from "../redacted.ts";

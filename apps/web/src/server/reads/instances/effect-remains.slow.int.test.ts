@@ -8,7 +8,7 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { type Disposition, dispositionOf } from "@sagascope/core/internal";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";

@@ -1,6 +1,7 @@
 import type { JsonValue } from "@sagascope/core";
 import {
   deferredEventsOf,
+  findInstance,
   heldBecause,
   PAUSED_DUE_AT,
   parentOf,
@@ -8,7 +9,7 @@ import {
 } from "@sagascope/core/internal";
 import { hasAcceptedCancellation } from "@sagascope/core/internal/sagas";
 import type { DisplayStatus, Remains, Retry, ShownAs } from "@sagascope/core/internal/status";
-import { findInstance, fromPrisma } from "@sagascope/core/postgres";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { readOverdueSince } from "../attention/overdue-states.ts";

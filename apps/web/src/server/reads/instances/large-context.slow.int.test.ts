@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
 import { assign, createEnvelope, defineProject } from "@sagascope/core";
+import { findInstance } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import {
   awaitCommand,
-  findInstance,
   fromPg,
   fromPgPool,
   publishEvents,
   requestCommand,
 } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { createCallerFactory } from "../../trpc/init.ts";

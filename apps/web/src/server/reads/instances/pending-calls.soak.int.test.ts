@@ -5,8 +5,8 @@ import {
   PendingError,
   sagaBuilder,
 } from "@sagascope/core";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { metricsText } from "../../metrics/metrics-text.ts";

@@ -9,13 +9,14 @@ import {
 } from "@sagascope/core";
 import {
   freezeInstances,
+  listHistory,
   planErasure,
   purgeByHand,
   runErasure,
   startReplayJob,
 } from "@sagascope/core/internal";
-import { awaitCommand, fromPgPool, listHistory, requestCommand } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
+import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { createCallerFactory } from "../../trpc/init.ts";

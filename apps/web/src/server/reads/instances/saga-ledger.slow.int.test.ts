@@ -8,8 +8,8 @@ import {
   sagaBuilder,
 } from "@sagascope/core";
 import { countStatuses, purgeByHand, purgeLetters } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { awaitCommand, fromPgPool, requestCommand } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";

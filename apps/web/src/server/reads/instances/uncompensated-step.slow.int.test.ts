@@ -7,8 +7,8 @@ import {
   NonRetryableError,
 } from "@sagascope/core";
 import { listInstances } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { exportInstances } from "../../export/export-instances.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";

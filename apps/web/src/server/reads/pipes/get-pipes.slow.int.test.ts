@@ -1,5 +1,6 @@
 import { createEnvelope, defineProject } from "@sagascope/core";
 import { recordPipes } from "@sagascope/core/internal";
+import { eventually } from "@sagascope/core/internal/testing";
 import {
   fromPg,
   fromPgPool,
@@ -8,7 +9,6 @@ import {
   registerProject,
   scheduleEvents,
 } from "@sagascope/core/postgres";
-import { eventually } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedEffect, seedWorker } from "../../testing/seed-rows.ts";

@@ -1,8 +1,8 @@
 // Search is judged by the generator's own record of whose each order is.
 import { createEnvelope, defineProject, defineSaga } from "@sagascope/core";
 import { indexFields, indexOrders } from "@sagascope/core/internal";
+import { sized } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { sized } from "@sagascope/core/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { serveInstances } from "../../export/serve-instances.ts";

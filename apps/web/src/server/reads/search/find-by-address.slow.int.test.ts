@@ -6,8 +6,8 @@ import {
   planErasure,
   runErasure,
 } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject, type SqlPool } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { tablesMentioning } from "../../../../../../packages/core/src/testing/fixtures/postgres/tables-mentioning.ts";
 import { narrowDatabase } from "../../access/narrow-database.ts";

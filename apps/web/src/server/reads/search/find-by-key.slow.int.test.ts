@@ -1,5 +1,5 @@
 import { createClient, defineProject, defineSaga } from "@sagascope/core";
-import { startTestEngine } from "@sagascope/core/testing";
+import { startTestEngine } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { openTestDatabase } from "../../testing/open-test-database.ts";
 import { findByKey } from "./find-by-key.ts";

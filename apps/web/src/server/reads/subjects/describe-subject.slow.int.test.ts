@@ -1,6 +1,6 @@
 import { createClient, defineProject, defineSaga } from "@sagascope/core";
 import { REQUEST_TRACE } from "@sagascope/core/internal";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { narrowDatabase } from "../../access/narrow-database.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";

@@ -1,7 +1,7 @@
 import type { JsonValue } from "@sagascope/core";
-import { escapedJson, validTraceparent } from "@sagascope/core/internal";
+import { escapedJson, findInstance, validTraceparent } from "@sagascope/core/internal";
 import { isSerial } from "@sagascope/core/internal/words";
-import { findInstance, fromPrisma } from "@sagascope/core/postgres";
+import { fromPrisma } from "@sagascope/core/postgres";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import {
   type FieldValues,

@@ -6,7 +6,7 @@ import {
   type Engine,
   RetryPolicy,
 } from "@sagascope/core";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { actorAs, callerAs } from "../../trpc/testing/caller-as.ts";

@@ -1,7 +1,7 @@
 import { createEnvelope, type Engine, type JsonValue } from "@sagascope/core";
 import { readStory } from "@sagascope/core/internal";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg, publishEvents } from "@sagascope/core/postgres";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";

@@ -1,5 +1,5 @@
 import type { Engine } from "@sagascope/core";
-import { eventually, publish, startTestEngine } from "@sagascope/core/testing";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";

@@ -1,5 +1,5 @@
 import { defineProject, sagaBuilder } from "@sagascope/core";
-import { eventually, startTestEngine } from "@sagascope/core/testing";
+import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { createCallerFactory } from "../init.ts";

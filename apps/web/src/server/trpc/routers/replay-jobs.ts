@@ -6,9 +6,10 @@ import {
   freezeFailedLetters,
   JOB_ITEM_FILTERS,
   type JobItemFilter,
+  SELECTION_PURPOSES,
   summarizeDryRun,
 } from "@sagascope/core/internal";
-import { fromPg, fromPgPool, SELECTION_PURPOSES } from "@sagascope/core/postgres";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import {
   getJob,

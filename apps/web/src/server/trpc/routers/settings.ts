@@ -1,5 +1,10 @@
-import { RETAINED, type RetentionPolicy } from "@sagascope/core";
-import { listPartitions, listRetention, postgresRetentionStore } from "@sagascope/core/internal";
+import {
+  listPartitions,
+  listRetention,
+  postgresRetentionStore,
+  RETAINED,
+  type RetentionPolicy,
+} from "@sagascope/core/internal";
 import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { env } from "../../env.ts";

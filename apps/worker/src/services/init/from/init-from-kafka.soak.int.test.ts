@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { eventually, isKafkaMissing } from "@sagascope/core/testing";
+import { eventually, isKafkaMissing } from "@sagascope/core/internal/testing";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openGroupOffsets } from "../../../../../../packages/core/src/brokers/kafka/group-offsets.ts";

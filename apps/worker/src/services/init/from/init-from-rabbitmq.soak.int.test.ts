@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { eventually, skipReason } from "@sagascope/core/testing";
+import { eventually, skipReason } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   isRabbitMissing,

@@ -1,10 +1,10 @@
-import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import {
   createTestDatabase,
   eventually,
   publish,
   type TestDatabase,
-} from "@sagascope/core/testing";
+} from "@sagascope/core/internal/testing";
+import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import project from "./crash-project.ts";
 import { startServices, type TestServices } from "./start-services.ts";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { createEnvelope } from "@sagascope/core";
+import { eventually } from "@sagascope/core/internal/testing";
 import { fromPg, openPool, publishEvents } from "@sagascope/core/postgres";
-import { eventually } from "@sagascope/core/testing";
 import { expect, onTestFinished } from "vitest";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";
 

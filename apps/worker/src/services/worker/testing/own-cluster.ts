@@ -10,7 +10,7 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
-import { freePort } from "@sagascope/core/testing";
+import { freePort } from "@sagascope/core/internal/testing";
 import { prepareBinaries } from "../../embedded-postgres/binaries.ts";
 import { SHARED_STATE_DIR } from "../../embedded-postgres/home.ts";
 import { chooseServerUser } from "../../embedded-postgres/server-user.ts";

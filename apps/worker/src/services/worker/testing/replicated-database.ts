@@ -1,5 +1,5 @@
-import { ConfiguredClient } from "@sagascope/core/postgres";
-import { eventually, startFaultProxy } from "@sagascope/core/testing";
+import { ConfiguredClient } from "@sagascope/core/internal";
+import { eventually, startFaultProxy } from "@sagascope/core/internal/testing";
 import { onTestFinished } from "vitest";
 import { createCluster, type OwnCluster } from "./own-cluster.ts";
 

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { createEnvelope, kafkaBroker } from "@sagascope/core";
-import { ConfiguredClient } from "@sagascope/core/postgres";
-import { loadTestKafka } from "@sagascope/core/testing";
+import { ConfiguredClient } from "@sagascope/core/internal";
+import { loadTestKafka } from "@sagascope/core/internal/testing";
 import type { OwnCluster } from "./own-cluster.ts";
 import { type SharesBank, startSharesBank } from "./shares-bank.ts";
 import { startWorker, type WorkerProcess } from "./start-worker.ts";

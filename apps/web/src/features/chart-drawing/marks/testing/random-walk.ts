@@ -1,5 +1,6 @@
-import { SagascopeError, type StepResult } from "@sagascope/core";
+import { SagascopeError } from "@sagascope/core";
 import { consumedEventsOf, parseChart } from "@sagascope/core/charts";
+import type { StepResult } from "@sagascope/core/internal";
 import {
   type CompiledMachine,
   compileChart,

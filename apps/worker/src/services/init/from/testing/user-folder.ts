@@ -5,7 +5,7 @@ import os from "node:os";
 import path from "node:path";
 import { env, execPath } from "node:process";
 import { pathToFileURL } from "node:url";
-import { createTestDatabase } from "@sagascope/core/testing";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, onTestFinished } from "vitest";
 import { CLI } from "../../../../cli/testing/follow-guide.ts";
 import { ROOT } from "../../../../installation.ts";
