@@ -117,6 +117,7 @@ export { csvText } from "./kernel/csv-text.ts";
 export { exponentialDelayMs } from "./kernel/exponential-delay.ts";
 export { isJsonObject } from "./kernel/json.ts";
 export { escapePointerName, pointerNames, valueAt } from "./kernel/json-pointer.ts";
+export { collectMistakes } from "./kernel/mistakes.ts";
 export { findMaskedParts, withoutParts } from "./kernel/omit-masked.ts";
 export { redactWhatFits } from "./kernel/redaction/redact-what-fits.ts";
 export { redactorOf } from "./kernel/redaction/redaction-settings.ts";

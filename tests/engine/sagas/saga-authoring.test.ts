@@ -104,12 +104,12 @@ describe("a builder that several sagas share", () => {
     expect(warningsOf(byCard.machine())).toEqual([]);
   });
 
-  it("warns if it is extended after it has built a saga", () => {
+  it("refuses to be extended after it has built a saga", () => {
     const shared = prefix();
     expect(warningsOf(shared.step("card", { invoke }).machine())).toEqual([]);
-    expect(warningsOf(shared.step("transfer", { invoke }).machine())).toEqual([
-      expect.stringMatching(/'transfer' was added after .* up to 'card'; .* call branch\(\)/),
-    ]);
+    expect(() => shared.step("transfer", { invoke })).toThrow(
+      /'transfer' was added after .* up to 'card'; call branch\(\)/,
+    );
   });
 });
 

@@ -10,13 +10,16 @@ export function findUnknownOption(
   return { option, advice };
 }
 
-/** {@link findUnknownOption} as the words that follow the name of what has the options. */
+/** Every unknown option, as the words that follow the name of what has the options. */
 export function describeUnknownOption(
   options: object,
   known: readonly string[],
 ): string | undefined {
-  const found = findUnknownOption(options, known);
-  return found && `has the unknown option '${found.option}'; ${found.advice}`;
+  const problems = Object.keys(options)
+    .flatMap((name) => findUnknownOption({ [name]: true }, known) ?? [])
+    .map(({ option, advice }) => `has the unknown option '${option}'; ${advice}`);
+  if (problems.length === 0) return undefined;
+  return problems.reduce((text, next) => `${text}${text.endsWith("?") ? "" : "."} It also ${next}`);
 }
 
 /** The names of a type's fields. The type checker keeps the list complete. */

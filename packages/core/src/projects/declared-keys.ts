@@ -1,5 +1,6 @@
 import type { KeyPolicy } from "../charts/logic.ts";
 import { parseChart } from "../charts/parse-chart.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import {
   describeOutlasting,
   outlastsDefaultLifetime,
@@ -90,9 +91,11 @@ export function requireRetriesWithinLifetime(field: string, machine: MachineDefi
           : new RetryPolicy({ maxAttempts: attemptsMax, baseMs, maxMs: BACKOFF_CAP_MS });
       if (!retry || !outlastsDefaultLifetime(retry, timeoutMs ?? logic.timeouts?.[src])) continue;
       if (hasDefaultLifetime(version, src))
-        throw new InvalidProjectError(
-          `${field}.services.${src}`,
-          describeOutlasting("keyLifetimeMs", "set readOnly if the service changes nothing"),
+        refuseMistake(
+          new InvalidProjectError(
+            `${field}.services.${src}`,
+            describeOutlasting("keyLifetimeMs", "set readOnly if the service changes nothing"),
+          ),
         );
     }
   }

@@ -1,5 +1,6 @@
 import { parseChart } from "../charts/parse-chart.ts";
 import { derivedFactsOf } from "../charts/xstate/derived-facts.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { plural } from "../kernel/plural.ts";
 import { omittedEventsOf } from "../sagas/omitted-events.ts";
 import { hasSagaLogic } from "../sagas/saga-model.ts";
@@ -34,7 +35,9 @@ export function refuseMistakes(project: ProjectDefinition): void {
   ]);
   if (mistakes.size === 0) return;
   const list = [...mistakes].map((mistake) => `\n- ${mistake}`).join("");
-  throw new InvalidProjectError("definition", `has ${plural(mistakes.size, "mistake")}:${list}`);
+  refuseMistake(
+    new InvalidProjectError("definition", `has ${plural(mistakes.size, "mistake")}:${list}`),
+  );
 }
 
 function wildcardsOf(project: ProjectDefinition): readonly string[] {

@@ -1,4 +1,5 @@
 import { isJsonObject } from "../kernel/json.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { MASK } from "../kernel/redaction/mask.ts";
 import { redactorOf } from "../kernel/redaction/redaction-settings.ts";
 import type { Redactor } from "../kernel/redaction/redactor.ts";
@@ -62,8 +63,10 @@ function requireFields(
     }
     if (fields.indexOf(field) !== at) throw refuse(`'${field}' appears twice`);
     if (redactors.some((redactor) => isUnsearchable(field, redactor))) {
-      throw refuse(
-        `'${field}' is masked by the redaction rules, and a masked field is searchable only if it is an e-mail address with a name such as 'email' or 'contactEmail'; to show and search it, add its name to 'redaction.allowedKeys'`,
+      refuseMistake(
+        refuse(
+          `'${field}' is masked by the redaction rules, and a masked field is searchable only if it is an e-mail address with a name such as 'email' or 'contactEmail'; to show and search it, add its name to 'redaction.allowedKeys'`,
+        ),
       );
     }
   }

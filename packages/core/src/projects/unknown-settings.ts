@@ -1,3 +1,4 @@
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { describeUnknownOption, fieldsOf } from "../kernel/unknown-options.ts";
 import type { DirectSinkDefinition } from "./direct-sink.ts";
 import { InvalidProjectError } from "./errors.ts";
@@ -169,5 +170,5 @@ function refuseInMachine(field: string, machine: MachineDefinition): void {
 function refuseUnknown(field: string, settings: unknown, known: readonly string[]): void {
   if (typeof settings !== "object" || settings === null) return;
   const problem = describeUnknownOption(settings, known);
-  if (problem !== undefined) throw new InvalidProjectError(field, problem);
+  if (problem !== undefined) refuseMistake(new InvalidProjectError(field, problem));
 }

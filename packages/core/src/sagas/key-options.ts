@@ -1,5 +1,6 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { KeyPolicy, LookupResult } from "../charts/logic.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { InvalidSagaError } from "./errors.ts";
 import {
   describeOutlasting,
@@ -98,13 +99,15 @@ function checkRetries(
     retry instanceof RetryPolicy &&
     outlastsDefaultLifetime(retry, typeof timeoutMs === "number" ? timeoutMs : undefined);
   if (options.invoke && !options.keyPerAttempt && outlasts(step, options.retry, options.timeoutMs))
-    throw new InvalidSagaError(
-      `step '${step}' ${describeOutlasting("keyLifetimeMs", "add a lookup")}`,
+    refuseMistake(
+      new InvalidSagaError(`step '${step}' ${describeOutlasting("keyLifetimeMs", "add a lookup")}`),
     );
   const { compensate, compensateRetry, compensateTimeoutMs } = options;
   if (compensate && outlasts(COMPENSATION_PREFIX + step, compensateRetry, compensateTimeoutMs))
-    throw new InvalidSagaError(
-      `the compensation of step '${step}' ${describeOutlasting("compensateKeyLifetimeMs", "add a compensateLookup")}`,
+    refuseMistake(
+      new InvalidSagaError(
+        `the compensation of step '${step}' ${describeOutlasting("compensateKeyLifetimeMs", "add a compensateLookup")}`,
+      ),
     );
 }
 

@@ -1,4 +1,5 @@
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { describeUnknownOption, fieldsOf } from "../kernel/unknown-options.ts";
 import { InvalidRetryPolicyError } from "./errors.ts";
 
@@ -69,7 +70,8 @@ export class RetryPolicy {
   /** @throws {InvalidRetryPolicyError} if a setting is unknown or out of range */
   constructor(options: RetryPolicyOptions = {}) {
     const unknown = describeUnknownOption(options, OPTIONS);
-    if (unknown !== undefined) refuse(`the RetryPolicy ${unknown}`);
+    if (unknown !== undefined)
+      refuseMistake(new InvalidRetryPolicyError(`the RetryPolicy ${unknown}`));
     const { maxElapsedMs } = options;
     if (maxElapsedMs !== undefined) this.maxElapsedMs = maxElapsedMs;
     this.maxAttempts = options.maxAttempts ?? (maxElapsedMs === undefined ? 5 : Infinity);

@@ -1,6 +1,7 @@
 import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { throwReturnedFailure } from "../kernel/outcomes/returned-failure.ts";
 import { fieldsOf } from "../kernel/unknown-options.ts";
 import type {
@@ -70,7 +71,6 @@ interface Declared {
   readonly stages: readonly SagaStage[];
   readonly onFailure: readonly FailureAction[];
   readonly functions: Readonly<Record<string, Service>>;
-  readonly warnings: readonly string[];
   readonly itemLogic: readonly ForEachLogic[];
   readonly limits: ServiceLimits;
   readonly keys: NonNullable<MachineLogic["keys"]>;
@@ -83,7 +83,6 @@ const NOTHING_DECLARED: Declared = {
   stages: [],
   onFailure: [],
   functions: {},
-  warnings: [],
   itemLogic: [],
   limits: {},
   keys: {},
@@ -244,16 +243,15 @@ function createBuilder(
     const compensations = compensationsOf(stages);
     for (const own of compensationsOf([stage])) checkSharedCompensation(own, compensations);
     const limits = withStageLimits(declared.limits, stage, given);
-    const shared = isBuilt ? [sharedStepsWarning(name, declared.stages, stage)] : [];
+    if (isBuilt) refuseMistake(sharedStepsError(name, declared.stages, stage));
     isBuilt = false;
     const functions = { ...declared.functions, ...services };
-    const warnings = [...declared.warnings, ...shared];
-    declared = { ...declared, stages, conditions, limits, functions, warnings };
+    declared = { ...declared, stages, conditions, limits, functions };
     return builder;
   };
   const logic = (): MachineLogic => {
     const { stages, conditions, functions, limits, keys, itemLogic } = declared;
-    const warnings = [...described.warnings, ...declared.warnings];
+    const { warnings } = described;
     const parts = [
       failureLogic(declared.onFailure, defaults),
       ...(publishResults ? [PUBLISHED_RESULTS_LOGIC] : []),
@@ -341,8 +339,10 @@ function createBuilder(
   return builder;
 }
 
-function sharedStepsWarning(saga: string, before: readonly SagaStage[], added: SagaStage): string {
-  return `step '${added.name}' was added after saga '${saga}' had been built, so the new saga also has all steps of that one, up to '${before.at(-1)?.name}'; to share only the first steps, call branch() on their builder`;
+function sharedStepsError(saga: string, before: readonly SagaStage[], added: SagaStage): Error {
+  return new InvalidSagaError(
+    `step '${added.name}' was added after saga '${saga}' had been built, so the new saga would also have all steps of that one, up to '${before.at(-1)?.name}'; call branch() on the builder whose steps they share`,
+  );
 }
 
 /**

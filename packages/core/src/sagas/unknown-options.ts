@@ -1,3 +1,4 @@
+import { refuseMistake } from "../kernel/mistakes.ts";
 import { describeUnknownOption } from "../kernel/unknown-options.ts";
 import { InvalidSagaError } from "./errors.ts";
 
@@ -8,5 +9,5 @@ export function refuseUnknownOptions(
   known: readonly string[],
 ): void {
   const problem = describeUnknownOption(options, known);
-  if (problem !== undefined) throw new InvalidSagaError(`${owner} ${problem}`);
+  if (problem !== undefined) refuseMistake(new InvalidSagaError(`${owner} ${problem}`));
 }

@@ -19,6 +19,7 @@ export const projectCheck = defineCommand({
     const file = locateProject({ named: options.project ?? env.project, cwd });
     const {
       checkDeploy,
+      collectMistakes,
       findMissingFeedStarts,
       findSchemaRefusal,
       findShare,
@@ -34,11 +35,17 @@ export const projectCheck = defineCommand({
       undeclaredSourcesOf,
       withSampledInstances,
     } = await import("@sagascope/core/internal");
-    const { checkProject } = await import("../../services/worker/check-project.ts");
+    const { checkProject, describeLoadError } = await import(
+      "../../services/worker/check-project.ts"
+    );
     const { findInputRefusals } = await import("../../services/doctor/find-refusals.ts");
     const { findImplicitDrains } = await import("../../services/worker/announce-drains.ts");
     const { previewDeploy } = await import("../preview-deploy.ts");
-    const project = await checkProject(file);
+    const errors: Error[] = [];
+    const project = await collectMistakes(errors, () => checkProject(file)).finally(() => {
+      for (const error of errors) output.note(`sagascope: error: ${describeLoadError(error)}`);
+    });
+    const mistakes = errors.map(describeLoadError);
     for (const warning of projectWarningsOf(project)) output.note(`sagascope: warning: ${warning}`);
     const { inUse, ended, deployed, topicUses, imports, releases, preview, share, feeds, schema } =
       await withDatabase(invocation, async (sql) => ({
@@ -51,7 +58,10 @@ export const projectCheck = defineCommand({
         share: await findShare(sql),
         feeds: await findMissingFeedStarts(sql, project),
         schema: await findSchemaRefusal(sql, project.name),
-        preview: request && (await previewDeploy(invocation, sql, project, request)),
+        preview:
+          request && mistakes.length === 0
+            ? await previewDeploy(invocation, sql, project, request)
+            : undefined,
       }));
     for (const warning of sharedTopicWarningsOf(project, topicUses))
       output.note(`sagascope: warning: ${warning}`);
@@ -85,6 +95,7 @@ export const projectCheck = defineCommand({
         versions,
         ...(uncompensated.length > 0 && { uncompensated }),
         ...(sources.length > 0 && { undeclaredSources: sources }),
+        ...(mistakes.length > 0 && { mistakes }),
         ...(refusals.length > 0 && { refusals }),
         ...(schedules.length > 0 && { schedules }),
         ...(releases.length > 0 && { workerReleases: releases }),
@@ -109,8 +120,9 @@ export const projectCheck = defineCommand({
     }
     const unsafe = uncompensated.filter(({ problem, risk }) => (problem ?? risk) !== undefined);
     for (const one of unsafe) output.note(`${subjectsOf(one)}: ${one.problem ?? one.risk}`);
-    if (refusals.length > 0)
-      throw new CommandFailedError(`a worker would refuse to start: ${refusals.join("; ")}`);
+    const causes = [...(mistakes.length > 0 ? ["correct the errors above"] : []), ...refusals];
+    if (causes.length > 0)
+      throw new CommandFailedError(`a worker would refuse to start: ${causes.join("; ")}`);
     const stranded = unsafe.reduce((sum, { instances }) => sum + instances, 0);
     if (count === 0 && stranded > 0) {
       throw new CommandFailedError(

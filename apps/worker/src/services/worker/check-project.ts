@@ -14,7 +14,7 @@ class ProjectLoadError extends SagascopeError {
   readonly fault = "caller";
 
   constructor(file: string, cause: unknown) {
-    super(`cannot load project '${file}': ${describe(cause)}`, { cause });
+    super(`cannot load project '${file}': ${describeLoadError(cause)}`, { cause });
     this.code = cause instanceof SagascopeError ? cause.code : "PROJECT_NOT_LOADED";
   }
 }
@@ -37,7 +37,8 @@ export async function checkProject(
   }
 }
 
-function describe(error: unknown): string {
+/** An error of the project's code in one line, with its place in that code if that is known. */
+export function describeLoadError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const message = error.message.replace(/\s*\n\s*/g, " ");
   const location = findUserLocation(error.stack ?? "");

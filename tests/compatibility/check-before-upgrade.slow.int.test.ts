@@ -1,0 +1,100 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
+import { defineSaga } from "../../packages/core/src/sagas/define-saga.ts";
+import type { TestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
+import { restoreDatabase } from "./released-database.ts";
+
+const ENTRY = path.join(import.meta.dirname, "../../packages/sagascope/src/index.ts");
+const RELEASED = path.join(import.meta.dirname, "format-10-final/project.ts");
+
+let database: TestDatabase;
+let folder: string;
+
+beforeAll(async () => {
+  database = await restoreDatabase("format-10-final");
+  folder = mkdtempSync(path.join(os.tmpdir(), "sagascope-check-"));
+});
+afterAll(async () => {
+  await database.drop();
+  rmSync(folder, { recursive: true });
+});
+
+const check = (file: string, ...flags: string[]) =>
+  runHere(
+    { DATABASE_URL: database.url },
+    ["project", "check", "--project", file, ...flags],
+    folder,
+  );
+
+function write(name: string, code: string): string {
+  const file = path.join(folder, `${name}.mjs`);
+  writeFileSync(
+    file,
+    `import { defineProject, defineSaga, RetryPolicy } from "${ENTRY}";
+    import released from "${RELEASED}";
+    const invoke = async () => {};
+    ${code}`,
+  );
+  return file;
+}
+
+it("project check passes an unchanged 0.10 project on its database, before the migration", async () => {
+  expect(await check(RELEASED)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/order .* continue/),
+  });
+});
+
+it("project check reports in one run everything that a 0.10 project must change", async () => {
+  const file = write(
+    "mistaken",
+    `const sale = defineSaga("sale", { verison: "2" })
+      .step("hold", { invoke, compensat: invoke, timeotMs: 5 })
+      .step("dun", { invoke, retry: new RetryPolicy({ maxElapsedMs: 3 * 86_400_000, jiter: "none" }) });
+    const byCard = sale.machine();
+    sale.step("transfer", { invoke });
+    const order = defineSaga("order", { version: "2" }).step("charge", { invoke }).machine();
+    export default defineProject({
+      name: "shop",
+      topics: ["events"],
+      redaction: { keys: ["plate"] },
+      machines: [
+        order,
+        { ...byCard, searchable: ["plate"], redaction: { keys: ["badge"] } },
+        ...released.machines.slice(1),
+      ],
+      relays: [{ name: "audit", topic: "events", types: ["order.*"], publish: invoke, owner: "finance" }],
+      feeds: [{ name: "mail", topic: "events", sink: invoke }],
+    });`,
+  );
+
+  const { code, stderr } = await check(file);
+
+  expect(code, stderr).toBe(1);
+  for (const problem of [
+    /'verison'.*mistaken\.mjs:4/,
+    /'compensat'.*'timeotMs'/,
+    /'jiter'/,
+    /step 'dun' .*keyLifetimeMs/,
+    /'transfer' was added after/,
+    /'plate' is masked/,
+    /'owner'/,
+    /the type 'order\.\*'/,
+    /feeds\[0\]\.startAt is required/,
+    /packing.*previous/,
+  ])
+    expect(stderr).toMatch(problem);
+  expect(() => defineSaga("sale", { verison: "2" } as never)).toThrow("'verison'");
+});
+
+it("project check still lists the mistakes before an error that stops the project from loading", async () => {
+  const file = write("broken", `defineSaga("sale", { verison: "2" }).machine();`);
+
+  const { code, stderr } = await check(file);
+
+  expect(code).not.toBe(0);
+  expect(stderr).toMatch(/'verison'.*cannot load project .*at least one step/s);
+});
