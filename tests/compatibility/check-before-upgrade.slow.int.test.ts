@@ -33,7 +33,7 @@ function write(name: string, code: string): string {
   const file = path.join(folder, `${name}.mjs`);
   writeFileSync(
     file,
-    `import { defineProject, defineSaga, RetryPolicy } from "${ENTRY}";
+    `import { defineProject, defineSaga, recommendedOptions, RetryPolicy, sagaBuilder } from "${ENTRY}";
     import released from "${RELEASED}";
     const invoke = async () => {};
     ${code}`,
@@ -56,7 +56,7 @@ it("project check reports in one run everything that a 0.10 project must change"
       .step("dun", { invoke, retry: new RetryPolicy({ maxElapsedMs: 3 * 86_400_000, jiter: "none" }) });
     const byCard = sale.machine();
     sale.step("transfer", { invoke });
-    const order = defineSaga("order", { version: "2" }).step("charge", { invoke }).machine();
+    const order = sagaBuilder("order", { ...recommendedOptions, version: "2" }).step("charge", { invoke }).machine();
     export default defineProject({
       name: "shop",
       topics: ["events"],
@@ -80,6 +80,7 @@ it("project check reports in one run everything that a 0.10 project must change"
     /'jiter'/,
     /step 'dun' .*keyLifetimeMs/,
     /'transfer' was added after/,
+    /recommendedOptions has been removed/,
     /'plate' is masked/,
     /'owner'/,
     /the type 'order\.\*'/,

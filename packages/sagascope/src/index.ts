@@ -60,6 +60,7 @@ export type { SagaOptions } from "../../core/src/sagas/builder-types.ts";
 export { fromSaga } from "../../core/src/sagas/child-saga.ts";
 export { defineSaga } from "../../core/src/sagas/define-saga.ts";
 export type { ForEachOptions, ItemCall } from "../../core/src/sagas/for-each.ts";
+export { recommendedOptions } from "../../core/src/sagas/removed-options.ts";
 export type { RequestOptions } from "../../core/src/sagas/request-types.ts";
 export { RetryPolicy } from "../../core/src/sagas/retry-policy.ts";
 export { sagaBuilder } from "../../core/src/sagas/saga-builder.ts";
