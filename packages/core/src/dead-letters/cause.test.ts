@@ -1,4 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { CallKillsWorkerError } from "../effects/errors.ts";
+import { DeadlyEventError } from "../feeds/errors.ts";
+import { DeliveriesSpentError, MessageHandedBackError } from "../outbox/errors.ts";
 import type { CauseRule } from "../projects/cause-rule.ts";
 import { toErrorRecord } from "./capture.ts";
 import { causeOf } from "./cause.ts";
@@ -53,76 +56,30 @@ describe("causeOf", () => {
     causeOf({ ...letter, error: { name: "Error", message }, ...more }).fingerprint;
 
   it.each([
-    ["no route takes type 'a' on topic 'b'", "no route matches type 'a' on topic 'b'"],
-    [
-      "id 'e' was handled before with other content",
-      "id 'e' was already processed with different content",
-    ],
-    [
-      "event 'x' is a name of the engine and cannot be sent",
-      "event 'x' is reserved for the engine and cannot be sent",
-    ],
-    [
-      "the chain of envelopes is 65 long, at most 64 are followed",
-      "the causation chain has 65 envelopes, the limit is 64",
-    ],
-    [
-      "each of 3 workers that fired this timer by itself died",
-      "3 workers crashed while firing this timer in isolation",
-    ],
-    ["every try ended the worker", "every attempt crashed the worker"],
-    [
-      "service 's' ended its worker: 3 died while they called it, the last ones doing nothing else",
-      "service 's' crashed its worker: 3 workers died while calling it, the last ones in isolation",
-    ],
-    [
-      "the worker died while it handled this envelope alone",
-      "the worker crashed while processing this envelope in isolation",
-    ],
-    [
-      "feed: workers die of the event at position 7, also when it is handed on alone",
-      "feed: the event at position 7 crashes workers, even when delivered in isolation",
-    ],
-    [
-      "message: handed out 4 times, of which 3 are allowed",
-      "message: delivered 4 times, the limit is 3",
-    ],
-    ["message: handed back by its handler", "message: released by its handler"],
-    [
-      "envelope is not JSON: the text is not JSON: unexpected character or end at position 5",
-      "envelope is not JSON: unexpected character or end at position 5",
-    ],
-    [
-      "'data_base64' must not stand beside 'data'",
-      "'data_base64' must not be set together with 'data'",
-    ],
-    [
-      'type maps to "done", a name kept for the engine',
-      'type maps to "done", an event name reserved for the engine',
-    ],
-    [
-      "'A' must be named in 1 to 20 of a-z and 0-9",
-      "'A' must have a name of 1 to 20 characters from a-z and 0-9",
-    ],
-    ["kafka: does not allow it: no access", "kafka: the broker denied the operation: no access"],
-    ["step 'return' did not answer in time", "step 'return' timed out waiting for its event"],
-    [
-      "rental 'r' ended in 'compensationFailed': step 'deposit' failed: 503",
-      "rental 'r' ended in 'compensationFailed': the compensation of step 'deposit' failed: 503",
-    ],
+    ["max_attempts", new CallKillsWorkerError("pay", 7), "b3631494f965039497904e5d24648583"],
+    ["max_attempts", new DeadlyEventError("7"), "e429db8dfbbbb6fb8e03c77771f72ba5"],
+    ["max_attempts", new DeliveriesSpentError(4, 3), "a19c1dd3930d83c7f7826847514c4d47"],
+    ["max_attempts", new MessageHandedBackError(), "dbaf84a7ca68f108351acc639eebd0b0"],
+    ["unknown_event", { name: "Error", code: "NO_ROUTE" }, "c30c1c950b005deb674a26545f264797"],
+    ["idempotency_mismatch", { name: "Error" }, "76d82b4505ef027c624e5157e0ea6991"],
+    ["causation_depth", { name: "Error" }, "dee0a03ca48e7a81b5775602d1d3389b"],
+    ["timeout", { name: "TimeoutError" }, "f928668e375f6ca3e5be7569f93da6ed"],
   ])(
-    "groups the old error text %j together with its reworded version, also when the project has a custom cause rule",
-    (former, current) => {
-      expect(of(current)).toBe(of(former));
-      const now = { ...letter, error: { name: "Error", message: current } };
-      expect(causeOf(now).title).toBe(`Error: ${current}`);
-      for (const text of [former, current]) {
-        const rule: CauseRule = ({ error }) =>
-          error?.message === text ? { key: "mine" } : undefined;
-        expect(causeOf(now, rule).title).toBe("mine");
-      }
+    "keeps the stored group of the engine's error %#, whatever its wording",
+    (reason, thrown: { name: string; code?: string }, family) => {
+      const error = { name: thrown.name, code: thrown.code, message: "in other words" };
+      expect(causeOf({ consumer: "order", reason, eventType: "pay", error })).toEqual({
+        fingerprint: `${family}.b6a1291f`,
+        title: `${error.name}: in other words`,
+      });
     },
   );
+
+  it("passes an engine error to the project's rule as it is recorded", () => {
+    const rule: CauseRule = ({ error }) => ({ key: error?.message ?? "" });
+    const error = new DeliveriesSpentError(4, 3);
+    expect(causeOf({ ...letter, error }, rule).title).toBe(error.message);
+  });
 
   it("groups errors separately by status code, but not by duration", () => {
     expect(of("card answered 503 after 120 ms")).toBe(of("card answered 503 after 450 ms"));

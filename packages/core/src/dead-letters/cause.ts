@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
 import { shownErrorLine } from "./error-line.ts";
-import { formerWording, previousWording, withoutRefusalReason } from "./former-wording.ts";
 import { normaliseMessage } from "./normalise-message.ts";
 import { statusCodesOf } from "./status-codes.ts";
 
@@ -10,6 +9,27 @@ const FINGERPRINT_DIGITS = 32;
 const VARIANT_DIGITS = 8;
 /** Starts the variant of a dead-letter state. It is no hexadecimal digit, so it starts no variant of an error. */
 export const STATE_VARIANT = "s";
+
+// An engine error that has a single meaning is grouped by its code or reason, whatever its message says. These keys are hashed
+// into stored fingerprints, so changing one splits a group from its notes and its usual failure rate.
+const KEYS_BY_CODE: ReadonlyMap<string | undefined, string> = new Map([
+  ["NO_ROUTE", 'no route takes type "…" on topic "…"'],
+  [
+    "CALL_KILLS_WORKER",
+    'service "…" ended its worker: <n> died while they called it, the last ones doing nothing else',
+  ],
+  [
+    "DEADLY_EVENT",
+    "feed: workers die of the event at position <n>, also when it is handed on alone",
+  ],
+  ["DELIVERIES_SPENT", "message: handed out <n> times, of which <n> are allowed"],
+  ["MESSAGE_HANDED_BACK", "message: handed back by its handler"],
+]);
+const KEYS_BY_REASON: ReadonlyMap<string, string> = new Map([
+  ["timeout", 'step "…" did not answer in time'],
+  ["idempotency_mismatch", 'id "…" was handled before with other content'],
+  ["causation_depth", "the chain of envelopes is <n> long, at most <n> are followed"],
+]);
 
 /** What every error of one cause has in common. */
 export interface Cause {
@@ -32,26 +52,24 @@ export interface Cause {
  *   be written
  */
 export function causeOf(
-  letter: CauseFacts & { readonly source?: string; readonly causeStates?: readonly string[] },
+  letter: CauseFacts & {
+    readonly error?: { readonly code?: string };
+    readonly source?: string;
+    readonly causeStates?: readonly string[];
+  },
   rule?: CauseRule,
 ): Cause {
-  const plain = letter.error && withoutRefusalReason(letter.error);
-  const error = plain && reword(plain, formerWording);
-  const previous = plain && reword(plain, previousWording);
-  const ruled =
-    applyRule(rule, { ...letter, error }) ??
-    (previous?.message === error?.message
-      ? undefined
-      : applyRule(rule, { ...letter, error: previous })) ??
-    (previous?.message === letter.error?.message ? undefined : applyRule(rule, letter));
+  const { error } = letter;
+  const ruled = applyRule(rule, letter);
   if (ruled !== undefined) {
     return {
       fingerprint: fingerprintOf(["rule", ruled.key]),
       title: truncateTitle(ruled.title ?? ruled.key),
     };
   }
+  const key = KEYS_BY_CODE.get(error?.code) ?? KEYS_BY_REASON.get(letter.reason);
   const pattern = error
-    ? `${error.name}: ${normaliseMessage(error.message)}`
+    ? `${error.name}: ${key ?? normaliseMessage(error.message)}`
     : `${letter.reason} ${letter.eventType}`;
   const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
   if (error === undefined) {
@@ -69,8 +87,7 @@ export function causeOf(
     ...statusCodesOf(error.message),
     ...(root ? [root.name, normaliseMessage(root.message), ...statusCodesOf(root.message)] : []),
   ];
-  const shown = [letter.error, letter.error?.causes?.at(-1)];
-  const lines = shown.flatMap((each) => (each ? [shownErrorLine(each.message)] : []));
+  const lines = [error, root].flatMap((each) => (each ? [shownErrorLine(each.message)] : []));
   return {
     fingerprint: withVariant(family, variant),
     title: truncateTitle([error.name, ...lines].filter((part) => part !== "").join(": ")),
@@ -85,17 +102,6 @@ export function selectsFingerprint(cause: string, fingerprint: string): boolean 
 function withVariant(family: string, variant: readonly string[], mark = ""): string {
   if (variant.length === 0) return family;
   return `${family}.${mark}${fingerprintOf(variant).slice(0, VARIANT_DIGITS)}`;
-}
-
-function reword(
-  error: NonNullable<CauseFacts["error"]>,
-  wording: (message: string) => string,
-): typeof error {
-  const causes = error.causes?.map((cause) => ({
-    ...cause,
-    message: wording(cause.message),
-  }));
-  return { ...error, message: wording(error.message), ...(causes && { causes }) };
 }
 
 function applyRule(rule: CauseRule | undefined, letter: CauseFacts): ReturnType<CauseRule> {

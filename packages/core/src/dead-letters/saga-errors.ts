@@ -1,21 +1,10 @@
 // The names of the errors that the engine itself records in a saga's dead letters. Stored dead letters contain them.
 
-import { callLabel } from "../sagas/call-labels.ts";
-
 /** A service has confirmed a compensation that had failed, or that an operator had answered for. */
 export const LATE_COMPENSATION = "LateCompensation";
 
 /** A late success of a call whose effect an operator had already undone by hand. */
 export const LATE_SUCCESS_AFTER_UNDO = "LateSuccessAfterUndo";
-
-/** Ends the report of an unknown outcome that a lookup could have settled. */
-export const LOOKUP_REMEDY =
-  "; a later attempt was refused, so give the step a lookup, which can settle this without an operator";
-
-/** The message of a `LookupRefusedError` if the provider's own reason did not arrive. */
-export function lookupRefusedText(service: string): string {
-  return `the lookup of '${callLabel(service)}' found that its provider refused the call`;
-}
 
 /** Whether an unknown outcome's error is the engine's report of a service's late answer. */
 export function isLateReport(errorName: string | null | undefined): boolean {

@@ -1,5 +1,4 @@
 import type { ChildReport } from "../dead-letters/letter.ts";
-import { lookupRefusedText } from "../dead-letters/saga-errors.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { isNonRetryable } from "../kernel/retry-errors.ts";
 import { describeThrown } from "../kernel/thrown.ts";
@@ -159,7 +158,7 @@ export class LookupRefusedError extends SagascopeError {
 
   /** @param reason - the message of the refusal that the lookup has confirmed, if one arrived */
   constructor(service: string, reason?: string) {
-    super(reason || lookupRefusedText(service));
+    super(reason || `the lookup of '${callLabel(service)}' found that its provider refused the call`);
   }
 }
 

@@ -83,9 +83,8 @@ export function planDelivery(
   }
   if (delivery.sink === env.project) {
     if (isOwnPublication(env, envelope)) return settledPlan("ignored", work, settlements);
-    const error = new Error(
-      `no route matches type '${envelope.type}' on topic '${delivery.topic}'`,
-    );
+    const problem = `no route matches type '${envelope.type}' on topic '${delivery.topic}'`;
+    const error = Object.assign(new Error(problem), { code: "NO_ROUTE" });
     return refusedPlan({ ...handling, envelope }, { reason: "unknown_event", error });
   }
   if (
