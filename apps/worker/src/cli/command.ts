@@ -33,18 +33,13 @@ export interface Output {
 export interface Command<Table extends OptionTable = OptionTable, Name extends string = string> {
   /** A one-line description for the list of commands in `--help`. */
   readonly summary: string;
-  /** Earlier names of the command, which keep working but are not listed in `--help`. */
-  readonly aliases?: readonly string[];
-  /** Why the aliases mislead. If set, using one prints a warning. */
-  readonly aliasWarning?: string;
   /** The arguments and options shown after the command's name in its usage line. */
   readonly usage?: string;
   /**
    * The names of the command's positional arguments, which are all required; none by default. With "any", the command
-   * validates its arguments itself. "ignored" warns about arguments instead of refusing them, for a command that
-   * accepted them in a release.
+   * validates its arguments itself.
    */
-  readonly arguments?: readonly Name[] | "any" | "ignored";
+  readonly arguments?: readonly Name[] | "any";
   /** The command's own options, besides `--json` and `--help`, which every command has. */
   readonly options: Table;
   /** Whether the command uses no environment settings, so that invalid settings must not stop it. */

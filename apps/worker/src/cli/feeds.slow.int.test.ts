@@ -88,12 +88,12 @@ describe("sagascope feeds", () => {
   it("asks for --project if the name is ambiguous, and reports an unknown feed", async () => {
     const other = await startTestEngine(database, project("store"));
     await other.stop();
-    const forget = ["feeds", "forget", "far", "--reason", "gone", "--yes"];
+    const forget = ["feeds", "delete", "far", "--reason", "gone", "--yes"];
     expect(await sagascope(...forget)).toMatchObject({
       code: 2,
       remarks: expect.stringMatching(/choose one with --project/),
     });
-    expect(await sagascope("feeds", "forget", "nobody", "--reason", "gone", "--yes")).toMatchObject(
+    expect(await sagascope("feeds", "delete", "nobody", "--reason", "gone", "--yes")).toMatchObject(
       {
         code: 1,
         remarks: expect.stringMatching(/no feed 'nobody'/),

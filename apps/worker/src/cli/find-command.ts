@@ -9,7 +9,7 @@ export interface FoundCommand {
 }
 
 /**
- * Find the command whose name or alias starts `argv`.
+ * Find the command whose name starts `argv`.
  *
  * @throws {UsageError} if there is none
  */
@@ -18,10 +18,9 @@ export function findCommand(
   argv: readonly string[],
 ): FoundCommand {
   for (const [name, command] of Object.entries(commands)) {
-    const words = [name, ...(command.aliases ?? [])]
-      .map((each) => each.split(" "))
-      .find((each) => each.every((word, at) => argv[at] === word));
-    if (words !== undefined) return { name, command, rest: argv.slice(words.length) };
+    const words = name.split(" ");
+    if (words.every((word, at) => argv[at] === word))
+      return { name, command, rest: argv.slice(words.length) };
   }
   if (argv[0] === "instances" && argv[1] === "cancel")
     throw new UsageError(ambiguousCancelText("instances "));

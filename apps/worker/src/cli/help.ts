@@ -22,9 +22,6 @@ export function commandText(name: string, command: Command): string {
     `usage: sagascope ${name} ${command.usage ?? ""}`.trim(),
     "",
     command.summary,
-    ...(command.aliases ?? []).map(
-      (alias) => `${command.aliasWarning ? "Deprecated alias" : "Alias"}: sagascope ${alias}`,
-    ),
     "",
     ...columns(rows),
   ]

@@ -20,7 +20,6 @@ const greet = defineCommand({
 
 const wave = defineCommand({
   summary: "Wave.",
-  arguments: "ignored",
   options: CONSENT_OPTIONS,
   run: async ({ options, output }) =>
     output.result(null, readConsent(options).dryRun ? "dry run" : "waved"),
@@ -62,11 +61,11 @@ describe("sagascope", () => {
     });
   });
 
-  it("warns about the arguments that a command ignores, and runs it", async () => {
+  it("refuses arguments to a command that takes none", async () => {
     expect(await run("wave", "both", "hands")).toEqual({
-      code: 0,
-      stdout: "dry run",
-      stderr: "sagascope: warning: 'wave' takes no arguments; ignoring 'both hands'",
+      code: 2,
+      stdout: "",
+      stderr: "sagascope: unexpected argument 'both'",
     });
   });
 

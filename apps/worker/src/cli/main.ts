@@ -67,9 +67,6 @@ async function runCommand(
   const { values, positionals } = parse(rest, command);
   if (values.help === true) return host.print(commandText(name, command));
   const warn = (text: string) => host.warn(`sagascope: warning: ${text}`);
-  const typed = argv.slice(0, argv.length - rest.length).join(" ");
-  if (typed !== name && command.aliasWarning !== undefined)
-    warn(`'${typed}' is now '${name}': ${command.aliasWarning}`);
   const mode = getEnvMode(host.cwd, host.variables, command.envMode);
   const files = command.ignoresEnv
     ? { variables: {}, sources: {} }
@@ -78,10 +75,8 @@ async function runCommand(
   host.setVariables?.(files.variables);
   const env = parseEnv(command.ignoresEnv ? {} : variables, warn);
   const names = command.arguments ?? [];
-  if (names === "ignored" && positionals.length > 0)
-    warn(`'${name}' takes no arguments; ignoring '${positionals.join(" ")}'`);
   await command.run({
-    args: typeof names === "string" ? {} : argumentsOf(positionals, names),
+    args: names === "any" ? {} : argumentsOf(positionals, names),
     options: Object.fromEntries(
       Object.entries(command.options).map(([option, { read }]) => [
         option,

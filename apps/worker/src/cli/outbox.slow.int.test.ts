@@ -62,9 +62,9 @@ describe("sagascope outbox stats", () => {
   });
 });
 
-describe("sagascope outbox letters", () => {
+describe("sagascope outbox dead-letters", () => {
   it("lists the dead letters of the default outbox table or of a named one", async () => {
-    expect((await sagascope("outbox", "letters")).out).toMatch(
+    expect((await sagascope("outbox", "dead-letters")).out).toMatch(
       /^no open dead letters in sagascope\.outbox_\w+\n.*--table.*--dead-letter-table/,
     );
     const storage = postgresOutbox(fromPgPool(database.pool), DEFAULT_OUTBOX_TABLE);
@@ -77,15 +77,15 @@ describe("sagascope outbox letters", () => {
     const letter = { reason: "rejected", counts: true, isResolved: false } as const;
     await storage.deadLetter([{ ...letter, receipt, error: "no: password=hunter2" }]);
 
-    const { out } = await sagascope("outbox", "letters", "--json");
+    const { out } = await sagascope("outbox", "dead-letters", "--json");
     expect(JSON.parse(out)).toMatchObject({
       count: 1,
       letters: [{ id: receipt.id, topic: "mail", key: "k", attempts: 1, reason: "rejected" }],
     });
     expect(out).not.toContain("hunter2");
-    expect((await sagascope("outbox", "letters")).out).toContain("rejected");
+    expect((await sagascope("outbox", "dead-letters")).out).toContain("rejected");
 
-    const named = ["outbox", "letters", "--table", DEFAULT_OUTBOX_TABLE.name];
+    const named = ["outbox", "dead-letters", "--table", DEFAULT_OUTBOX_TABLE.name];
     expect((await sagascope(...named)).out).toMatch(
       /^no open dead letters in sagascope\.outbox_message\n.*--dead-letter-table/,
     );
@@ -111,13 +111,13 @@ describe("sagascope outbox letters", () => {
   });
 
   it("rejects a table that does not exist or has an invalid name, and rejects --dead-letter-table without --table", async () => {
-    const absent = await sagascope("outbox", "letters", "--table", "shop.nothing");
+    const absent = await sagascope("outbox", "dead-letters", "--table", "shop.nothing");
     expect(absent.code).not.toBe(0);
     expect(absent.remarks).toContain('"shop"."nothing" does not exist');
-    const injected = await sagascope("outbox", "letters", "--table", "x; DROP TABLE y");
+    const injected = await sagascope("outbox", "dead-letters", "--table", "x; DROP TABLE y");
     expect(injected.code).not.toBe(0);
     expect(injected.remarks).toContain("table must be letters");
-    const alone = await sagascope("outbox", "letters", "--dead-letter-table", "x");
+    const alone = await sagascope("outbox", "dead-letters", "--dead-letter-table", "x");
     expect(alone).toMatchObject({ code: 2 });
   });
 });

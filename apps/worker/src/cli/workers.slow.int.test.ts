@@ -35,7 +35,7 @@ describe("sagascope workers", () => {
   });
 
   it("previews which of a worker's leases would be released, and releases them only with --yes and --reason", async () => {
-    const handBack = ["workers", "hand-back", "w-1"];
+    const handBack = ["workers", "release", "w-1"];
     expect((await sagascope(...handBack)).out).toBe(
       "WOULD release 1 shards, 0 deliveries, 0 service calls",
     );

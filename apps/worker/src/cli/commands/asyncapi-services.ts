@@ -70,7 +70,6 @@ export const asyncapiImport = defineCommand({
 });
 
 export const asyncapiDelete = defineCommand({
-  aliases: ["asyncapi forget"],
   summary: "Delete the imported document of a service.",
   usage: "NAME --yes",
   arguments: ["NAME"],

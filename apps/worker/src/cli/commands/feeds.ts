@@ -64,7 +64,6 @@ export const feedsMove = defineCommand({
 });
 
 export const feedsDelete = defineCommand({
-  aliases: ["feeds forget"],
   summary: "Delete the cursors of a feed that is no longer declared.",
   usage: "FEED --reason TEXT --yes [--project NAME]",
   arguments: ["FEED"],

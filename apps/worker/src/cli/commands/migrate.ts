@@ -6,7 +6,6 @@ import { text } from "../options.ts";
 export const migrate = defineCommand({
   summary: "Apply pending database migrations.",
   usage: "[--require RELEASE]",
-  arguments: "ignored",
   options: {
     require: text(
       "then stop older workers, consoles and clients from using the database; cannot be undone",

@@ -8,7 +8,6 @@ import { tableText } from "../table-text.ts";
 const LIST_LIMIT = 100;
 
 export const outboxLetters = defineCommand({
-  aliases: ["outbox letters"],
   summary: "List the dead letters of table relays and queues, newest first.",
   usage: "[--table NAME [--dead-letter-table NAME] [--columns LIST]] [--resolved] [--limit N]",
   options: {

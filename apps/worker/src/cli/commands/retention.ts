@@ -12,8 +12,6 @@ import { tableText } from "../table-text.ts";
 const AGES = ["events", "history", "instances", "receipts", "operations"] as const;
 
 export const retentionPurge = defineCommand({
-  aliases: ["outbox purge"],
-  aliasWarning: "it can also delete finished instances, history and receipts",
   summary:
     "Delete data that is older than the given ages and no longer needed (dry run by default).",
   usage:

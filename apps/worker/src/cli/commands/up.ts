@@ -24,7 +24,6 @@ export const up = defineCommand({
     "Start the console, a worker and, unless DATABASE_URL is set, a database; stop with Ctrl-C.",
   usage: "[--port N] [--data DIR] [--project FILE] [--no-demo | --no-traffic]",
   envMode: "stated",
-  arguments: "ignored",
   options: {
     ...OPTIONS,
     "no-demo": flag("do not run the example's simulated services and customers"),
@@ -41,7 +40,6 @@ export const dev = defineCommand({
   summary: "Run a database, the console and a worker that reloads when you save a file.",
   usage: "[--port N] [--data DIR] [--project FILE] [--yes]",
   envMode: "development",
-  arguments: "ignored",
   options: { ...OPTIONS, yes: flag("drain the project's dead-letter queues without asking") },
   run: async (invocation) => {
     const { startReloadingWorker } = await import("../../services/dev/reloading-worker.ts");

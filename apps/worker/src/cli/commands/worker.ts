@@ -7,7 +7,6 @@ import { PROJECT_FILE, parsed } from "../options.ts";
 export const worker = defineCommand({
   summary: "Run the project's machines, effects and timers until stopped.",
   usage: "[--project FILE] [--health-port N]",
-  arguments: "ignored",
   envMode: "stated",
   options: {
     project: PROJECT_FILE,

@@ -38,7 +38,6 @@ export const workersList = defineCommand({
 });
 
 export const workersRelease = defineCommand({
-  aliases: ["workers hand-back"],
   summary: "Release a dead worker's leases so other workers take over immediately.",
   usage: "WORKER [--reason TEXT --yes]",
   arguments: ["WORKER"],
