@@ -1,8 +1,7 @@
 import type { Metadata } from "next";
-import { notFound, permanentRedirect } from "next/navigation";
+import { notFound } from "next/navigation";
 import { Page } from "@/features/shell/page.tsx";
 import { paths } from "@/lib/paths.ts";
-import { MOVED_PAGES } from "@/server/manual/moved-pages.ts";
 import { readManualPage } from "@/server/manual/read-manual-page.ts";
 import "./manual.css";
 
@@ -13,8 +12,6 @@ export default async function Docs(props: {
   readonly params: Promise<{ readonly page: readonly string[] }>;
 }) {
   const name = (await props.params).page.join("/");
-  const movedTo = MOVED_PAGES.get(name);
-  if (movedTo !== undefined) permanentRedirect(paths.docs(movedTo));
   const page = await readManualPage(name);
   if (!page) notFound();
   return (
