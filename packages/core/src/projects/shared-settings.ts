@@ -1,6 +1,6 @@
-import { COMPAT_SECRET_KEYS } from "../kernel/redaction/redact-compat.ts";
 import type { RedactionSettings } from "../kernel/redaction/redaction-settings.ts";
 import { createKeyTest, DEFAULT_SECRET_KEYS } from "../kernel/redaction/secret-keys.ts";
+import { SECRET_SUBSTRINGS } from "../kernel/redaction/substring-redactor.ts";
 import { chartVersionOf } from "./chart-version.ts";
 import { hasLimits, previousOf, versionsOf } from "./machine-versions.ts";
 import type { MachineDefinition, ServicePolicy } from "./project.ts";
@@ -94,7 +94,7 @@ function maskingBoth(own: RedactionSettings, other: RedactionSettings): Redactio
 }
 
 function namesOf({ keys, mode }: RedactionSettings): readonly string[] {
-  return keys ?? (mode === "substrings" ? COMPAT_SECRET_KEYS : DEFAULT_SECRET_KEYS);
+  return keys ?? (mode === "substrings" ? SECRET_SUBSTRINGS : DEFAULT_SECRET_KEYS);
 }
 
 function modeOf({ mode = "words" }: RedactionSettings = {}): string {

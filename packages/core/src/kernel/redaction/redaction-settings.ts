@@ -1,11 +1,11 @@
 import type { NameSource } from "./declared-names.ts";
-import { substringRedactor } from "./redact-compat.ts";
 import {
   createMachineRedactor,
   type PropertyTest,
   type RedactionRules,
   type Redactor,
 } from "./redactor.ts";
+import { substringRedactor } from "./substring-redactor.ts";
 
 /** How a project's or a machine's data is redacted. */
 export interface RedactionSettings extends RedactionRules {

@@ -4,7 +4,7 @@ import { redactParts } from "./redact-parts.ts";
 import type { Redactor } from "./redactor.ts";
 
 /** The substrings that xstate-statemachine masks by default; golden/redaction.json holds the same list. */
-export const COMPAT_SECRET_KEYS: readonly string[] = (
+export const SECRET_SUBSTRINGS: readonly string[] = (
   "password passwd pwd secret token api_key apikey authorization auth bearer credential private_key cookie session " +
   "signature otp pin card cvv cvc pan iban account_number account_no routing swift mnemonic seed_phrase seed ssn dob " +
   "date_of_birth email phone passport"
@@ -12,7 +12,7 @@ export const COMPAT_SECRET_KEYS: readonly string[] = (
 
 /** The xstate-statemachine rules as a `Redactor`, for projects and machines that set `mode: "substrings"`. */
 export function substringRedactor(
-  keys: readonly string[] = COMPAT_SECRET_KEYS,
+  keys: readonly string[] = SECRET_SUBSTRINGS,
   extraKeys: readonly string[] = [],
 ): Redactor {
   const all = [...keys, ...extraKeys];

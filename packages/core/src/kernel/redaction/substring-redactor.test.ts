@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { readGolden } from "../../testing/fixtures/golden.ts";
 import type { JsonValue } from "../json.ts";
 import { MASK } from "./mask.ts";
-import { COMPAT_SECRET_KEYS, substringRedactor } from "./redact-compat.ts";
+import { SECRET_SUBSTRINGS, substringRedactor } from "./substring-redactor.ts";
 
 interface RedactionGolden {
   readonly marker: string;
@@ -25,7 +25,7 @@ describe("substringRedactor", () => {
   const golden = readGolden<RedactionGolden>("redaction");
 
   it("uses the same secret key names and mask string as the xstate-statemachine library [RED-02]", () => {
-    expect(COMPAT_SECRET_KEYS).toEqual(golden.default_keys);
+    expect(SECRET_SUBSTRINGS).toEqual(golden.default_keys);
     expect(MASK).toBe(golden.marker);
   });
 
