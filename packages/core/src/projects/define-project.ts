@@ -15,7 +15,6 @@ import {
   requireMachineCode,
   requireMachineSettings,
   requireRedaction,
-  withValidPrevious,
 } from "./machine-settings.ts";
 import { versionsOf } from "./machine-versions.ts";
 import { letterTopic, requireName } from "./names.ts";
@@ -88,7 +87,7 @@ export function defineProject(options: ProjectOptions<MachineOptions>): Project 
   requireRouteSchemas(definition, schemas);
   const machines = definition.machines.map((one, index) => {
     const field = `machines[${index}]`;
-    const limited = withDeclaredLimits(field, definition.name, withValidPrevious(field, one));
+    const limited = withDeclaredLimits(field, definition.name, one);
     requireRetriesWithinLifetime(field, limited);
     return withSharedSettings(limited, definition.redaction);
   });

@@ -1,26 +1,20 @@
 import { expect, it } from "vitest";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { defineProject } from "./define-project.ts";
-import { versionsOf } from "./machine-versions.ts";
-import { projectWarningsOf } from "./project-warnings.ts";
+import type { MachineDefinition } from "./project.ts";
 
 const saga = (version: string) =>
   sagaBuilder("order", { version })
     .step("charge", { invoke: async () => 1 })
     .machine();
 
-it("warns of a previous version's invalid setting, and keeps its valid ones", () => {
-  const previous = [{ ...saga("1"), attemptsMax: 0, receiptTtlMs: 5_000 }];
-  const project = defineProject({
-    name: "shop",
-    machines: [{ ...saga("2"), attemptsMax: 3, previous }],
-  });
+it("refuses an invalid setting of a previous version, at any depth", () => {
+  const invalid = { ...saga("1"), attemptsMax: 0 };
+  const define = (previous: MachineDefinition) => () =>
+    defineProject({ name: "shop", machines: [{ ...saga("3"), previous: [previous] }] });
 
-  expect(projectWarningsOf(project)).toEqual([
-    expect.stringContaining("machines[0].previous[0].attemptsMax"),
-  ]);
-  expect(project.machines.flatMap(versionsOf)[1]).toMatchObject({
-    attemptsMax: 3,
-    receiptTtlMs: 5_000,
-  });
+  expect(define(invalid)).toThrow("machines[0].previous[0].attemptsMax must be an integer");
+  expect(define({ ...saga("2"), previous: [invalid] })).toThrow(
+    "machines[0].previous[0].previous[0].attemptsMax must be an integer",
+  );
 });

@@ -35,41 +35,8 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
     throw new InvalidProjectError(`${field}.${name}`, problem);
   }
   requireRedaction(`${field}.redaction`, redaction);
-}
-
-/**
- * Drop each invalid setting of a previous version, which then inherits it, and add a warning. Releases up to 0.3 did not
- * validate these settings, so they cannot be refused.
- */
-export function withValidPrevious(field: string, machine: MachineDefinition): MachineDefinition {
-  const warnings: string[] = [];
-  const isValid = (at: string, setting: Partial<MachineDefinition>): boolean => {
-    try {
-      requireMachineSettings(at, setting);
-      return true;
-    } catch (error) {
-      if (!(error instanceof InvalidProjectError)) throw error;
-      warnings.push(`${error.message}; that version inherits '${Object.keys(setting)}' instead`);
-      return false;
-    }
-  };
-  const cleaned = (owner: string, { previous = [] }: MachineDefinition): MachineDefinition[] =>
-    previous.map((version, index) => {
-      const at = `${owner}.previous[${index}]`;
-      const valid = Object.entries(version).filter(([name, value]) =>
-        isValid(at, { [name]: value }),
-      );
-      const { chart, logic } = version;
-      return { ...Object.fromEntries(valid), chart, logic, previous: cleaned(at, version) };
-    });
-  const previous = cleaned(field, machine);
-  if (warnings.length === 0) return machine;
-  const { logic } = machine;
-  return {
-    ...machine,
-    previous,
-    logic: { ...logic, warnings: [...(logic.warnings ?? []), ...warnings] },
-  };
+  for (const [index, version] of (settings.previous ?? []).entries())
+    requireMachineSettings(`${field}.previous[${index}]`, version);
 }
 
 /** @throws {InvalidProjectError} naming the setting under `field` that is invalid */
