@@ -1,14 +1,10 @@
 import { describe, expect, it, vi } from "vitest";
-import { compareDocuments } from "../../packages/core/src/asyncapi/compare-documents.ts";
-import {
-  machineDocumentOf,
-  systemDocumentOf,
-} from "../../packages/core/src/projects/project-documents.ts";
+import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
+import { outlineOf } from "../../packages/core/src/asyncapi/outline.ts";
 import {
   eventually,
   publish,
 } from "../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
-import project from "./format-1/project.ts";
 import { expectLosslessMigration } from "./released-database.ts";
 import { SOON, useFormat } from "./use-format.ts";
 
@@ -34,25 +30,19 @@ describe("a database written by an older Sagascope version (format 1)", () => {
     expect(await rows("SELECT 1 FROM sagascope.machine_version")).toHaveLength(3);
   });
 
-  it("gets new AsyncAPI revisions only for the field that its saga's failure events have gained", async () => {
+  it("keeps its AsyncAPI documents, which are not compared with the new revisions of another format", async () => {
     const stored = await rows("SELECT name, document FROM sagascope.asyncapi_document ORDER BY id");
-    expect(stored.map(({ name }) => name)).toEqual([
-      "loan",
-      "ledger",
-      "reminder",
-      "loans",
-      "loan",
-      "loans",
-    ]);
-    const generated = [
-      ...project.machines.map((machine) => machineDocumentOf(project, machine)),
-      systemDocumentOf(project),
-    ];
-    expect(JSON.stringify(generated)).toContain("Producers: none in this project.");
-    for (const [at, document] of generated.entries()) {
-      for (const change of compareDocuments(stored[at].document, document)) {
-        expect(change).toMatchObject({ class: "compatible", path: "data.willRetry" });
-      }
+    const names = ["loan", "ledger", "reminder", "loans"];
+    expect(stored.map(({ name }) => name)).toEqual([...names, ...names]);
+    for (const { document } of stored) expect(outlineOf(document).messages).not.toEqual([]);
+    const env = { DATABASE_URL: fixture.database.url };
+    for (const name of names) {
+      const kind = name === "loans" ? "--system" : "--machine";
+      expect(await runHere(env, ["asyncapi", "diff", kind, name])).toMatchObject({
+        code: 1,
+        stdout: "",
+        stderr: expect.stringContaining("has format 1 and cannot be compared with one of format 4"),
+      });
     }
   });
 

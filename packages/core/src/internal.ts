@@ -21,6 +21,7 @@ export {
   countChanges,
   type DocumentChange,
 } from "./asyncapi/compare-documents.ts";
+export { haveDifferentFormats } from "./asyncapi/document-format.ts";
 export type { DocumentKind, Passage } from "./asyncapi/document-record.ts";
 export { DOCUMENT_BYTES_MAX, documentText } from "./asyncapi/document-text.ts";
 export {
@@ -47,7 +48,6 @@ export { type Outline, type OutlineMessage, outlineOf } from "./asyncapi/outline
 export { type DocumentedService, servicesOf } from "./asyncapi/services-of.ts";
 export { type DocsSite, docsSite, type SiteDocument } from "./asyncapi/site/docs-site.ts";
 export {
-  type FoundFile,
   originsOf,
   PAGE_FILES,
   PAGE_FOLDERS,

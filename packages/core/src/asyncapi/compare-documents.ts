@@ -6,10 +6,9 @@ import { brokerTopicsOf } from "./broker-topics.ts";
 import { compareMessages, pairMessages } from "./compare-messages.ts";
 import { type Contract, type ContractChannel, contractOf } from "./contract.ts";
 import { type ChangeClass, change, compareFields, type DocumentChange } from "./document-change.ts";
-import { formatOf, inFirstFormat, inSecondFormat, markedAsThird } from "./document-format.ts";
+import { formatOf, haveDifferentFormats } from "./document-format.ts";
 import { pathOf } from "./document-path.ts";
-import { mapObjects } from "./generated-messages.ts";
-import { hasFeeds, inThirdFormat } from "./third-format.ts";
+import { InvalidDocumentError } from "./errors.ts";
 import { withoutProducerSchemas } from "./with-other-projects.ts";
 import { without, withTraits } from "./with-traits.ts";
 
@@ -28,10 +27,17 @@ interface Sides extends Comparison {
  * differs after following references and cannot be classified is unclear, as is a reference that cannot be followed.
  * Pure and deterministic. `@asyncapi/diff` is not used because it compares text and ignores message direction, so it
  * leaves most schema changes unclassified.
+ *
+ * @throws {InvalidDocumentError} if Sagascope generated them in different formats
  */
 export function compareDocuments(before: JsonObject, after: JsonObject): DocumentChange[] {
-  const documents = comparableDocuments(before, after);
-  const [one, other] = comparableContracts(...documents);
+  if (haveDifferentFormats(before, after))
+    throw new InvalidDocumentError(
+      "",
+      `has format ${formatOf(before)} and cannot be compared with one of format ${formatOf(after)}: generate both with the same release of Sagascope`,
+    );
+  const documents = [withoutDerivedParts(before), withoutDerivedParts(after)] as const;
+  const [one, other] = [contractOf(documents[0]), contractOf(documents[1])];
   const sides = { ...createComparison(...documents), one, other };
   const messages = pairMessages(sides, one.messages, other.messages);
   const channels = messages.pairs
@@ -57,34 +63,11 @@ export function compareDocuments(before: JsonObject, after: JsonObject): Documen
   return [...distinct.values()].sort((a, b) => ORDER.indexOf(a.class) - ORDER.indexOf(b.class));
 }
 
-/** Without what is derived: broker channels repeat `x-endpoints`, and a producer's schema is compared in its own document. */
-function comparableDocuments(before: JsonObject, after: JsonObject): [JsonObject, JsonObject] {
-  const formats = [formatOf(before), formatOf(after)];
-  const [oldest, newest] = [Math.min(...formats), Math.max(...formats)];
-  // Format 2 put a broker's server on every channel of its topic, in either direction. The bindings still show a change.
-  const haveServersMoved =
-    oldest < 3 ? newest >= 3 : oldest < newest && [before, after].some(hasFeeds);
-  const reduce = (document: JsonObject): JsonObject => {
-    const format = formatOf(document);
-    const own = format >= 3 ? withoutProducerSchemas(withoutBrokerChannels(document)) : document;
-    const third =
-      format > 1 && oldest < 4 && newest === 4 ? markedAsThird(inThirdFormat(own)) : own;
-    const placed = haveServersMoved ? withoutChannelServers(third) : third;
-    return oldest < 3 ? inSecondFormat(placed) : placed;
-  };
-  return [reduce(before), reduce(after)];
-}
-
-function withoutChannelServers(document: JsonObject): JsonObject {
-  const channels = mapObjects(document.channels, (channel) => without(channel, ["servers"]));
-  return { ...document, channels };
-}
-
-function comparableContracts(before: JsonObject, after: JsonObject): readonly [Contract, Contract] {
-  const [one, other] = [contractOf(before), contractOf(after)];
-  if (formatOf(before) === formatOf(after)) return [one, other];
-  const former = formatOf(before) === 1 ? one : other;
-  return [inFirstFormat(one, former), inFirstFormat(other, former)];
+/** Broker channels repeat `x-endpoints`, and a producer's schema is compared in its own document. */
+function withoutDerivedParts(document: JsonObject): JsonObject {
+  return formatOf(document) >= 3
+    ? withoutProducerSchemas(withoutBrokerChannels(document))
+    : document;
 }
 
 /** The number of changes in each class. */

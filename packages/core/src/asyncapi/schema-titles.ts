@@ -2,7 +2,6 @@ import { isJsonObject, type JsonObject } from "../kernel/json.ts";
 import { partOf } from "../schemas/resolve-schema.ts";
 import { DEFINITIONS } from "../schemas/schema-parts.ts";
 import { dataOf, mapComponents, mapObjects, withData } from "./generated-messages.ts";
-import { without } from "./with-traits.ts";
 
 /** A name that code generators can use for a class: `order.paid` becomes `OrderPaid`. */
 export function titleOf(name: string): string {
@@ -28,18 +27,6 @@ export function withTitles(document: JsonObject): JsonObject {
     if (!texts.has(name)) texts.set(name, text);
     const isUsable = /^\p{L}/u.test(name) && !taken.has(name) && texts.get(name) === text;
     return isUsable && definition.$ref === undefined ? { title: name, ...definition } : definition;
-  });
-}
-
-/** The inverse of {@link withTitles}. */
-export function withoutTitles(document: JsonObject): JsonObject {
-  const plain = changeDefinitions(document, (definition, name) =>
-    definition.title === name ? without(definition, ["title"]) : definition,
-  );
-  return changeSchemas(plain, (schema, name) => {
-    const [title, generated] = [String(schema.title), titleOf(name)];
-    const isGenerated = title.startsWith(generated) && /^\d*$/.test(title.slice(generated.length));
-    return isGenerated ? without(schema, ["title"]) : schema;
   });
 }
 

@@ -158,7 +158,9 @@ export class LookupRefusedError extends SagascopeError {
 
   /** @param reason - the message of the refusal that the lookup has confirmed, if one arrived */
   constructor(service: string, reason?: string) {
-    super(reason || `the lookup of '${callLabel(service)}' found that its provider refused the call`);
+    super(
+      reason || `the lookup of '${callLabel(service)}' found that its provider refused the call`,
+    );
   }
 }
 

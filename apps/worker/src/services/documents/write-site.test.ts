@@ -27,50 +27,33 @@ const change = (file: string, edit: (text: string) => string) =>
   fs.writeFileSync(at(file), edit(fs.readFileSync(at(file), "utf8")));
 const listed = () => fs.readdirSync(at("machine")).sort();
 
-/** A site as 0.8.0 wrote it, without checksums. `asyncapi-baseline` tests the real one. */
-function generateUnstamped(...names: string[]): void {
-  fs.mkdirSync(at("machine"), { recursive: true });
-  for (const [file, text] of siteOf(...names)) {
-    fs.writeFileSync(at(file), text.replace(/<!--.*-->\n/, ""));
-    fs.utimesSync(at(file), 1_000, 1_000);
-  }
-}
+it("removes the files of a deleted machine, and no others", async () => {
+  await generate("order", "fraud");
+  fs.copyFileSync(at("machine/fraud.html"), at("machine/copy.html"));
+  for (const file of ["CNAME", "machine/notes.html", "machine/notes.json", "machine/fraud.png"])
+    fs.writeFileSync(at(file), "mine");
+  fs.mkdirSync(at("machine/folder.html"));
+  expect(await generate("order")).toEqual({ removed: FRAUD, kept: [] });
+  expect(listed().join(" ")).toBe(
+    "copy.html folder.html fraud.png notes.html notes.json order.html order.json order.yaml",
+  );
+  expect(fs.existsSync(at("CNAME"))).toBe(true);
+  expect(await generate("order")).toEqual({ removed: [], kept: [] });
+});
 
-const RELEASES = [
-  ["this release", generate],
-  ["an earlier release", generateUnstamped],
-] as const;
+it.each(FRAUD)("keeps an edited %s, and reports it each time", async (file) => {
+  await generate("order", "fraud");
+  change(file, (text) => `${text}\n# my note\n`);
+  for (const _run of [1, 2]) expect((await generate("order")).kept).toContain(file);
+  expect(fs.readFileSync(at(file), "utf8")).toContain("my note");
+});
 
-it.each(RELEASES)(
-  "removes the files of a machine that %s wrote, and no others",
-  async (_, write) => {
-    await write("order", "fraud");
-    fs.copyFileSync(at("machine/fraud.html"), at("machine/copy.html"));
-    for (const file of ["CNAME", "machine/notes.html", "machine/notes.json", "machine/fraud.png"])
-      fs.writeFileSync(at(file), "mine");
-    fs.mkdirSync(at("machine/folder.html"));
-    expect(await generate("order")).toEqual({ removed: FRAUD, kept: [] });
-    expect(listed().join(" ")).toBe(
-      "copy.html folder.html fraud.png notes.html notes.json order.html order.json order.yaml",
-    );
-    expect(fs.existsSync(at("CNAME"))).toBe(true);
-    expect(await generate("order")).toEqual({ removed: [], kept: [] });
-  },
-);
-
-it.each(RELEASES.flatMap((release) => FRAUD.map((file) => [file, ...release] as const)))(
-  "keeps an edited %s of %s, and reports it each time",
-  async (file, _release, write) => {
-    await write("order", "fraud");
-    change(file, (text) => `${text}\n# my note\n`);
-    for (const _run of [1, 2]) expect((await generate("order")).kept).toContain(file);
-    expect(fs.readFileSync(at(file), "utf8")).toContain("my note");
-  },
-);
-
-it("keeps a page whose checksums are damaged, with its documents", async () => {
+it.each([
+  ["damaged", (text: string) => text.slice(0, -30)],
+  ["missing", (text: string) => text.replace(/<!--.*-->\n/, "")],
+])("keeps a page whose checksums are %s, with its documents", async (_, edit) => {
   await generate("fraud");
-  change("machine/fraud.html", (text) => text.slice(0, -30));
+  change("machine/fraud.html", edit);
   expect(await generate()).toEqual({ removed: [], kept: FRAUD });
 });
 

@@ -1,12 +1,6 @@
 import { lstat, mkdir, readdir, readFile, stat, unlink } from "node:fs/promises";
 import path from "node:path";
-import {
-  type DocsSite,
-  type FoundFile,
-  originsOf,
-  PAGE_FILES,
-  PAGE_FOLDERS,
-} from "@sagascope/core/internal";
+import { type DocsSite, originsOf, PAGE_FILES, PAGE_FOLDERS } from "@sagascope/core/internal";
 import { UsageError } from "../../cli/errors.ts";
 import { writeOutput } from "./write-output.ts";
 
@@ -45,9 +39,9 @@ async function findOutdated(root: string, site: DocsSite): Promise<OutdatedFiles
     const files = await readdir(path.join(root, folder)).catch((): string[] => []);
     for (const name of new Set(files.map((file) => path.parse(file).name))) {
       if (site.has(`${folder}/${name}.html`)) continue;
-      const found: Partial<Record<(typeof PAGE_FILES)[number], FoundFile>> = {};
+      const found: Partial<Record<(typeof PAGE_FILES)[number], string>> = {};
       for (const extension of PAGE_FILES) {
-        const one = await findFile(path.join(root, folder, `${name}.${extension}`));
+        const one = await findText(path.join(root, folder, `${name}.${extension}`));
         if (one !== undefined) found[extension] = one;
       }
       const originOf = originsOf(name, found);
@@ -63,11 +57,9 @@ async function findOutdated(root: string, site: DocsSite): Promise<OutdatedFiles
 }
 
 /** Undefined for anything but a readable file. */
-async function findFile(file: string): Promise<FoundFile | undefined> {
+async function findText(file: string): Promise<string | undefined> {
   try {
-    const stats = await stat(file);
-    if (!stats.isFile()) return undefined;
-    return { text: await readFile(file, "utf8"), modifiedAtMs: stats.mtimeMs };
+    return (await stat(file)).isFile() ? await readFile(file, "utf8") : undefined;
   } catch {
     return undefined;
   }

@@ -2,7 +2,6 @@
 // manifest that could be lost or name other files.
 
 import { createHash } from "node:crypto";
-import { documentText } from "../document-text.ts";
 
 /** The folders of a site that hold pages. */
 export const PAGE_FOLDERS = ["system", "machine", "import"] as const;
@@ -11,12 +10,6 @@ export const PAGE_FOLDERS = ["system", "machine", "import"] as const;
 export const PAGE_FILES = ["json", "yaml", "html"] as const;
 
 type Extension = (typeof PAGE_FILES)[number];
-
-/** A file in a site's folder. */
-export interface FoundFile {
-  readonly text: string;
-  readonly modifiedAtMs: number;
-}
 
 /** `generated`: as Sagascope wrote it. `uncertain`: it looks generated, but may have been edited. `foreign`: the user's. */
 type FileOrigin = "generated" | "uncertain" | "foreign";
@@ -34,46 +27,24 @@ export function stamped(texts: Readonly<Record<Extension, string>>): string {
  * Decide who wrote each of the files that have one name.
  *
  * @param name - without its folder and extension
+ * @param files - their texts
  */
 export function originsOf(
   name: string,
-  files: Readonly<Partial<Record<Extension, FoundFile>>>,
+  files: Readonly<Partial<Record<Extension, string>>>,
 ): (extension: Extension) => FileOrigin {
-  const page = files.html?.text ?? "";
+  const page = files.html ?? "";
   // A copy of a page still links to the documents of its original.
   const isPage = /Generated\s+by\s+Sagascope/.test(page) && page.includes(`href="${name}.json"`);
-  const hasDocument = [files.json, files.yaml].some((one) =>
-    one?.text.includes("x-sagascope-format"),
-  );
+  const hasDocument = [files.json, files.yaml].some((one) => one?.includes("x-sagascope-format"));
   const sums = STAMP.exec(page)?.slice(1);
   const isIntact = (extension: Extension, text: string) =>
-    page.includes(STAMP_START)
-      ? sums?.[PAGE_FILES.indexOf(extension)] === checksumOf(text.replace(STAMP, ""))
-      : isIntactWithoutStamp(extension, files);
+    sums?.[PAGE_FILES.indexOf(extension)] === checksumOf(text.replace(STAMP, ""));
   return (extension) => {
-    const text = files[extension]?.text ?? "";
+    const text = files[extension] ?? "";
     if (isPage) return isIntact(extension, text) ? "generated" : "uncertain";
     return hasDocument ? "uncertain" : "foreign";
   };
-}
-
-/** Releases up to 0.8.0 wrote no checksums. They wrote the page first, and then one document as JSON and as YAML. */
-function isIntactWithoutStamp(
-  extension: Extension,
-  { html, json, yaml }: Readonly<Partial<Record<Extension, FoundFile>>>,
-): boolean {
-  if (html === undefined || json === undefined || yaml === undefined) return false;
-  if (extension === "html" && html.modifiedAtMs > Math.max(json.modifiedAtMs, yaml.modifiedAtMs))
-    return false;
-  try {
-    const document = JSON.parse(normalised(json.text));
-    return (
-      normalised(documentText(document, "json")) === normalised(json.text) &&
-      normalised(documentText(document, "yaml")) === normalised(yaml.text)
-    );
-  } catch {
-    return false; // no longer JSON
-  }
 }
 
 function checksumOf(text: string): string {

@@ -1,9 +1,6 @@
 import type { LetterFacts } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import {
-  LATE_COMPENSATION,
-  LATE_SUCCESS_AFTER_UNDO,
-} from "../../dead-letters/saga-errors.ts";
+import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { Evidence, UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";

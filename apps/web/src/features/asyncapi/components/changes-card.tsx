@@ -8,7 +8,7 @@ import { CHANGE_CLASS_STYLES } from "./change-mark.tsx";
 
 /** Lists the changes since an earlier version, most severe first. */
 export function ChangesCard(props: { readonly changes: Changes; readonly document: Document }) {
-  const { since, counts, changes, isCut } = props.changes;
+  const { since, counts, changes, isCut, isOtherFormat } = props.changes;
   if (!since) return null;
   return (
     <Card label="Changes" className="flex flex-none flex-col overflow-hidden">
@@ -23,7 +23,11 @@ export function ChangesCard(props: { readonly changes: Changes; readonly documen
         )}
       </CardHeader>
       {changes.length === 0 ? (
-        <p className="px-3.5 py-3 text-12 text-ink-3">No externally visible changes.</p>
+        <p className="px-3.5 py-3 text-12 text-ink-3">
+          {isOtherFormat
+            ? "Not compared, because the two versions were generated in different formats."
+            : "No externally visible changes."}
+        </p>
       ) : (
         <ScrollArea as="ol" className="max-h-90 overflow-y-auto text-12">
           {changes.map((change) => (

@@ -4,6 +4,7 @@ import {
   countChanges,
   type DocumentChange,
   findDocument,
+  haveDifferentFormats,
   listDocumentVersions,
 } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
@@ -18,6 +19,8 @@ export interface ChangesView {
   readonly changes: readonly DocumentChange[];
   /** Whether `changes` is truncated. */
   readonly isCut: boolean;
+  /** Set if the versions were generated in different formats, and so were not compared. */
+  readonly isOtherFormat?: true;
 }
 
 const VERSIONS_MAX = 1_000;
@@ -46,8 +49,11 @@ export async function getChanges(
     findDocument(sql, kind, name, since.id),
     findDocument(sql, kind, name, shown.id),
   ]);
-  const changes = compareDocuments(before?.document ?? {}, after?.document ?? {});
+  const documents = [before?.document ?? {}, after?.document ?? {}] as const;
+  const isOtherFormat = haveDifferentFormats(...documents);
+  const changes = isOtherFormat ? [] : compareDocuments(...documents);
   return {
+    ...(isOtherFormat && { isOtherFormat }),
     since: viewVersion(since, versions[0]?.id),
     counts: countChanges(changes),
     changes: changes.slice(0, CHANGES_MAX),

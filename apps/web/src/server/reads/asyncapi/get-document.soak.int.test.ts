@@ -1,6 +1,6 @@
 import { defineProject, type ProjectDefinition } from "@sagascope/core";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedEvent, seedLetter } from "../../testing/seed-rows.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";
@@ -167,6 +167,20 @@ describe("asyncapi.changes", () => {
       since: undefined,
       changes: [],
     });
+  });
+
+  it("shows a version of another format, but does not compare it", async () => {
+    const older = (await asyncapi().get(payment)).versions[1]?.documentId;
+    const markAs = (format: number) =>
+      database.pool.query(
+        `UPDATE sagascope.asyncapi_document
+         SET document = regexp_replace(document::text, '(?<="x-sagascope-format":)\\d', $2)::json WHERE id = $1`,
+        [older, String(format)],
+      );
+    await markAs(3);
+    onTestFinished(async () => void (await markAs(4)));
+    expect(await asyncapi().changes(payment)).toMatchObject({ isOtherFormat: true, changes: [] });
+    expect((await asyncapi().get({ ...payment, documentId: older })).messages).not.toEqual([]);
   });
 });
 

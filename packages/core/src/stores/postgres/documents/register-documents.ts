@@ -6,7 +6,6 @@ import { machineIdOf, type Project } from "../../../projects/define-project.ts";
 import { machineDocumentOf, systemDocumentOf } from "../../../projects/project-documents.ts";
 import type { Sql } from "../sql.ts";
 import { listUndocumented } from "./list-undocumented.ts";
-import { upgradeDocument } from "./upgrade-document.ts";
 import { writeDocument } from "./write-document.ts";
 
 const LIST_KEYS = `SELECT name, key_from AS "keyFrom" FROM sagascope.topic WHERE key_from IS NOT NULL`;
@@ -34,11 +33,9 @@ export async function registerDocuments(
     }
     const document = machineDocumentOf(project, machine);
     const record = documentRecord("machine", machineId, document, current?.id);
-    await upgradeDocument(sql, record);
     await writeDocument(sql, record, { ...facts, isCurrent: true });
   }
   const system = documentRecord("system", project.name, systemDocumentOf(project));
-  await upgradeDocument(sql, system);
   await writeDocument(sql, system, { project: project.name, isCurrent: true });
 }
 
