@@ -95,8 +95,7 @@ function editFields({ edits = [], edited }: ShownLetter): readonly Field[] {
     : lines;
 }
 
-const UNSTORED_EDIT =
-  "an earlier release did not store that edit: a dry run says whether it can be recovered";
+const UNSTORED_EDIT = "an earlier release did not store that edit, so a replay does not send it";
 
 function errorText({
   name,

@@ -22,20 +22,6 @@ export interface StoredEdit {
   readonly original: MessageVersion;
 }
 
-/** An edit by a release before 0.9, as its audit entry records it. */
-export interface UnstoredEdit {
-  readonly commandId: string;
-  readonly actor: string;
-  readonly changes: readonly {
-    readonly op: string;
-    readonly path: string;
-    readonly after?: JsonValue;
-    readonly masks?: JsonValue;
-  }[];
-  /** For an imported message: the digest of the body that was sent. */
-  readonly sha256?: string;
-}
-
 /** The name of the version that a dead letter holds, as a `Seen` state. The SQL function `misreading_of` derives it too. */
 export function versionNameOf(edit: Pick<StoredEdit, "commandIds"> | null | undefined): string {
   return `${VERSION_PREFIX}${edit?.commandIds.at(-1) ?? "original"}`;

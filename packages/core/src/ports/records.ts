@@ -1,6 +1,6 @@
 import type { Fingerprints } from "../charts/xstate/fingerprint.ts";
 import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
-import type { StoredEdit, UnstoredEdit } from "../dead-letters/letter-edits.ts";
+import type { StoredEdit } from "../dead-letters/letter-edits.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -178,8 +178,8 @@ export interface LetterRecord {
   readonly edit?: StoredEdit;
   /** When a replay last changed the message that the dead letter holds. */
   readonly editedAt?: Date;
-  /** A later edit, by a release that did not store it. */
-  readonly unstoredEdit?: UnstoredEdit;
+  /** Set if only the audit log records the last edit, so that it cannot be sent again. */
+  readonly unstoredEdit?: { readonly actor: string };
   /** A later dead letter with this one's replay marker, message id and destination, but another body. */
   readonly changedCopyId?: string;
 }

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { LetterCapture } from "../../dead-letters/capture.ts";
-import type { MessageVersion, StoredEdit, UnstoredEdit } from "../../dead-letters/letter-edits.ts";
+import type { MessageVersion } from "../../dead-letters/letter-edits.ts";
 import { maskedMessageView } from "../../dead-letters/message-view.ts";
 import { digest } from "../../dead-letters/replay-marker.ts";
 import {
@@ -54,19 +54,12 @@ export function importedVersion(
   const imported = letter.edit ? findStoredMessage(keys, first)?.message : base;
   const original = imported ?? base;
   const stored = (chosen !== letter && findStoredMessage(keys, letter)?.message) || base;
-  const { unstoredEdit } = chosen;
-  const recovered = unstoredEdit && recoverEdit(base, unstoredEdit, capture);
   const { edit: steps } = command.parameters;
-  const edited =
-    steps === undefined ? undefined : editedMessage(recovered ?? base, steps, capture, original);
-  const message = edited?.message ?? recovered ?? base;
-  const version = { origin, original, stored, message, edited };
-  if (chosen === letter && message === base)
-    return {
-      ...version,
-      findings: recovered ? [] : editFindings(command, letter),
-      settlements: [],
-    };
+  const edited = steps === undefined ? undefined : editedMessage(base, steps, capture, original);
+  const message = edited?.message ?? base;
+  const findings = editFindings(command, letter);
+  const version = { origin, original, stored, message, edited, findings };
+  if (chosen === letter && message === base) return { ...version, settlements: [] };
 
   // The original is sealed again, so that both versions have the key that `seal_key_id` names.
   const kept = {
@@ -76,23 +69,14 @@ export function importedVersion(
       ? capture.seal(packMessage(origin, imported), letter.id)?.sealed
       : first.sealed,
   };
-  const authors = [
-    ...(unstoredEdit && recovered ? [{ ...unstoredEdit, id: unstoredEdit.commandId }] : []),
-    ...(edited ? [command] : []),
-  ];
-  let edit: StoredEdit | undefined = chosen.edit;
-  for (const author of authors) edit = withFurtherEdit(edit, author, kept);
-  const known =
-    edit && unstoredEdit && recovered
-      ? { ...withOriginal(letter), edit: { ...edit, actor: unstoredEdit.actor } }
-      : letter;
+  const edit = edited ? withFurtherEdit(chosen.edit, command, kept) : chosen.edit;
   const occurrences = letter.edit?.occurrences ?? letter.occurrences;
   const settlement = storeVersion(
     letter,
     sealedVersion(capture, letter, version),
     edit && { ...edit, body: digest(message.body), occurrences },
   );
-  return { ...version, findings: editFindings(command, known), settlements: [settlement] };
+  return { ...version, settlements: [settlement] };
 }
 
 /** A message as its dead letter stores it. */
@@ -113,22 +97,4 @@ export function sealedVersion(
 /** The digest of a body, as reports and the audit log give it. */
 export function sha256Of({ body }: RawMessage): string {
   return createHash("sha256").update(body).digest("hex");
-}
-
-/** Repeat an edit from its masked changes. Undefined unless that gives the very body that was sent. */
-function recoverEdit(
-  stored: RawMessage,
-  { changes, sha256 }: UnstoredEdit,
-  capture: LetterCapture,
-): RawMessage | undefined {
-  // A job that is retried in place was imported again with its edit.
-  if (sha256Of(stored) === sha256 && changes.some(({ path }) => path.startsWith("/body")))
-    return stored;
-  const steps = changes.map(({ op, path, after, masks }) => ({ op, path, value: after, masks }));
-  try {
-    const { message } = editedMessage(stored, steps, capture);
-    return sha256Of(message) === sha256 ? message : undefined;
-  } catch {
-    return undefined; // for example, the edit entered a value that is masked
-  }
 }

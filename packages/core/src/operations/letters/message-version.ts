@@ -63,11 +63,7 @@ function mismatchOf(state: string, edit: StoredEdit | undefined): readonly Findi
   return [finding("Target", edit ? "refusal" : "warning", why)];
 }
 
-/**
- * What a replay does with earlier edits. A job's texts name nobody, so that its dry run can count them.
- *
- * @param letter - with `unstoredEdit` only if that edit cannot be recovered
- */
+/** What a replay does with earlier edits. A job's texts name nobody, so that its dry run can count them. */
 export function editFindings(command: CommandRecord, letter: LetterRecord): readonly Finding[] {
   const isJob = command.parameters.jobId !== undefined;
   const author = (letter.unstoredEdit ?? letter.edit)?.actor;
@@ -135,5 +131,5 @@ export function storeVersion(
   return { kind: "letter-edited", letterId: id, message, edit };
 }
 
-/** Marks the audit entry of an edit. An entry without it is read as an `UnstoredEdit`. */
+/** Marks the audit entry of an edit. An entry without it gives its dead letter an `unstoredEdit`. */
 export const EDIT_IS_STORED = { isEditStored: true } as const;

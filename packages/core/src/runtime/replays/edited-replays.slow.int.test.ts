@@ -247,7 +247,7 @@ describe.for([
   it.concurrent("a replay warns of an earlier release's edit that is lost, and a job leaves it out", async (context) => {
     const ops = await startConsumer(context);
     const { id, root, replay, receive } = ops;
-    await receive(() => replay(id, setting(root, "password", "new secret")));
+    await receive(() => replay(id, setting(root, "cents", 5_000)));
     await forgetEdit(id);
 
     expect((await findShownLetter(ops.sql, id))?.edits).toMatchObject([
@@ -320,16 +320,6 @@ it("a state that names no version is a warning, and a refusal once there is an e
 });
 
 describe("an imported message", () => {
-  it.concurrent("recovers an earlier release's edit from the audit log", async (context) => {
-    const { id, root, replay, receive, sql } = await importedConsumer(context);
-    await receive(() => replay(id, setting(root, "cents", 5_000)));
-    await forgetEdit(id);
-    expect(await receive(() => replay(id, { actor: "bo" }))).toMatchObject({ cents: 5_000 });
-    expect((await findShownLetter(sql, id))?.edits).toMatchObject([
-      { actor: "ada", isStored: true },
-    ]);
-  });
-
   it.concurrent("is erased for a customer whom only its original or only its edit names", async (context) => {
     const { id, root, replay, receive, sql } = await importedConsumer(context);
     await receive(() => replay(id, setting(root, "currency", "customer-a")));

@@ -27,8 +27,7 @@ export function EditsCard({ letter }: { readonly letter: Letter }) {
               <span className="mono block whitespace-normal text-ink-3">{paths.join(", ")}</span>
               {!isStored && (
                 <span className="block text-amber">
-                  An earlier release did not store this edit. The dry run says whether it can be
-                  recovered.
+                  An earlier release did not store this edit, so a replay does not send it.
                 </span>
               )}
             </li>

@@ -176,7 +176,7 @@ export function ReplayCard({
                       ? "Sends the original, and discards the edits."
                       : letter.edits.every(({ isStored }) => isStored)
                         ? "Sends the message with its edits."
-                        : "Sends the last edit only if it can be recovered. Read the dry run."}
+                        : "Sends the message without its last edit, which was not stored."}
                   </p>
                 </>
               ) : (

@@ -1,9 +1,5 @@
 import { maskLetter } from "../../../dead-letters/letter-display.ts";
-import {
-  type StoredEdit,
-  type UnstoredEdit,
-  versionNameOf,
-} from "../../../dead-letters/letter-edits.ts";
+import { type StoredEdit, versionNameOf } from "../../../dead-letters/letter-edits.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import type { Sql } from "../sql.ts";
@@ -19,12 +15,8 @@ export interface EditEntry {
   readonly actor: string;
   readonly reason: string | null;
   readonly at: string;
-  /** An erasure leaves only `commandId`. */
-  readonly detail: {
-    readonly commandId: string;
-    readonly sha256?: string;
-    readonly edit?: Pick<UnstoredEdit, "changes">;
-  };
+  /** An erasure removes `edit`. */
+  readonly detail: { readonly edit?: { readonly changes: readonly { readonly path: string }[] } };
 }
 
 /** `detail` is searched as text, because JSON operators fail on NUL. `OFFSET 0` keeps the plan on the index of targets. */
@@ -40,11 +32,6 @@ export const unstoredEditSql = (letter: string): string =>
     `a.at > coalesce(${letter}.edited_at, '-infinity') AND a.detail::text LIKE '%"edit":%"changes":%'
      AND a.detail::text NOT LIKE '%"isEditStored":true%'`,
   );
-
-export function toUnstoredEdit({ actor, detail }: EditEntry): UnstoredEdit {
-  const { commandId, sha256, edit } = detail;
-  return { commandId, actor, sha256, changes: edit?.changes ?? [] };
-}
 
 const FIND_EDITS = `
   SELECT d.edit, d.original, d.envelope, d.redacted_paths AS "redactedPaths", ${unstoredEditSql("d")} AS unstored,
@@ -66,7 +53,7 @@ export interface ShownEdit {
   readonly at: Date;
   /** The JSON Pointers that it changed. */
   readonly paths: readonly string[];
-  /** False if a release before 0.9 made it. A dry run says whether it can be recovered. */
+  /** False if only the audit log records it, so that a replay does not send it. */
   readonly isStored: boolean;
 }
 

@@ -3,12 +3,7 @@ import type { JsonValue } from "../../../kernel/json.ts";
 import type { LetterRecord } from "../../../ports/records.ts";
 import { isOfEarlierLife } from "../instances/life-sql.ts";
 import type { Sql } from "../sql.ts";
-import {
-  type EditEntry,
-  type OriginalColumn,
-  toUnstoredEdit,
-  unstoredEditSql,
-} from "./find-edits.ts";
+import { type EditEntry, type OriginalColumn, unstoredEditSql } from "./find-edits.ts";
 
 /** {@link LETTER_COLUMNS} without `sealed` and the edit. */
 export const UNSEALED_COLUMNS =
@@ -109,7 +104,7 @@ export function toLetter(row: LetterRow): LetterRecord {
     ...(row.is_of_earlier_life && { isOfEarlierLife: true }),
     ...editOf(row),
     ...(row.edited_at && { editedAt: row.edited_at }),
-    ...(row.unstored_edit && { unstoredEdit: toUnstoredEdit(row.unstored_edit) }),
+    ...(row.unstored_edit && { unstoredEdit: { actor: row.unstored_edit.actor } }),
     ...(row.changed_copy_id && { changedCopyId: row.changed_copy_id }),
   };
 }
