@@ -1,6 +1,6 @@
 import type { StoryReport } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { mostUrgentStatus, type StatusFacts } from "@sagascope/core/internal/status";
-import { groupBy } from "@/lib/group-by.ts";
 import { subjectKeyOf } from "@/trpc/subject-key.ts";
 
 /** Another subject of a story. */

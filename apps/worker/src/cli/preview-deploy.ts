@@ -8,8 +8,8 @@ import {
   previewLetters,
   savePreview,
 } from "@sagascope/core/internal";
+import { plural } from "@sagascope/core/internal/words";
 import type { SqlPool } from "@sagascope/core/postgres";
-import { plural } from "../services/plural.ts";
 import { currentActor } from "./actor.ts";
 import type { Invocation } from "./command.ts";
 import { CommandFailedError } from "./errors.ts";

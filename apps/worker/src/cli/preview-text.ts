@@ -7,7 +7,7 @@ import {
   NOT_EVALUATED,
   UNPREDICTABLE,
 } from "@sagascope/core/internal";
-import { plural } from "../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { tableText, timeText } from "./table-text.ts";
 
 const CAUSES_SHOWN = 20;

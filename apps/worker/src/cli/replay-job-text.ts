@@ -1,7 +1,6 @@
 import type { LetterSelection, ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
 import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
-import { actionName, actionWords, replayActionOf } from "@sagascope/core/internal/words";
-import { plural } from "../services/plural.ts";
+import { actionName, actionWords, plural, replayActionOf } from "@sagascope/core/internal/words";
 import { outcomeName, terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
 

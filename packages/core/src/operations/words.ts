@@ -18,6 +18,7 @@ export {
   silenceText,
   silentIntakesText,
 } from "../dead-letters/silent-intakes.ts";
+export { plural } from "../kernel/plural.ts";
 export { awaitedReceivers } from "./diagnosis/awaited-receivers.ts";
 export {
   cancellationNote,

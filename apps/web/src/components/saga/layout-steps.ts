@@ -1,6 +1,6 @@
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { ModelStep } from "@sagascope/core/internal/sagas";
 import type { Box, Point } from "@/lib/geometry.ts";
-import { groupBy } from "@/lib/group-by.ts";
 import { textWidth } from "@/lib/text-width.ts";
 
 const NODE_WIDTH_MIN = 108;

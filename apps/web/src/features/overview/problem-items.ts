@@ -1,5 +1,5 @@
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { formatCount } from "@/lib/format-number.ts";
-import { groupBy } from "@/lib/group-by.ts";
 import { paths } from "@/lib/paths.ts";
 import type { AttentionItem } from "./attention-item.ts";
 import type { Situation } from "./overview.ts";

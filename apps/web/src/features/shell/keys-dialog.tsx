@@ -1,6 +1,6 @@
 "use client";
 
-import { groupBy } from "../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { useRegisteredKeys } from "../../lib/keys/use-keys.ts";
 import { Label } from "../../ui/card.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

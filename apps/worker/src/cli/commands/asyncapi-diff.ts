@@ -1,6 +1,6 @@
 import type { JsonObject } from "@sagascope/core";
 import type { ChangeClass, DocumentChange } from "@sagascope/core/internal";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { argumentsOf } from "../arguments.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { CommandFailedError, UsageError } from "../errors.ts";

@@ -1,4 +1,4 @@
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";

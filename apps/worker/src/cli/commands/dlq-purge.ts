@@ -1,4 +1,4 @@
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { parseDurationOption } from "../arguments.ts";
 import { NEEDS_YES, REASON, requireReason } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";

@@ -1,5 +1,5 @@
 import type { ReplayReport } from "@sagascope/core";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { argumentsOf } from "../arguments.ts";
 import { ACT_OPTIONS, readConsent, throwUnlessDone } from "../ask-worker.ts";
 import type { LetterAct, OperatorClient } from "../client/operator-client.ts";

@@ -1,5 +1,5 @@
 import type { SiteDocument } from "@sagascope/core/internal";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { withDatabase } from "../open-database.ts";

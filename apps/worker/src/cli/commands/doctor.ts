@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
+import { plural } from "@sagascope/core/internal/words";
 import { CONSOLE_SECRET_SETTINGS, SECRET_SETTINGS } from "../../env.ts";
 import type { Finding } from "../../services/doctor/finding.ts";
-import { plural } from "../../services/plural.ts";
 import { dataFolderAt } from "../../services/up/data-folder.ts";
 import { findConfig } from "../../services/up/locate-project.ts";
 import { defineCommand, type Invocation } from "../command.ts";

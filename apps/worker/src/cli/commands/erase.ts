@@ -1,5 +1,5 @@
 import type { Erasure } from "@sagascope/core/internal";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { confirmedReason, REASON } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";

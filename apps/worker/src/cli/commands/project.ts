@@ -1,5 +1,5 @@
 import type { VersionVerdict, WorkerRelease } from "@sagascope/core/internal";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { defineCommand } from "../command.ts";
 import { CommandFailedError, HistoryDiffersError } from "../errors.ts";

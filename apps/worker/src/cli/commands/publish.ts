@@ -1,6 +1,6 @@
 import type { Envelope, ScheduleTime } from "@sagascope/core";
+import { plural } from "@sagascope/core/internal/words";
 import type { SqlPool } from "@sagascope/core/postgres";
-import { plural } from "../../services/plural.ts";
 import type { RefusedEnvelope } from "../../services/publish/read-envelopes.ts";
 import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";

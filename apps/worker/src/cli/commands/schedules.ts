@@ -1,6 +1,6 @@
 import type { ScheduleAction, ScheduleView } from "@sagascope/core/internal";
 import { shownStatusOf } from "@sagascope/core/internal/status";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { currentActor } from "../actor.ts";
 import { REASON, requireReason } from "../ask-worker.ts";
 import { type Command, defineCommand } from "../command.ts";

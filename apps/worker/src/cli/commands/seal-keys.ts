@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { currentActor } from "../actor.ts";
 import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
 import { defineCommand } from "../command.ts";

@@ -1,7 +1,7 @@
 import type { Project } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
 import type { Finding, MachineVerification, Severity } from "@sagascope/core/internal";
-import { plural } from "../../services/plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { locateProject } from "../../services/up/locate-project.ts";
 import { wholeNumberOf } from "../arguments.ts";
 import { defineCommand, type Output } from "../command.ts";

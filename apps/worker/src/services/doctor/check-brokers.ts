@@ -9,7 +9,7 @@ import {
   projectOfShare,
   undeclaredSourcesOf,
 } from "@sagascope/core/internal";
-import { plural } from "../plural.ts";
+import { plural } from "@sagascope/core/internal/words";
 import { checkReceivers } from "./check-receivers.ts";
 import { causeOf, codeOf, messageOf, nameOf } from "./error-facts.ts";
 import { FIX_SEAL_KEY, type Finding, ok, problem, warning } from "./finding.ts";

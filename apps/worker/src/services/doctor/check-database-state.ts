@@ -5,6 +5,7 @@ import {
   ReleaseTooOldError,
   sampleSealed,
 } from "@sagascope/core/internal";
+import { plural } from "@sagascope/core/internal/words";
 import { fromPg, openPool } from "@sagascope/core/postgres";
 import {
   findInheritAdvice,
@@ -14,7 +15,6 @@ import {
 } from "@sagascope/database/migrate";
 import { checkSchema } from "@sagascope/database/schema-check";
 import type pg from "pg";
-import { plural } from "../plural.ts";
 import { checkDatabase } from "../up/check-database.ts";
 import { describeDistributed, findCitusTables, UNDISTRIBUTE } from "../worker/citus-tables.ts";
 import { checkConnections } from "./check-connections.ts";

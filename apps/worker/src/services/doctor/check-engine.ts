@@ -6,9 +6,8 @@ import {
   listEngineProblems,
   readEngineFacts,
 } from "@sagascope/core/internal";
-import { findSilentIntakes, silenceText } from "@sagascope/core/internal/words";
+import { findSilentIntakes, plural, silenceText } from "@sagascope/core/internal/words";
 import type { Sql } from "@sagascope/core/postgres";
-import { plural } from "../plural.ts";
 import { FIX_SEAL_KEY, type Finding, ok, problem, warning } from "./finding.ts";
 
 const CHECK_WORKERS = "check that the project's workers run and keep up: 'sagascope workers list'";

@@ -1,6 +1,6 @@
 import { listUndelivered } from "@sagascope/core/internal";
+import { plural } from "@sagascope/core/internal/words";
 import type { Sql } from "@sagascope/core/postgres";
-import { plural } from "../plural.ts";
 import { type Finding, ok, warning } from "./finding.ts";
 
 const WHAT = "alert notifications";

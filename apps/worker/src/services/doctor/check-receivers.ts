@@ -10,8 +10,8 @@ import {
   receiverText,
   type WatchedBroker,
 } from "@sagascope/core/internal";
+import { plural } from "@sagascope/core/internal/words";
 import { fromPg } from "@sagascope/core/postgres";
-import { plural } from "../plural.ts";
 import { nameOf } from "./error-facts.ts";
 import { type Finding, ok, warning } from "./finding.ts";
 

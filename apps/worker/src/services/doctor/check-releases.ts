@@ -1,6 +1,6 @@
 import { isReleaseBefore, KEY_TAG_RELEASE, listWorkerReleases } from "@sagascope/core/internal";
+import { plural } from "@sagascope/core/internal/words";
 import type { Sql } from "@sagascope/core/postgres";
-import { plural } from "../plural.ts";
 import { type Finding, ok, warning } from "./finding.ts";
 
 /** List the releases of the live workers, and warn of those that may not run beside this one. */

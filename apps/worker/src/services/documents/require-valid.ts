@@ -1,7 +1,7 @@
 import { type JsonObject, validateAsyncapi } from "@sagascope/core";
 import { SagascopeError } from "@sagascope/core/errors";
+import { plural } from "@sagascope/core/internal/words";
 import { UsageError } from "../../cli/errors.ts";
-import { plural } from "../plural.ts";
 
 /** The validator's type; tests inject a fake. */
 type Validate = typeof validateAsyncapi;

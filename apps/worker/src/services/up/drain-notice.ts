@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
+import { plural } from "@sagascope/core/internal/words";
 import { z } from "zod";
 import { describeDatabase } from "../../postgres-url.ts";
-import { plural } from "../plural.ts";
 import type { DataFolder } from "./data-folder.ts";
 import type { StackSettings } from "./stack-settings.ts";
 

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { Drawing, DrawingNode } from "../build/drawing.ts";
 
 /** The nesting of states in containers. The container `undefined` is the drawing itself. */

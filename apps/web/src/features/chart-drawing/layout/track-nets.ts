@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { DrawingEdge } from "../build/drawing.ts";
 
 /** The start of an arrow within one container. */

@@ -1,5 +1,5 @@
 import type { ChartGraph, GraphState, GraphTransition } from "@sagascope/core/internal/charts";
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 
 /** A chart graph with indexes for frequent lookups. */
 export interface ChartIndex {

@@ -1,9 +1,9 @@
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { Fragment, type ReactNode, useEffect, useRef } from "react";
 import { cx } from "@/lib/cx.ts";
 import { elideMiddle } from "@/lib/elide-middle.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
-import { groupBy } from "@/lib/group-by.ts";
 import { paths } from "@/lib/paths.ts";
 import { machineParamOf, type SubjectKey } from "@/trpc/subject-key.ts";
 import { Card } from "@/ui/card.tsx";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { MapScene, SceneNode } from "../scene/map-scene.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { QuietOrders } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { awaitedReceivers } from "@sagascope/core/internal/words";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
-import { groupBy } from "@/lib/group-by.ts";
 import type { ProcessView, SubjectPath } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
 

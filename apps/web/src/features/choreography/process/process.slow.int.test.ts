@@ -1,12 +1,12 @@
 // Generated shops, whose orders know which event caused which, against what the console reads and draws.
 import { createEnvelope, defineProject } from "@sagascope/core";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { sized } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
 import fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { registerProject } from "../../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
-import { groupBy } from "../../../lib/group-by.ts";
 import {
   openTestDatabase,
   type WebTestDatabase,

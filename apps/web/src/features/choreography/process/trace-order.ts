@@ -1,7 +1,7 @@
 import type { DiagnosedCause, Usually } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { shownCausesOf } from "@sagascope/core/internal/words";
 import { formatAge, formatDuration } from "@/lib/format-duration.ts";
-import { groupBy } from "@/lib/group-by.ts";
 import { mapNodeName, type SubjectPath } from "../choreography.ts";
 import { type ArrowMark, FAILED, type NodeMark, type PathMarks } from "../path/path-marks.ts";
 import type { PathStep, Receiver, TracedPath } from "../path/trace-path.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { MapLink } from "../choreography.ts";
 
 /** The maximum number of rows in a label. Surplus types are shown as a count. */

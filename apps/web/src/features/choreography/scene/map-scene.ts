@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { ChoreographyView, MapLink, MapNode, NodeKind } from "../choreography.ts";
 import { linesOf, type MapLine } from "./map-lines.ts";
 

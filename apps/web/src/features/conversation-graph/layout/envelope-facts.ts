@@ -1,10 +1,10 @@
+import { groupBy } from "@sagascope/core/internal/group-by";
 import {
   decodeWithCauses,
   type SkeletonEnvelope,
   type SkeletonPage,
 } from "../../../lib/conversation-skeleton.ts";
 import { disambiguatedEventRef } from "../../../lib/event-ref.ts";
-import { groupBy } from "../../../lib/group-by.ts";
 import { laterFailureOf } from "../../../lib/later-failure.ts";
 
 /** An envelope's known status. `recorded` means that it has no pending delivery or dead letter. */

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { type EnvelopeFacts, type EnvelopeStatus, laneOf } from "./envelope-facts.ts";
 import type { Causation } from "./read-causation.ts";
 import { shortHash } from "./short-hash.ts";

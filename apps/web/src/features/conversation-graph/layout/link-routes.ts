@@ -1,4 +1,4 @@
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { GraphItem } from "./fold-envelopes.ts";
 import type { Rows } from "./place-rows.ts";
 

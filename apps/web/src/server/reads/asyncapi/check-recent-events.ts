@@ -6,7 +6,7 @@ import {
   type sampleEnvelopes,
 } from "@sagascope/core/internal";
 import { mismatchWords, withinCpuLimit } from "@sagascope/core/internal/examples";
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 
 type Samples = Awaited<ReturnType<typeof sampleEnvelopes>>;
 

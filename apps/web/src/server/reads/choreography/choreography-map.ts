@@ -2,7 +2,7 @@ import { defaultEventName } from "@sagascope/core";
 import { type Chart, publicationsOf } from "@sagascope/core/charts";
 import type { Choreography } from "@sagascope/core/internal";
 import { choreographyOf, START_EVENT } from "@sagascope/core/internal";
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { isSagaProgress, needsNoProducer } from "./expected-gaps.ts";
 
 /**

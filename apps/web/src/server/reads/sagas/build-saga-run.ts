@@ -1,5 +1,6 @@
 import type { ErrorRecord, JsonObject, LedgerEntry } from "@sagascope/core";
 import { errorChainText, partOf, progressOf, type StepProgress } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import {
   hasAcceptedCancellation,
   hasTimedOut,
@@ -10,7 +11,6 @@ import {
   SAGA_STATES,
   stepsBetweenRounds,
 } from "@sagascope/core/internal/sagas";
-import { groupBy } from "../../../lib/group-by.ts";
 import { foldRounds } from "./fold-rounds.ts";
 import { type CallRecord, isIn, type RunRecords, reachesService } from "./run-records.ts";
 import type { Activity, SagaRun, StepRun } from "./saga-run.ts";

@@ -6,7 +6,7 @@ import {
   leavesOf,
   remainsInEffect,
 } from "@sagascope/core/internal";
-import { groupBy } from "../../../lib/group-by.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import type { Effect, StepRun } from "./saga-run.ts";
 
 /** Most urgent first. */

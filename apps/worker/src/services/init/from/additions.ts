@@ -1,6 +1,7 @@
 import type { Project } from "@sagascope/core";
 import { findSender, matchesAddress } from "@sagascope/core/internal";
-import { byFrequency, distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { byFrequency, distinct } from "./collections.ts";
 import { fieldText, type Row } from "./fields.ts";
 import { guessOrderId, type IdFields, namedOrderId } from "./guess-order-id.ts";
 import {

@@ -1,17 +1,4 @@
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<Item, Key>(
-  items: readonly Item[],
-  keyOf: (item: Item) => Key,
-): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
+import { groupBy } from "@sagascope/core/internal/group-by";
 
 export function distinct<Item>(items: readonly (Item | undefined)[]): Item[] {
   return [...new Set(items)].filter((item) => item !== undefined);

@@ -1,5 +1,6 @@
 import { isUnsearchable, pointerNames, redactorOf } from "@sagascope/core/internal";
-import { best, distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { best, distinct } from "./collections.ts";
 import { type Field, type Row, wordsOf } from "./fields.ts";
 
 const WRAPPERS = "((payload|data|message|detail|after|order|booking) )*";

@@ -1,4 +1,5 @@
-import { best, distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { best, distinct } from "./collections.ts";
 import {
   type Field,
   fieldText,

@@ -1,5 +1,6 @@
 import { matchesAddress, type Sample } from "@sagascope/core/internal";
-import { byFrequency, distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { byFrequency, distinct } from "./collections.ts";
 import { type Field, formatOf, ROUTING_KEY, type Row, SUBJECT } from "./fields.ts";
 import { type Framework, PATTERN, typeOfExchange } from "./frameworks.ts";
 import { guessCompareBy, guessSearchable } from "./guess-order-fields.ts";

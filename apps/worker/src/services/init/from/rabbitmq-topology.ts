@@ -7,7 +7,8 @@ import {
   matchesAddress,
   type Sample,
 } from "@sagascope/core/internal";
-import { distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { distinct } from "./collections.ts";
 import { isClassExchange } from "./frameworks.ts";
 import {
   alternateOf,

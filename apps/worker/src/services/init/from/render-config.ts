@@ -1,8 +1,9 @@
 import { isCatchAllKey, pointerNames } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { PASSWORD_VARIABLE } from "../../up/broker-password.ts";
 import type { Additions } from "./additions.ts";
 import type { UrlSetting } from "./broker-url.ts";
-import { distinct, groupBy } from "./collections.ts";
+import { distinct } from "./collections.ts";
 import { type Field, partsOf, ROUTING_KEY, SUBJECT } from "./fields.ts";
 import { GENERIC_TYPE, PATTERN, SERVICE_PREFIX } from "./frameworks.ts";
 import { isBareName } from "./guess-order-id.ts";

@@ -1,5 +1,6 @@
-import { plural } from "../../plural.ts";
-import { byFrequency, distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { plural } from "@sagascope/core/internal/words";
+import { byFrequency, distinct } from "./collections.ts";
 import { fieldText, SUBJECT } from "./fields.ts";
 import { type IdFields, ordersOf } from "./guess-order-id.ts";
 import { typeOf } from "./guess-types.ts";

@@ -7,7 +7,8 @@ import {
   type KafkaSampler,
   type Sample,
 } from "@sagascope/core/internal";
-import { distinct, groupBy } from "./collections.ts";
+import { groupBy } from "@sagascope/core/internal/group-by";
+import { distinct } from "./collections.ts";
 import type { Consumer, DeadLetterQueue, Survey, SurveyOptions, Unobserved } from "./survey.ts";
 
 /** Kafka creates this topic for the first share group. */

@@ -4,9 +4,9 @@ import {
   openRabbitSampler,
   vhostOf,
 } from "@sagascope/core/internal";
+import { groupBy } from "@sagascope/core/internal/group-by";
 import { CommandFailedError } from "../../../cli/errors.ts";
 import { type Management, managementsOf } from "./broker-url.ts";
-import { groupBy } from "./collections.ts";
 import { type Topology, topologySchema } from "./rabbitmq-listing.ts";
 import { readTopology } from "./rabbitmq-topology.ts";
 import type { Address, Survey, SurveyOptions } from "./survey.ts";
