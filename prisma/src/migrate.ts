@@ -5,6 +5,7 @@ import {
   type DatabasePassword,
   KEY_TAG_RELEASE,
   openPool,
+  PREVIOUS_RELEASE,
   sqlStateOf,
 } from "@sagascope/core/internal/migrations";
 import type pg from "pg";
@@ -21,7 +22,13 @@ import {
 import type { AppliedMigration, MigrationFile } from "./plan-migrations.ts";
 import { planMigrations, unknownMigrationsOf } from "./plan-migrations.ts";
 import { hasMigrationFiles, MIGRATIONS_DIR, readMigrations } from "./read-migrations.ts";
-import { checkRequiredRelease, OlderWorkersError, requireRelease } from "./require-release.ts";
+import {
+  allowsReleaseBefore,
+  checkRequiredRelease,
+  OlderWorkersError,
+  refuseOlderWorkers,
+  requireRelease,
+} from "./require-release.ts";
 
 export { MigrationError } from "./errors.ts";
 export { findInheritAdvice, listTransfers, transferAdvice } from "./ownership.ts";
@@ -104,6 +111,8 @@ export interface MigrateOptions {
  *
  * A database that a newer release has migrated is left as it is, and `sagascope.oldest_release` decides whether this one may use it.
  *
+ * The database first stops allowing releases before the previous one, for which the migrations are not written.
+ *
  * A database that this call creates has no older processes, so it requires the first release that tags its keys.
  *
  * If the role is a member of the schema's owner, Sagascope's objects that it owns or creates are given to that owner.
@@ -111,7 +120,8 @@ export interface MigrateOptions {
  * @param connectionString - a `postgresql://` URL of a role that owns or may create the schema `sagascope`
  * @throws {MigrationError} if the database's migration history does not match the folder, or a migration fails
  * @throws {ReleaseTooOldError} if the database requires a newer release
- * @throws {OlderWorkersError} after migrating, if `require` would stop a live worker
+ * @throws {OlderWorkersError} before migrating, if a worker older than the previous release is running; or after
+ *   migrating, if `require` would stop a live worker
  */
 export async function migrate(
   connectionString: string,
@@ -144,14 +154,19 @@ async function applyAll(
   files: readonly MigrationFile[],
   options: MigrateOptions,
 ): Promise<string[]> {
+  // In a transaction of its own, because every other transaction waits for it.
+  const raiseTo = async (release: string): Promise<void> => {
+    if (!(await allowsReleaseBefore(client, release))) return;
+    await underLock(client, `require ${release}`, options, () => requireRelease(client, release));
+  };
   const applied: string[] = [];
   for (const file of planMigrations(files, await listApplied(client))) {
+    await raiseTo(PREVIOUS_RELEASE); // each time, because one of the migrations creates the view
     const isApplied = await underLock(client, file.name, options, () => apply(client, files, file));
     if (isApplied) applied.push(file.name);
   }
   await checkRelease(client);
-  const raiseTo = (release: string) =>
-    underLock(client, `require ${release}`, options, () => requireRelease(client, release));
+  await raiseTo(PREVIOUS_RELEASE);
   if (applied[0] === files[0]?.name && files.some(({ name }) => name === KEY_TAG_MIGRATION)) {
     await raiseTo(KEY_TAG_RELEASE).catch((error: unknown) => {
       // An older worker may have started on the new database at the same time.
@@ -271,6 +286,9 @@ async function apply(
     await client.query(sql.replace(CREATE_SCHEMA, ""));
     await client.query(INSERT_APPLIED, [randomUUID(), checksum, name]);
     await transferCreated(client, misowned);
+    // A schema of 0.6 or older cannot yet refuse every old worker. The migration that adds the trigger for that locks
+    // `worker`, so this check misses none of them.
+    await refuseOlderWorkers(client, PREVIOUS_RELEASE);
   }
   return isPending;
 }

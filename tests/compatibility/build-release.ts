@@ -17,7 +17,6 @@ import { promisify } from "node:util";
 /** The commits of the releases that tests can run, oldest first. */
 export const RELEASE_COMMITS = {
   "0.5.0": "a9d0cd81",
-  "0.6.0": "b3ebb069",
   "0.7.0": "abd9075b",
   "0.8.0": "8bb8be8f",
   "0.9.0": "0f32a941a",

@@ -4,6 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
+import type pg from "pg";
 import {
   spawnWorker,
   type WorkerProcess,
@@ -33,6 +34,8 @@ export interface InstalledRelease {
   ): WorkerProcess;
   /** Delete the release's migration files, which a bundled worker lacks too. A worker of 0.7.0 or older then starts on a newer schema. */
   dropMigrations(): void;
+  /** Let a release before the previous one use today's schema, to store its data there. A migration refuses it again. */
+  allowOn(pool: pg.Pool): Promise<unknown>;
   /** Kill the release's workers, and delete the folder. */
   remove(): Promise<void>;
 }
@@ -70,6 +73,10 @@ export async function installRelease(release: Release): Promise<InstalledRelease
     },
     dropMigrations: () =>
       rmSync(path.join(installed, "dist/prisma/migrations"), { recursive: true }),
+    allowOn: (pool) =>
+      pool.query(
+        `CREATE OR REPLACE VIEW sagascope.oldest_release AS SELECT '${release}'::text AS release`,
+      ),
     async remove() {
       await Promise.all(workers.map((worker) => worker.kill()));
       rmSync(folder, { recursive: true });

@@ -30,7 +30,7 @@ export async function expectLosslessMigration({ pool, url }: TestDatabase): Prom
   const reads = await pool.query(`
     SELECT format('SELECT ROW(%s)::text FROM sagascope.%I %s ORDER BY 1', string_agg(quote_ident(column_name), ','), table_name,
                   CASE table_name WHEN 'setting' THEN format('WHERE key = ANY (%L)', ARRAY(SELECT key FROM sagascope.setting)) END) AS text
-    FROM information_schema.columns WHERE table_schema = 'sagascope' AND table_name <> '_prisma_migrations' GROUP BY table_name`);
+    FROM information_schema.columns WHERE table_schema = 'sagascope' AND table_name NOT IN ('_prisma_migrations', 'oldest_release') GROUP BY table_name`);
   const readAll = () =>
     Promise.all(reads.rows.map(async ({ text }) => (await pool.query(text)).rows));
   const before = await readAll();

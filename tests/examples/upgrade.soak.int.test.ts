@@ -76,6 +76,7 @@ async function runReleased(example: string, variables: Record<string, string>) {
     },
     async upgrade(whileStopped: () => void) {
       await worker.kill();
+      await rows("UPDATE sagascope.worker SET heartbeat_at = heartbeat_at - interval '15 seconds'");
       whileStopped();
       await cli("migrate");
       worker = startWorker(database.url, "", config(ROOT), settings);

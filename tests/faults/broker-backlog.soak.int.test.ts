@@ -12,7 +12,6 @@ import {
   TEST_REDIS_URL,
 } from "../../packages/core/src/testing/fixtures/network/test-servers.ts";
 import { skipReason } from "../../packages/core/src/testing/fixtures/skip-reason.ts";
-import { installRelease } from "../compatibility/install-release.ts";
 import { SETTINGS } from "../compatibility/released-database.ts";
 
 const PROJECT = new URL("./backlog-project.ts", import.meta.url);
@@ -26,7 +25,7 @@ const LOST = ordersOf("lost", 5);
 
 /** Kill both workers, deliver the punctual orders meanwhile, and wait until every deadline has passed. */
 async function afterOutage({ expect, onTestFinished }: TestContext, url: string) {
-  const database = await createTestDatabase({ upgraded: true });
+  const database = await createTestDatabase();
   const from = `parcels-${randomUUID().slice(0, 8)}`;
   const broker = (url.startsWith("amqp") ? rabbitMqBroker : redisStreamsBroker)({ url, shards: 2 });
   const settings = {
@@ -39,8 +38,8 @@ async function afterOutage({ expect, onTestFinished }: TestContext, url: string)
     await Promise.all([killAll(), broker.close()]);
     await database.drop();
   });
-  const addWorker = (start = startWorker): WorkerProcess => {
-    const worker = start(database.url, "", PROJECT, settings);
+  const addWorker = (): WorkerProcess => {
+    const worker = startWorker(database.url, "", PROJECT, settings);
     workers.push(worker);
     return worker;
   };
@@ -63,7 +62,7 @@ async function afterOutage({ expect, onTestFinished }: TestContext, url: string)
   await send("delivered", PUNCTUAL);
   expect(await count("timer WHERE due_at < now()"), "the deliveries were punctual").toBe(0);
   await until("timer WHERE due_at > now()", (timers) => timers === 0);
-  return { database, settings, addWorker, count, until };
+  return { addWorker, count, until };
 }
 
 const isMissing =
@@ -91,30 +90,5 @@ describe.skipIf(isMissing)(
         context.expect(await count("dead_letter")).toBe(0);
       },
     );
-
-    it("is finished by a 0.8.0 worker after a rollback, which applies the stored part of the backlog first", async (context) => {
-      const old = await installRelease("0.8.0");
-      context.onTestFinished(() => old.remove());
-      const { database, settings, addWorker, count, until } = await afterOutage(
-        context,
-        TEST_REDIS_URL,
-      );
-      // A lock on the instances lets the new worker store the backlog, but not apply it.
-      const lock = await database.pool.connect();
-      await lock.query("BEGIN; LOCK sagascope.instance IN EXCLUSIVE MODE");
-      const current = addWorker();
-      await until("delivery", (pending) => pending >= PUNCTUAL.length * (SCANS + 1));
-      await current.kill();
-      await lock.query("ROLLBACK").finally(() => lock.release());
-
-      addWorker(old.startWorker as typeof startWorker);
-      await until("instance WHERE status = 'active'", (active) => active === 0);
-      context.expect(await count("instance WHERE states = '{late}'")).toBe(LOST.length);
-      const listed = await old.run(["workers", "list"], {
-        ...settings,
-        DATABASE_URL: database.url,
-      });
-      context.expect(listed.code).toBe(0);
-    });
   },
 );

@@ -6,7 +6,6 @@ import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
 import { createClient } from "../../packages/core/src/stores/create-client.ts";
 import { PAUSED_DUE_AT } from "../../packages/core/src/stores/paused-due-at.ts";
-import { sized } from "../../packages/core/src/testing/fixtures/soak.ts";
 import { installRelease } from "../compatibility/install-release.ts";
 
 const PROJECT = new URL(
@@ -27,10 +26,9 @@ const PASS_AN_HOUR = `
 const TAKEOVERS = [
   ["this release", "is killed", "this release"],
   ["0.7.0", "stops", "this release"],
-  ["this release", "stops", "0.7.0"],
 ] as const;
 
-it.for(TAKEOVERS.slice(0, sized(2, 3)))(
+it.for(TAKEOVERS)(
   "if a busy worker of %s %s, and one of %s starts an hour later, only the call that was sent has an unknown outcome",
   { timeout: 600_000 },
   async ([before, how, after]) => {
@@ -46,6 +44,7 @@ it.for(TAKEOVERS.slice(0, sized(2, 3)))(
     const client = createClient({ databaseUrl: database.url });
     const old = before === after ? undefined : await installRelease("0.7.0");
     old?.dropMigrations();
+    await old?.allowOn(database.pool);
     const start = (release: string) =>
       (old && release === "0.7.0" ? old.startWorker : startWorker)(
         database.url,

@@ -40,6 +40,7 @@ it.for(["0.9.0", "0.10.0"] as const)(
       ).rows.map(({ key }) => key);
 
     await worker.started;
+    await old.allowOn(database.pool);
     await client.start("order", "42", { customer: "Ilse Varnow", email: "ilse@post.test" });
     await client.start("payment", "43", { customer: "Ilse Varnow" });
     await client.start("order", "43", { customer: "Pia Lund" });

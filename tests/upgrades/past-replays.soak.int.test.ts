@@ -25,6 +25,7 @@ it.skipIf(await isServerMissing(TEST_NATS_URL))(
       /## Replays made before 0\.9\.0.*?```sql(.*?)```/s.exec(readFileSync(PAGE, "utf8")) ?? [];
     const previous = await installRelease("0.8.0");
     const database = await createTestDatabase({ upgraded: true });
+    await previous.allowOn(database.pool);
     const received: string[] = [];
     const handle = async (consumer: string, body: unknown) => {
       const text = JSON.stringify(body);

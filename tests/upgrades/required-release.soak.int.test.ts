@@ -1,5 +1,6 @@
-import { setTimeout as delay } from "node:timers/promises";
-import { createTestDatabase, eventually } from "@sagascope/core/internal/testing";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
@@ -15,15 +16,10 @@ const WAIT_MS = 120_000;
 const OLD_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "30000", SAGASCOPE_SWEEP_MS: "200" };
 const NEW_SETTINGS = { ...SETTINGS, SAGASCOPE_LEASE_MS: "5000", SAGASCOPE_SWEEP_MS: "1000" };
 
-it.for([
-  ["0.5.0", "nothing has taken over"],
-  ["0.5.0", "a newer worker has taken over"],
-  ["0.6.0", "nothing has taken over"],
-  ["0.6.0", "a newer worker has taken over"],
-] as const)(
-  "a worker of %s that is frozen during the switch calls no service and writes no step, if %s",
+it.for(["0.5.0", "0.9.0"] as const)(
+  "a worker of %s blocks the migration, and cannot run after it, even if it was frozen",
   { timeout: 600_000 },
-  async ([release, meanwhile]) => {
+  async (release) => {
     const previous = await installRelease(release);
     const bank = await startBank(300);
     const database = await createTestDatabase({ migrated: false });
@@ -36,67 +32,56 @@ it.for([
       await Promise.all([previous.remove(), database.drop()]);
     });
     const rows = async (text: string) => (await database.pool.query(text)).rows;
-    const until = (found: string) =>
-      eventually(found, async () => (await rows(`SELECT FROM sagascope.${found}`))[0], WAIT_MS);
-    const require = () =>
-      runHere({ DATABASE_URL: database.url }, ["migrate", "--require", "0.7.0"]);
-    const startNew = () =>
-      workers.push(startWorker(database.url, bank.urlFor("new"), PROJECT, NEW_SETTINGS));
+    const migrate = () => runHere({ DATABASE_URL: database.url }, ["migrate"]);
     const start = (order: string) => client.start("order", order, { order });
+    const refusal = {
+      code: 2,
+      stderr: expect.stringContaining(`1 of project 'shop' on ${release}): stop them`),
+    };
 
     await old.started;
-    expect(await require()).toMatchObject({
-      code: 2,
-      stderr: expect.stringContaining(`1 of project 'shop' on ${release}`),
-    });
+    const schema = await rows("TABLE sagascope._prisma_migrations");
+    expect(await migrate()).toMatchObject(refusal);
+    expect(await rows("TABLE sagascope._prisma_migrations")).toEqual(schema);
 
     // It freezes with a call in flight, whose response it finds when it wakes.
     const request = bank.nextRequestOf(release).then(() => process.kill(old.pid, "SIGSTOP"));
-    await start("in-flight");
+    const load = createRequire(path.join(previous.folder, "application.js"));
+    const oldClient: typeof client = load("sagascope").createClient({ databaseUrl: database.url });
+    await oldClient
+      .start("order", "in-flight", { order: "in-flight" })
+      .finally(() => oldClient.close());
     await request;
     // These stand for the minute after which the server ends an idle transaction, and the worker counts as gone.
     await rows(`
       SELECT pg_terminate_backend(pid) FROM pg_stat_activity
       WHERE datname = current_database() AND xact_start IS NOT NULL AND pid <> pg_backend_pid()`);
     await rows("UPDATE sagascope.worker SET heartbeat_at = now() - interval '5 minutes'");
-    expect(await require()).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining("cannot be undone"),
-    });
 
-    const orders = ["in-flight", "waiting"];
-    if (meanwhile === "a newer worker has taken over") {
-      startNew();
-      orders.push("large");
-      await start("large");
-      await until(`instance WHERE subject = 'large' AND snapshot::text LIKE '%"referring"%'`);
-      await workers.at(-1)?.kill();
-      await rows(
-        "UPDATE sagascope.effect SET leased_by = NULL, leased_until = NULL WHERE status = 'pending'",
-      );
+    if (release === "0.5.0") {
+      // That release would not notice the migration when it wakes.
+      expect(await migrate()).toMatchObject(refusal);
+      await old.kill();
+      await expect.poll(migrate, { timeout: WAIT_MS }).toMatchObject({ code: 0 });
+      await start("waiting");
+    } else {
+      expect(await migrate()).toMatchObject({ code: 0 });
+      await start("waiting");
+      process.kill(old.pid, "SIGCONT");
+      await old.ended;
+      expect(old.output()).toContain("requires Sagascope 0.10.0");
     }
-    await start("waiting");
-    const ofOld = async () => ({
-      requests: bank.requests.filter((one) => one.release === release),
-      steps: await rows(
-        `SELECT subject, revision FROM sagascope.history h JOIN sagascope.worker w ON w.id = h.worker_id WHERE w.pid = ${old.pid}`,
-      ),
-    });
-    const before = await ofOld();
-    expect([before.requests.length, before.steps.length]).toEqual([1, 1]);
+    previous.dropMigrations(); // as in a bundle, which cannot tell that the schema is newer
+    const again = previous.startWorker(database.url, bank.urlFor(release), PROJECT, OLD_SETTINGS);
+    again.started.catch(() => undefined);
+    await expect.poll(again.output, { timeout: WAIT_MS }).toContain("the database requires");
 
-    process.kill(old.pid, "SIGCONT");
-    await expect.poll(old.output, { timeout: WAIT_MS }).toContain("requires Sagascope 0.7.0");
-    // A worker of 0.5 keeps running, so give it time to poll for the work that is due.
-    await (release === "0.6.0" ? old.ended : delay(6_000));
-    expect(await ofOld()).toEqual(before);
-
-    startNew();
-    for (const order of orders) {
+    workers.push(startWorker(database.url, bank.urlFor("new"), PROJECT, NEW_SETTINGS));
+    for (const order of ["in-flight", "waiting"]) {
       await client.result("order", order, { timeoutMs: WAIT_MS });
       expect(bank.effectsOf(order)).toEqual(SERVICES.toSorted());
     }
-    expect(await ofOld()).toEqual(before);
+    expect(bank.requests.filter((one) => one.release === release)).toHaveLength(1);
     expect(await rows("SELECT FROM sagascope.dead_letter")).toEqual([]);
   },
 );

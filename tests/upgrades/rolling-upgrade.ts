@@ -119,6 +119,8 @@ export async function expectRollingUpgrade(from: Release): Promise<void> {
 
   old = await start(from);
   expect(old.output()).toContain(LATER_MIGRATION);
+  // Its console would report a missing object as an outage.
+  expect(old.output()).not.toContain("the database schema differs");
   await serve(from, RELEASE);
   await end(fresh, RELEASE, "kill");
   await serve(from);

@@ -38,6 +38,11 @@ describe("checkSchema", () => {
     expect(await checkSchema(database.pool)).toEqual([]);
   });
 
+  it("lets the next release drop a retired object", async () => {
+    await database.pool.query("DROP FUNCTION sagascope.keep_incident_alert CASCADE");
+    expect(await checkSchema(database.pool)).toEqual([]);
+  });
+
   it.each<[string, string, string, string]>([
     ["a table", "DROP TABLE sagascope.timer", "missing", "table timer"],
     [

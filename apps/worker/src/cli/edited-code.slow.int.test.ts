@@ -43,7 +43,7 @@ it("project check detects edits to code outside a machine's own source text, or 
   const same = checkDeploy(projectWith(false), inUse);
   expect(same.filter(({ problem, risk, warning }) => problem ?? risk ?? warning)).toEqual([]);
 
-  await pool.query("UPDATE sagascope.worker SET release = NULL, version = '0.5.0'");
+  await pool.query("UPDATE sagascope.worker SET release = '0.9.0'");
   const argv = ["project", "check", "--project", FILE, "--history", "1d"];
   const { code, stdout, stderr } = await runHere({ DATABASE_URL: url }, argv);
   const rows = [...stdout.matchAll(/^(\w+) +[\d.]+ +\d+ +\d+ +([a-z ]+)$/gm)];
@@ -61,8 +61,8 @@ it("project check detects edits to code outside a machine's own source text, or 
     failing: "continue",
   });
   expect(code).toBe(1);
-  expect(stdout).toContain("live workers run Sagascope 0.5.0 (1 worker)");
-  expect(stderr).toContain("warning: project 'edited' has 1 worker of Sagascope 0.5.0");
+  expect(stdout).toContain("live workers run Sagascope 0.9.0 (1 worker)");
+  expect(stderr).toContain("warning: project 'edited' has 1 worker of Sagascope 0.9.0");
   expect(stderr).toMatch(/parsed-1: .*'fee' in the context\): raise 'version'/);
   expect(stderr).toMatch(/early-1: .*'fee' in the context of child machine 'kid'/);
   expect(stderr).toMatch(/warning: compatible-1: .*'fee'.*works without it/);

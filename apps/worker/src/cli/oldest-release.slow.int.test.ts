@@ -8,12 +8,10 @@ import {
 import { openCheckedPool, RELEASE } from "@sagascope/core/internal";
 import { createTestDatabase } from "@sagascope/core/internal/testing";
 import {
-  awaitCommand,
   cancelScheduled,
   fromPgPool,
   fromPrisma,
   publishEvents,
-  requestCommand,
   scheduleEvents,
 } from "@sagascope/core/postgres";
 import { makePrisma } from "@sagascope/database";
@@ -172,52 +170,4 @@ it("raising the oldest release waits for a transaction that has passed the check
       code: "55P03",
     });
   });
-});
-
-it("doctor and a dry run warn of a live worker of 0.5, until it stops", async () => {
-  const { database, client, order, project, options, run } = await setUp();
-  const worker = await startWorker(project, options);
-  onTestFinished(worker.stop);
-  await client.start(order, "o-1");
-  await client.result(order, "o-1");
-  const sql = fromPgPool(database.pool);
-  const id = await requestCommand(sql, {
-    project: "shop",
-    kind: "instance",
-    target: { machineId: "order", subject: "o-1" },
-    action: { kind: "resume" },
-    dryRun: true,
-    actor: "test",
-  });
-  const readWarnings = async () =>
-    (await awaitCommand(sql, id, { timeoutMs: 20_000 }))?.result?.warnings;
-  const readDoctor = async () =>
-    (await checkDatabaseState(database.url))
-      .filter(({ what }) => what === "worker releases")
-      .map(({ state, found }) => [state, found]);
-  expect(await readWarnings()).toEqual([]);
-
-  await run(`INSERT INTO sagascope.worker (id, project, host, pid, version, machines, heartbeat_at)
-    VALUES ('old', 'shop', 'h', 1, '0.5.0', '[]', now() + interval '1 hour'), ('own', 'mail', 'h', 2, '7.1.0', '[]', now() + interval '1 hour')`);
-  const warning = expect.stringMatching(
-    /^project 'shop' has 1 worker of Sagascope 0.5.0, but no release before 0.10.0 may run/,
-  );
-  expect(await readWarnings()).toEqual([warning]);
-  expect(await readDoctor()).toEqual([
-    [
-      "ok",
-      `0.5 or older (1 worker of 'mail'), 0.5.0 (1 worker of 'shop'), ${RELEASE} (1 worker of 'shop')`,
-    ],
-    ["warning", expect.stringContaining("'mail' has 1 worker of Sagascope 0.5 or older")],
-    ["warning", warning],
-  ]);
-
-  await run("UPDATE sagascope.worker SET stopped_at = now() WHERE release IS NULL");
-  expect(await readWarnings()).toEqual([]);
-  expect(await readDoctor()).toEqual([["ok", `${RELEASE} (1 worker of 'shop')`]]);
-
-  await run("UPDATE sagascope.worker SET stopped_at = NULL, release = '0.9.0' WHERE id = 'old'");
-  expect(await readWarnings()).toEqual([expect.stringContaining("1 worker of Sagascope 0.9.0")]);
-  await run("UPDATE sagascope.worker SET release = '0.10.0' WHERE id = 'old'");
-  expect(await readWarnings()).toEqual([]);
 });

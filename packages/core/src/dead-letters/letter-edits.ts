@@ -22,7 +22,7 @@ export interface StoredEdit {
   readonly original: MessageVersion;
 }
 
-/** The name of the version that a dead letter holds, as a `Seen` state. The SQL function `misreading_of` derives it too. */
+/** The name of the version that a dead letter holds, as a `Seen` state. */
 export function versionNameOf(edit: Pick<StoredEdit, "commandIds"> | null | undefined): string {
   return `${VERSION_PREFIX}${edit?.commandIds.at(-1) ?? "original"}`;
 }

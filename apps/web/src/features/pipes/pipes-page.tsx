@@ -2,7 +2,6 @@
 
 import { useState } from "react";
 import { chartRangeOf } from "@/lib/chart-range.ts";
-import { sentence } from "@/lib/sentence.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
 import { useTRPC } from "@/trpc/react.tsx";
@@ -146,14 +145,6 @@ function BlockageNotes({ pipes }: { readonly pipes: Pipes }) {
           {describeBlockingTransaction(holder)}
         </Note>
       ))}
-      {pipes.releases.map(
-        ({ warning }) =>
-          warning && (
-            <Note key={warning} kind="warn" title="The upgrade is not finished.">
-              {sentence(warning)}
-            </Note>
-          ),
-      )}
       {pipes.scheduled.due > 0 && pipes.workers.every(({ stoppedAt }) => stoppedAt !== null) && (
         <Note kind="bad" title="Scheduled events are due but are not being published.">
           No worker is running.

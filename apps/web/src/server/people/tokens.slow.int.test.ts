@@ -1,4 +1,4 @@
-import { checkApiToken, createApiToken, findTokenOwners } from "@sagascope/core/internal";
+import { checkApiToken, findTokenOwners } from "@sagascope/core/internal";
 import { fromPg } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Actor } from "../access/actor.ts";
@@ -109,30 +109,6 @@ describe("tokens of a user who loses the administer permission", () => {
       const late = createToken(pool, actor, { name: "late", scopes: ["administer"] });
       await expect(late).rejects.toThrow("your access has changed");
     }
-  });
-
-  it("are traced to the user by creator name when an older Sagascope version recorded no creator id", async () => {
-    const sql = fromPg(database.pool);
-    const { boss } = await adminWithTokens();
-    const byName = (createdBy: string) =>
-      createApiToken(sql, { name: "old", scopes: ["administer"], createdBy });
-    const ownersOfChild = async () =>
-      findTokenOwners(
-        sql,
-        (await createApiToken(sql, { name: "c", scopes: ["read"], createdBy: "token:old" })).id,
-      );
-    const [bosses, adas] = [await byName(boss.email), await byName(ADA.email)];
-    expect(await findTokenOwners(sql, (await byName("cli:root")).id)).toEqual([]);
-    await actorOf(bosses);
-    expect(await ownersOfChild()).toEqual([boss.id]); // the other tokens with that name were never used
-    await actorOf(adas);
-    expect(await ownersOfChild()).toEqual([ADA.id, boss.id].sort()); // ambiguous: both tokens have been used, so both users count as owners
-    await sql.query(
-      "revoke",
-      "UPDATE sagascope.api_token SET revoked_at = now() - interval '1 hour' WHERE id = $1",
-      [bosses.id],
-    );
-    expect(await ownersOfChild()).toEqual([ADA.id]);
   });
 
   it("stay valid if only the user's sessions are ended and the permission is kept", async () => {

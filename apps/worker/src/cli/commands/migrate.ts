@@ -35,7 +35,5 @@ function requirementText(release: string): string {
     `The database requires at least Sagascope ${release}, and refuses older workers, consoles and clients.`,
     "This cannot be undone: if it required a newer release before, it still does.",
     "Take a new backup now: after restoring an earlier one, new instances may get other idempotency keys, and repeat payments.",
-    "Clients, consoles and commands of 0.5 or older cannot be stopped, so replace any that remain:",
-    "they may misread a running saga, miss its data in an erasure, or purge results that its history needs.",
   ].join("\n");
 }

@@ -8,18 +8,29 @@ const WAIT_MS = 20_000;
 const RETRY_MS = 1_000;
 
 /**
- * Make the embedded database require the release that tags its keys. Its stack is upgraded as a whole, so no older worker remains.
+ * Migrate the embedded database, and make it require the release that tags its keys. Its stack is upgraded as a whole,
+ * so no older worker remains.
  *
+ * @returns the names of the migrations that were applied
  * @throws {CannotStartError} if an older worker outside the stack keeps running
  */
 export async function requireKeyTags(
   databaseUrl: string,
   note: (text: string) => void,
-): Promise<void> {
+): Promise<string[]> {
+  const applied = await migrateOnceStopped(databaseUrl, note);
+  await migrateOnceStopped(databaseUrl, note, KEY_TAG_RELEASE);
+  return applied;
+}
+
+async function migrateOnceStopped(
+  databaseUrl: string,
+  note: (text: string) => void,
+  require?: string,
+): Promise<string[]> {
   for (let waitedMs = 0; ; waitedMs += RETRY_MS) {
     try {
-      await migrate(databaseUrl, undefined, { require: KEY_TAG_RELEASE, onWait: note });
-      return;
+      return await migrate(databaseUrl, undefined, { require, onWait: note });
     } catch (error) {
       const { code, message } = error as Error & { readonly code?: string };
       if (code !== "OLDER_WORKERS") throw error;

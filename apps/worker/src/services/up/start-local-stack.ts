@@ -101,10 +101,9 @@ async function openDatabase(
 ): Promise<string> {
   if (settings.databaseUrl) await checkDatabase(settings.databaseUrl);
   const databaseUrl = settings.databaseUrl ?? (await startDatabase(stack, folder));
-  const applied = await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, {
-    onWait: control.note,
-  });
-  if (!settings.databaseUrl) await requireKeyTags(databaseUrl, control.note);
+  const applied = settings.databaseUrl
+    ? await migrate(settings.directDatabaseUrl ?? databaseUrl, undefined, { onWait: control.note })
+    : await requireKeyTags(databaseUrl, control.note);
   if (applied.length > 0) control.note(`migrated the database to ${applied.at(-1)}`);
   return databaseUrl;
 }

@@ -9,7 +9,7 @@ import { checkDatabase } from "../up/check-database.ts";
  * A database that a newer release has migrated is left as it is.
  *
  * @returns the names of the migrations that this call applied
- * @throws {SagascopeError} if the database cannot be reached, a migration fails, the database requires a newer release, or the package is bundled
+ * @throws {SagascopeError} if the database cannot be reached, a migration fails, a worker older than the previous release is running, the database requires a newer release, or the package is bundled
  */
 export async function migrate(options: {
   /** The `pg` connection URL of a role that owns or may create the schema `sagascope`. Required. */

@@ -10,7 +10,9 @@ import { createClient } from "../../stores/create-client.ts";
 import { listHistory } from "../../stores/postgres/instances/list-history.ts";
 import { awaitCommand } from "../../stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
+import { REFERENCES_SETTING } from "../../stores/postgres/results/reference-switch.ts";
 import { RETRYING_WORK } from "../../stores/postgres/retries/retry-sql.ts";
+import { writeSetting } from "../../stores/postgres/settings.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
 import {
   type CountingPool,
@@ -81,7 +83,8 @@ let client: Client;
 let counting: CountingPool;
 
 beforeAll(async () => {
-  database = await createTestDatabase({ upgraded: true });
+  database = await createTestDatabase();
+  await writeSetting(fromPgPool(database.pool), REFERENCES_SETTING, 1e9); // every context is stored whole
   const project = defineProject({ name: "bytes", machines: [long, payroll, mailing, echo, odd] });
   engine = await startTestEngine(database, project, {
     wrapPool(pool) {

@@ -1,5 +1,10 @@
 /** What the migrations need of the engine. Every run of the integration tests loads them, and the whole engine loads slowly. */
-export { isReleaseBefore, KEY_TAG_RELEASE, RELEASE } from "../../kernel/release.ts";
+export {
+  isReleaseBefore,
+  KEY_TAG_RELEASE,
+  PREVIOUS_RELEASE,
+  RELEASE,
+} from "../../kernel/release.ts";
 export type { DatabasePassword } from "../../ports/database-password.ts";
 export { ConfiguredClient } from "./connections/configured-client.ts";
 export { openPool } from "./connections/open-pool.ts";

@@ -53,7 +53,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
     project,
     workerId,
     effectLeaseMs,
-    referenceLengthMin: () => switches?.lengthMin ?? undefined,
+    referenceLengthMin: () => switches?.lengthMin,
     finishedRefers: () => switches?.finishedRefers === true,
     firstKeyTag: () => switches?.firstKeyTag ?? undefined,
   };

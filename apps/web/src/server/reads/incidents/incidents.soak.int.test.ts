@@ -5,8 +5,9 @@ import {
   RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
-import { RELEASE } from "@sagascope/core/internal";
+
 import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
+
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type {
@@ -158,13 +159,8 @@ describe("incidents", () => {
     const start = async (canary: number) => {
       const { id: selectionId, hash } = await api().replayJobs.preview(await lettersAt("charge"));
       const dryRun = await ended(await api().replayJobs.rehearse({ selectionId, hash }));
-      // Only the row changes, so the worker may not be refused as an old one.
-      await database.pool.query("ALTER TABLE sagascope.worker DISABLE TRIGGER worker_release");
-      await database.pool.query("UPDATE sagascope.worker SET release = NULL");
-      const { calls, warnings } = await api().replayJobs.summary(dryRun);
-      await database.pool.query("UPDATE sagascope.worker SET release = $1", [RELEASE]);
+      const { calls } = await api().replayJobs.summary(dryRun);
       expect(calls).toEqual([{ name: "charge", count: 3 }]);
-      expect(warnings[0]).toEqual({ text: expect.stringContaining("may run beside"), count: 3 });
       return ended(
         await api().replayJobs.start({ selectionId, hash, canary, reason: "the bank is back" }),
       );

@@ -190,7 +190,7 @@ it("keeps a stall while an intake is behind, and drops one that the workers no l
 
 it("takes the alerts lease from 0.10, which would end the alert", async () => {
   await database.pool.query(`
-    UPDATE sagascope.alert_watch SET owner = 'old', incident_owner = 'old', place_owner = 'old', leased_until = now() + interval '1 hour'`);
+    UPDATE sagascope.alert_watch SET owner = 'old', place_owner = 'old', leased_until = now() + interval '1 hour'`);
   const alerts = postgresAlertStore(sql, undefined);
   expect([await alerts.lead("new", MINUTE), await alerts.lead("other", MINUTE)]).toEqual([
     true,

@@ -2,8 +2,7 @@ import type { Sql } from "../sql.ts";
 
 /**
  * A pending notification counts once an attempt has failed, or no process has been able to make one for three polls, or
- * none has claimed it for a minute. Older releases keep moving the due time of those that they skip, so for PagerDuty the
- * minute runs from its creation. An abandoned one counts until its channel has received a later one, which must be of
+ * none has claimed it for a minute. An abandoned one counts until its channel has received a later one, which must be of
  * the same alert while that is open.
  */
 const LIST = `
@@ -18,7 +17,7 @@ const LIST = `
         SELECT FROM sagascope.alert_notice l
         WHERE l.alert_id = n.alert_id AND l.channel_id = n.channel_id AND l.id > n.id AND l.outcome = 'sent')
     WHEN n.last_error IS NOT NULL THEN n.attempts > 0 OR n.created_at < now() - interval '15 seconds'
-    ELSE n.due_at <= now() AND CASE c.kind WHEN 'pagerduty' THEN n.created_at ELSE n.due_at END < now() - interval '1 minute' END
+    ELSE n.due_at < now() - interval '1 minute' END
   GROUP BY c.name ORDER BY c.name`;
 
 /** The notifications that have not reached one channel. */

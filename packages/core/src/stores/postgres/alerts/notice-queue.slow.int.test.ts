@@ -139,16 +139,3 @@ it("a past alert's abandoned notification is reported until its channel works ag
   await store.settleNotice(await testChannel(sql, chat, "mara"), { kind: "sent" });
   expect(await listUndelivered(sql)).toEqual([]);
 });
-
-it("an older release claims nothing for PagerDuty, and nothing out of turn", async () => {
-  const page = await queue(pager, "raised");
-  const raised = await queue(chat, "raised");
-  await queue(chat, "recovered");
-  await age();
-  const claimed = await rows(
-    "UPDATE sagascope.alert_notice SET attempts = attempts + 1, due_at = now() + interval '1 minute' RETURNING id::text",
-  );
-  expect(claimed).toEqual([{ id: raised }]);
-  expect(await listUndelivered(sql)).toMatchObject([{ channel: "pager" }]);
-  expect(await claimedIds()).toEqual([page]);
-});

@@ -12,11 +12,11 @@ import { createSignalReader, NEW_LETTER_MS } from "./read-signals.ts";
 
 /**
  * If a rule watches incidents, takes the lease at once from a release up to 0.10, which would end the alerts of stalled
- * orders. `resumed_at` marks the end of the last gap in the evaluations.
+ * orders. That release in turn takes the lease unless `place_owner` is set. `resumed_at` marks the end of the last gap in the evaluations.
  */
 const LEAD = `
   UPDATE sagascope.alert_watch
-  SET owner = $1, incident_owner = $1, place_owner = $1, stall_owner = $1,
+  SET owner = $1, place_owner = $1, stall_owner = $1,
       leased_until = clock_timestamp() + $2::float8 * interval '1 ms',
       evaluated_at = clock_timestamp(),
       resumed_at = CASE WHEN evaluated_at > clock_timestamp() - $2::float8 * interval '1 ms' THEN resumed_at ELSE clock_timestamp() END

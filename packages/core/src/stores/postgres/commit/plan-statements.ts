@@ -51,7 +51,7 @@ export interface Committer {
   readonly project: string;
   readonly workerId: string;
   readonly effectLeaseMs: number;
-  /** The `lengthMin` of `referToResults`; undefined while the database must not get references. */
+  /** The `lengthMin` of `referToResults`; undefined before the worker's first heartbeat. */
   readonly referenceLengthMin?: () => number | undefined;
   /** Whether a finished instance keeps its references. */
   readonly finishedRefers?: () => boolean;

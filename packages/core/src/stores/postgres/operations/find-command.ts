@@ -3,7 +3,6 @@ import type { CommandReport } from "../../../operations/instances/instance-repor
 import type { CommandTarget } from "../../../ports/records.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
-import { listReleaseWarnings } from "../workers/list-worker-releases.ts";
 
 const FIND_COMMAND = `
   SELECT id, project, kind, target, dry_run AS "dryRun", force, reason, actor, status, requested_at AS "requestedAt",
@@ -26,13 +25,10 @@ export interface CommandView {
   readonly result: CommandReport | null;
 }
 
-/** An operator's command by id, if it exists. A dry run's report also warns of outdated workers that are running now. */
+/** An operator's command by id, if it exists. */
 export async function findCommand(sql: Sql, id: string): Promise<CommandView | undefined> {
   const [stored] = await sql.query<CommandView>("find command", FIND_COMMAND, [id]);
-  const row = stored && (await withMaskedError(sql, stored));
-  if (!row?.dryRun || !Array.isArray(row.result?.warnings)) return row;
-  const warnings = [...row.result.warnings, ...(await listReleaseWarnings(sql, row.project))];
-  return { ...row, result: { ...row.result, warnings } };
+  return stored && withMaskedError(sql, stored);
 }
 
 async function withMaskedError(sql: Sql, command: CommandView): Promise<CommandView> {

@@ -3,7 +3,6 @@ import type { ReplayCheck } from "../../../operations/letters/replay-report.ts";
 import { callLabel } from "../../../sagas/call-labels.ts";
 import { maskTexts } from "../dead-letters/mask-texts.ts";
 import type { Sql } from "../sql.ts";
-import { listWorkerReleases } from "../workers/list-worker-releases.ts";
 
 const ITEMS_MAX = 2_000;
 const WARNINGS_MAX = 10;
@@ -13,14 +12,13 @@ const SAME_MESSAGE =
 
 const LIST_REPORTS = `
   SELECT i.letter_id AS "letterId", c.result -> 'checks' AS checks, c.result -> 'covers' AS covers,
-         c.result -> 'effects' AS effects, c.project
+         c.result -> 'effects' AS effects
   FROM (SELECT letter_id, command_id, state FROM sagascope.replay_item
         WHERE job_no = (SELECT no FROM sagascope.replay_job WHERE id = $1) ORDER BY ordinal LIMIT ${ITEMS_MAX}) i
   LEFT JOIN sagascope.operator_command c ON c.id = i.command_id AND i.state = 'succeeded'`;
 
 interface Row {
   readonly letterId: string;
-  readonly project: string | null;
   readonly checks: readonly ReplayCheck[] | null;
   readonly covers: readonly string[] | null;
   readonly effects: readonly { readonly src: string }[] | null;
@@ -30,7 +28,7 @@ interface Row {
 export interface DryRunSummary {
   /** The number of dead letters summarized, from the start of the job. */
   readonly letters: number;
-  /** Warnings about outdated workers, then those of the dead letters that passed, most frequent first. */
+  /** The warnings of the dead letters that passed, most frequent first. */
   readonly warnings: readonly { readonly text: string; readonly count: number }[];
   /** The number of distinct warnings that `warnings` omits. */
   readonly moreWarnings: number;
@@ -67,16 +65,9 @@ export async function summarizeDryRun(sql: Sql, jobId: string): Promise<DryRunSu
     .slice(0, WARNINGS_MAX);
   return {
     letters: rows.length,
-    warnings: [...(await outdatedWorkers(sql, rows)), ...(await maskTexts(sql, warnings, "text"))],
+    warnings: await maskTexts(sql, warnings, "text"),
     moreWarnings: counts.size - warnings.length,
     covered,
     ...(calls.size > 0 && { calls: [...calls].map(([name, count]) => ({ name, count })) }),
   };
-}
-
-async function outdatedWorkers(sql: Sql, rows: readonly Row[]): Promise<DryRunSummary["warnings"]> {
-  return (await listWorkerReleases(sql)).flatMap(({ project, warning }) => {
-    const count = rows.filter((row) => row.project === project).length;
-    return warning === undefined || count === 0 ? [] : [{ text: warning, count }];
-  });
 }

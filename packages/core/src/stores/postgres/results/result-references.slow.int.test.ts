@@ -19,6 +19,7 @@ import { awaitCommand } from "../operations/find-command.ts";
 import { requestCommand } from "../operations/request-command.ts";
 import { purgeBefore } from "../retention/purge.ts";
 import { indexFields } from "../search/index-fields.ts";
+import { writeSetting } from "../settings.ts";
 import { fromPgPool } from "../sql.ts";
 import { REFERENCES_SETTING } from "./reference-switch.ts";
 
@@ -36,11 +37,13 @@ function resultOf(subject: string, step: string): unknown {
 }
 
 /** A saga whose call of `GATE` hangs until `open`, on a database with the production threshold. */
-async function openShop({ upgraded = false } = {}) {
+async function openShop({ upgraded = false, isWhole = false } = {}) {
   const database = await createTestDatabase({ upgraded });
   const sql = fromPgPool(database.pool);
   const rows = async (text: string) => (await database.pool.query(text)).rows;
-  await rows(`DELETE FROM sagascope.setting WHERE key = '${REFERENCES_SETTING}'`);
+  const allowReferences = () =>
+    rows(`DELETE FROM sagascope.setting WHERE key = '${REFERENCES_SETTING}'`);
+  await (isWhole ? writeSetting(sql, REFERENCES_SETTING, 1e9) : allowReferences());
   const returned = new Map<string, unknown>();
   const upTo = (subject: string, count: number) =>
     Object.fromEntries(STEPS.slice(0, count).map((one) => [one, returned.get(subject + one)]));
@@ -79,7 +82,7 @@ async function openShop({ upgraded = false } = {}) {
     expect(state.wrong).toEqual([]);
   });
   return {
-    ...{ database, sql, rows, client, state, upTo, logger },
+    ...{ database, sql, rows, client, state, upTo, logger, allowReferences },
     async start(subject: string) {
       await client.start("order", subject, {});
       await eventually("the gate", async () => state.atGate.includes(subject), WAIT_MS);
@@ -147,13 +150,12 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
     expect(await shop.rows("SELECT FROM sagascope.history WHERE patch_depth > 0")).not.toEqual([]);
   });
 
-  it("is stored as before while the database allows older releases, and continues after the switch", async () => {
-    const shop = await openShop({ upgraded: true });
+  it("continues with references if it was stored whole", async () => {
+    const shop = await openShop({ isWhole: true });
     await shop.start("o-1");
     expect(await tablesMentioning(shop.database.pool, "referring")).toEqual([]);
-    await shop.rows(
-      "CREATE OR REPLACE VIEW sagascope.oldest_release AS SELECT '0.7.0'::text AS release",
-    );
+    await shop.rows("UPDATE sagascope.effect SET is_result = NULL"); // as a release without references left them
+    await shop.allowReferences();
     await shop.open();
     expect(await shop.result("o-1")).toEqual(shop.upTo("o-1", 40));
     expect(await shop.rows("SELECT FROM sagascope.effect WHERE is_result")).toHaveLength(10);
@@ -162,9 +164,6 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
 
   it("is stored whole when it finishes, while the database allows 0.10.0", async () => {
     const shop = await openShop({ upgraded: true });
-    await shop.rows(
-      "CREATE OR REPLACE VIEW sagascope.oldest_release AS SELECT '0.10.0'::text AS release",
-    );
     await shop.open();
     await shop.start("o-1");
     const results = await shop.result("o-1");

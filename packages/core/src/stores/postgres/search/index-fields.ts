@@ -1,6 +1,5 @@
 import { readBytesOf } from "../../../kernel/in-flight-bytes.ts";
 import type { Sql, SqlPool } from "../sql.ts";
-import { workerIsAlive } from "../workers/worker-is-alive.ts";
 import { type IndexedField, writeFieldValues } from "./write-field-values.ts";
 import { type OrderField, writeOrderFields } from "./write-order-fields.ts";
 
@@ -15,16 +14,8 @@ const ROUNDS_MAX = 25;
  */
 const SETTLE = "2 seconds";
 
-const OLDER_WORKERS = `
-  SELECT FROM sagascope.worker w WHERE w.project = $1 AND coalesce(w.release, '0.5.') ~ '^0\\.[0-9]\\.'`;
-/**
- * A worker before 0.10.0 deletes the values from a saga's input and writes no address digests. So each field `f` is
- * backfilled again once the last such worker has gone, also after a rollback.
- */
-const IS_OUTDATED = `
-  NOT f.retired AND f.machine_id <> ''
-  AND (f.indexed_since IS NULL OR EXISTS (${OLDER_WORKERS} AND greatest(w.heartbeat_at, w.stopped_at) > f.indexed_since))
-  AND NOT EXISTS (${OLDER_WORKERS} AND ${workerIsAlive("clock_timestamp()")})`;
+/** A field `f` that a release before 0.10.0 indexed lacks the values from a saga's input, and address digests. */
+const IS_OUTDATED = "NOT f.retired AND f.machine_id <> '' AND f.indexed_since IS NULL";
 const RESTART_BACKFILL = `
   UPDATE sagascope.searchable_field f SET backfill_from = '', indexed_since = clock_timestamp()
   WHERE f.project = $1 AND ${IS_OUTDATED}`;

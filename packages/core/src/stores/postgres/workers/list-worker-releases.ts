@@ -6,10 +6,16 @@ import {
 import type { Sql } from "../sql.ts";
 import { workerIsAlive } from "./worker-is-alive.ts";
 
-/** `release` is read by name, because `project check` may run before the migration that adds it. */
+/** It is read by name, because `migrate` and `project check` may run before the migration that adds it. */
+const RELEASE = "to_json(w) ->> 'release'";
+
+/** A worker before 0.6.0 does not check the database's oldest release when it wakes, so it counts while it is connected. */
+const IS_FROZEN = `${RELEASE} IS NULL AND w.stopped_at IS NULL AND EXISTS (
+  SELECT FROM pg_stat_activity a WHERE a.pid = w.backend_pid AND a.backend_start = w.backend_start)`;
+
 const LIST = `
-  SELECT w.project, w.version, to_json(w) ->> 'release' AS release FROM sagascope.worker w
-  WHERE ${workerIsAlive("statement_timestamp()")} AND w.project = coalesce($1, w.project)`;
+  SELECT w.project, w.version, ${RELEASE} AS release FROM sagascope.worker w
+  WHERE (${workerIsAlive("statement_timestamp()")} OR ${IS_FROZEN}) AND w.project = coalesce($1, w.project)`;
 
 /** The releases that the live workers run, of one project or of all. */
 export async function listWorkerReleases(
@@ -19,9 +25,4 @@ export async function listWorkerReleases(
   return countReleases(
     await sql.query<ReportedRelease>("list worker releases", LIST, [project ?? null]),
   );
-}
-
-/** The warnings about a project's outdated workers. The reader of a dry run adds them, because such a worker may have run it. */
-export async function listReleaseWarnings(sql: Sql, project: string): Promise<readonly string[]> {
-  return (await listWorkerReleases(sql, project)).flatMap(({ warning }) => warning ?? []);
 }

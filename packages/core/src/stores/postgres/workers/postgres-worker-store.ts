@@ -68,10 +68,10 @@ export const LEAVE = `
 /** Wakes the other workers, because shards may have become free or must be rebalanced for a new worker. */
 const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
 
-/** What the database's oldest release permits. Each is null or false until that release can read it. */
+/** How the database stores instances. A switch is null or false until its oldest release can read the new form. */
 export interface ReleaseSwitches {
   /** The length of results from which the database takes references. */
-  readonly lengthMin: number | null;
+  readonly lengthMin: number;
   /** Whether a finished instance keeps its references. */
   readonly finishedRefers: boolean;
   readonly firstKeyTag: string | null;
