@@ -226,7 +226,7 @@ export function handleContract({ makeStores }: EngineContractOptions): void {
         };
       const { runner } = await join("a", (stores) => ({
         ...stores,
-        intake: { receive: unless("receive", stores.intake.receive) },
+        intake: { ...stores.intake, receive: unless("receive", stores.intake.receive) },
         workers: { ...stores.workers, balance: unless("balance", stores.workers.balance) },
       }));
       await expect(runner.handle(note(1))).rejects.toThrow(StoreUnavailableError);

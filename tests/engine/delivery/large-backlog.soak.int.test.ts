@@ -106,7 +106,7 @@ it.for([{}, { limit: { concurrency: 100 } }])(
     const [limit] = serviceLimitsOf(project.machines);
     const claim = (bytesMax?: number) =>
       limit
-        ? store.claimLimited?.(limit, 100, undefined, bytesMax)
+        ? store.claimLimited(limit, 100, undefined, bytesMax)
         : store.claimEffects(shards, 100, [], bytesMax);
     expect(await claim(1)).toHaveLength(1);
     expect(await claim(500_000)).toHaveLength(3);

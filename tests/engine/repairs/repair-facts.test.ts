@@ -44,7 +44,7 @@ it("a command reads its family once for each level", async () => {
       ...stores.lanes,
       findMembers: async (keys) => {
         reads.push(keys.map(({ machineId }) => machineId).join(" "));
-        return (await stores.lanes.findMembers?.(keys)) ?? [];
+        return await stores.lanes.findMembers(keys);
       },
     },
   }));
@@ -74,16 +74,4 @@ it("a command fails, and changes nothing, if a child's facts change before each 
     refusals: ["the instance changed during every attempt: try again"],
   });
   expect(bank.books()).toEqual(["charge", "charge"]);
-});
-
-it("a store without findMembers still repairs and restarts a family", async () => {
-  const { bank, act } = await withFailedRefunds((stores) => ({
-    ...stores,
-    lanes: { ...stores.lanes, findMembers: undefined },
-  }));
-
-  expect(await act({ kind: "resume" })).toMatchObject({ refusals: [] });
-  expect(bank.books()).toEqual([]);
-  expect(await act({ kind: "restart" })).toMatchObject({ refusals: [] });
-  expect(bank.books()).toEqual(["charge", "charge", "ship"]);
 });

@@ -200,10 +200,7 @@ async function deploy(
   const own = backend.storesOf({ project: PROJECT, workerId: "worker", ...leases });
   await own.workers.register({ host: "judge", pid: 0, version: "0", machines: [] });
   const runDueSchedules = (lettersOf?: PlanLetters): Promise<DueSchedules> =>
-    judgeChange(
-      world,
-      async () => (await own.schedule.runDueSchedules?.(lettersOf)) as DueSchedules,
-    );
+    judgeChange(world, async () => (await own.schedule.runDueSchedules(lettersOf)) as DueSchedules);
   return createOnceRunner({
     project,
     charts,

@@ -210,7 +210,7 @@ export async function startWorker(
     () => undefined,
   );
   const takeStart = takeStartsBetweenRounds(context, (subject) =>
-    fences.find(({ shard }) => shard === own.predictShard?.(subject)),
+    fences.find(({ shard }) => shard === own.predictShard(subject)),
   );
 
   return {

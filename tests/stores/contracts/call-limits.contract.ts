@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { PermitReport } from "../../../packages/core/src/ports/call-limits.ts";
 import { CommitConflictError } from "../../../packages/core/src/ports/errors.ts";
 import type { EffectRecord } from "../../../packages/core/src/ports/records.ts";
@@ -45,9 +45,9 @@ export function callLimitsContract(options: EngineContractOptions): void {
         }
       },
       claim: async (limit: ServiceLimit, worker = "first") =>
-        (await effects(worker).claimLimited?.(limit, 100)) ?? [],
+        await effects(worker).claimLimited(limit, 100),
       report: (calls: readonly EffectRecord[], state: PermitReport["state"]) =>
-        effects().reportPermits?.(calls.map(({ permitId = "" }) => ({ id: permitId, state }))),
+        effects().reportPermits(calls.map(({ permitId = "" }) => ({ id: permitId, state }))),
       end: (calls: readonly EffectRecord[]) =>
         bench().stores.lanes.commit(
           calls.map(({ id, token, subject }) =>
@@ -68,9 +68,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       const limit = service({ rate: { limit: 1, perMs: MINUTE_MS } });
       await queue(limit, "a-1", "a-2");
       const [held] = await claim(limit);
-      await effects().reportPermits?.([
-        { id: held?.permitId ?? "", state: "ended", isUnused: true },
-      ]);
+      await effects().reportPermits([{ id: held?.permitId ?? "", state: "ended", isUnused: true }]);
       expect(subjectsOf(await claim(limit))).toEqual(["a-2"]);
     });
 
@@ -84,7 +82,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       await bench().under.passTime(5_000);
 
       const waits: number[] = [];
-      expect(await effects("second").claimLimited?.(limit, 9, (ms) => waits.push(ms))).toEqual([]);
+      expect(await effects("second").claimLimited(limit, 9, (ms) => waits.push(ms))).toEqual([]);
       expect(Math.min(...waits)).toBeLessThanOrEqual(5_000);
       await bench().under.passTime(5_000);
       expect(subjectsOf(await claim(limit, "second"))).toEqual(["a-3"]);
@@ -175,7 +173,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
       const written = await stores.lanes.commit([
         commitOf("a-1", [], { effects: [effectWrite("charge")], timers }),
       ]);
-      await effects().queueCalls?.(
+      await effects().queueCalls(
         written.effects.map(({ id, token, call }) => ({
           id,
           token,
@@ -200,9 +198,6 @@ export function callLimitsContract(options: EngineContractOptions): void {
 
   describe("a call that waits for a worker", () => {
     const { bench, effects } = setUp();
-    beforeEach(({ skip }) => {
-      if (effects().deferCalls === undefined) skip();
-    });
     const create = async (subject = "a-1") => {
       const timers = [timerWrite("late", { delayMs: MINUTE_MS, callRef: "charge" })];
       const commit = commitOf(subject, [], { effects: [effectWrite("charge")], timers });
@@ -215,7 +210,7 @@ export function callLimitsContract(options: EngineContractOptions): void {
     const claim = (largeLimit?: number) =>
       effects().claimEffects(bench().shards, 9, [], undefined, largeLimit);
     const defer = ({ id, token }: EffectRecord, isLarge = false) =>
-      effects().deferCalls?.([{ id, token, isLarge }]);
+      effects().deferCalls([{ id, token, isLarge }]);
     const expectWholeTimeout = async () => {
       expect(await dueAfter(0.6)).toHaveLength(0);
       expect(await dueAfter(0.5)).toHaveLength(1);
@@ -278,9 +273,6 @@ export function callLimitsContract(options: EngineContractOptions): void {
 
   describe("the due calls without a limit", () => {
     const { bench, effects, queue } = setUp();
-    beforeEach(({ skip }) => {
-      if (effects().listDueCalls === undefined) skip();
-    });
     const create = async (subject: string, src = "charge", earlierAttempts?: number) => {
       const write = effectWrite(src);
       const own = { ...write, src, call: { ...write.call, earlierAttempts } };
@@ -290,9 +282,9 @@ export function callLimitsContract(options: EngineContractOptions): void {
       return effects[0] as EffectRecord;
     };
     const defer = ({ id, token }: EffectRecord, isLarge = false) =>
-      effects().deferCalls?.([{ id, token, isLarge }]);
+      effects().deferCalls([{ id, token, isLarge }]);
     const list = async (countMax = 9, shards = bench().shards) =>
-      (await effects().listDueCalls?.(shards, countMax)) ?? [];
+      await effects().listDueCalls(shards, countMax);
     const due = (count: number, retryOf?: string, isLarge = false) => ({
       machineId: "order",
       retryOf,
@@ -366,27 +358,27 @@ export function callLimitsContract(options: EngineContractOptions): void {
 
     it("is passed to the next attempt after a crash, and the crashed attempt cannot overwrite it", async () => {
       const stale = await create(1);
-      expect(await effects().saveProgress?.(stale, { page: 1 })).toBe(true);
+      expect(await effects().saveProgress(stale, { page: 1 })).toBe(true);
       const takeOver = async () => {
         await bench().under.passTime(CONTRACT_EFFECT_LEASE_MS);
         return (await effects().claimEffects(bench().shards, 1))[0] as EffectRecord;
       };
       const next = await takeOver();
       expect(next.call.progress).toEqual({ page: 1 });
-      await effects().saveProgress?.(next, null);
-      expect(await effects().saveProgress?.(stale, { page: 2 })).toBe(false);
+      await effects().saveProgress(next, null);
+      expect(await effects().saveProgress(stale, { page: 2 })).toBe(false);
       expect((await takeOver()).call.progress).toBeNull();
     });
 
     it("is visible to retries of the same saga step, but not to a later execution of that step", async () => {
       const first = await create(1);
-      await effects().saveProgress?.(first, 7);
+      await effects().saveProgress(first, 7);
       await end([first]);
-      expect(await effects().saveProgress?.(first, 8)).toBe(false);
+      expect(await effects().saveProgress(first, 8)).toBe(false);
       await create(2, 1);
-      expect(await effects().findEarlierProgress?.(await create(3, 2))).toBe(7);
+      expect(await effects().findEarlierProgress(await create(3, 2))).toBe(7);
       await create(4);
-      expect(await effects().findEarlierProgress?.(await create(5, 1))).toBeUndefined();
+      expect(await effects().findEarlierProgress(await create(5, 1))).toBeUndefined();
     });
   });
 }

@@ -3,6 +3,7 @@ import type { InstanceAction } from "../../../packages/core/src/operations/insta
 import {
   commitOf,
   effectWrite,
+  instanceWrite,
   letterOf,
 } from "../../../packages/core/src/testing/fixtures/stores/commit-makers.ts";
 import {
@@ -28,6 +29,45 @@ export function commandStoreContract(options: EngineContractOptions): void {
       });
     const claim = (limit = 10) => bench().stores.commands.claimCommands(bench().shards, limit);
     const find = (id: string) => bench().under.inspect.findCommand(id);
+
+    it("end when the child saga that they wait for stops again", async () => {
+      const { stores, under, chartId } = bench();
+      const { lanes, effects, upkeep } = stores;
+      const child = { machineId: "audit", subject: "a-1" };
+      const errors = [
+        { source: "service", attempt: 1, name: "Declined", message: "no", at: "" },
+      ] as const;
+      const stopChild = () =>
+        lanes.commit([
+          commitOf("a-1", [], {
+            deadLetters: [letterOf("l-2", { ...child, reason: "paused", errors })],
+          }),
+        ]);
+      const pay = { instance: instanceWrite(chartId, 1), effects: [effectWrite("pay")] };
+      const [call] = (await lanes.commit([commitOf("o-1", [], pay)])).effects;
+      if (call === undefined) throw new Error("no call was created");
+      const { id: effectId, token } = call;
+      await effects.saveProgress(call, { sagascopeChild: child });
+      await lanes.commit([commitOf("o-1", [{ kind: "effect-dead", effectId, token, errors }])]);
+      await stopChild();
+      const commandId = await request("l-1", false);
+      await claim();
+      const progress = { machineId: "order", subject: "o-1" };
+      const replay = { actor: "mara" };
+      await lanes.commit([
+        commitOf("o-1", [{ kind: "effect-again", effectId, commandId, progress, replay }]),
+      ]);
+
+      await upkeep.endBlockedCommands();
+      expect(await find(commandId)).toMatchObject({ status: "running" });
+      await under.passTime(1);
+      await stopChild();
+      await upkeep.endBlockedCommands();
+      expect(await find(commandId)).toMatchObject({
+        status: "done",
+        result: { outcome: "dead_lettered", error: { name: "Declined", message: "no" } },
+      });
+    });
 
     it("are claimed only once, oldest first, with all requested fields", async () => {
       const ids = [await request("l-1"), await request("l-2", false), await request("l-3")];

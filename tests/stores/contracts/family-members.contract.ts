@@ -33,8 +33,7 @@ export function familyMembersContract(options: EngineContractOptions): void {
   describe("a commit that depends on the members of a family", () => {
     const bench = contractBench(options);
     const commit = (...commits: StepCommit[]) => bench().stores.lanes.commit(commits);
-    const read = async (...keys: MemberKey[]) =>
-      (await bench().stores.lanes.findMembers?.(keys)) ?? [];
+    const read = async (...keys: MemberKey[]) => await bench().stores.lanes.findMembers(keys);
     const step = (subject: string, revision: number, extra: Partial<StepCommit> = {}) =>
       commitOf(subject, [], { instance: instanceWrite(bench().chartId, revision), ...extra });
     const start = async (subject: string) => {
@@ -67,7 +66,7 @@ export function familyMembersContract(options: EngineContractOptions): void {
       expect(own?.work.letters).toEqual([await stores.commands.findLetter("l-1")]);
       expect(own?.past?.calls.map(({ ref }) => ref)).toEqual(["a", "b", "c"]);
       expect(own?.actions.map(({ ref }) => ref)).toEqual(["mail"]);
-      expect(own?.past?.letters).toEqual(await stores.lanes.findPastLetters?.(OWN));
+      expect(own?.past?.letters).toEqual(await stores.lanes.findPastLetters(OWN));
       expect(above?.work).toEqual({ calls: own?.work.calls.slice(0, 1), timers: [], letters: [] });
     });
 
@@ -78,8 +77,8 @@ export function familyMembersContract(options: EngineContractOptions): void {
       const changes = [
         () => effects.recordLateAnswer(a.id, { output: 1 }),
         () => effects.recordLateAnswer(a.id, { output: 1 }),
-        () => effects.recordLookup?.(a.id, "nothing"),
-        () => effects.recordLookup?.(a.id, "applied"),
+        () => effects.recordLookup(a.id, "nothing"),
+        () => effects.recordLookup(a.id, "applied"),
         () => settle({ kind: "effect-dead", effectId: b.id, token: b.token, errors: [] }),
         () => settle({ kind: "effect-cut", effectId: b.id, status: "dead" }),
         () => commit(commitOf("o-1", [], { deadLetters })),
@@ -178,10 +177,10 @@ export function familyMembersContract(options: EngineContractOptions): void {
       const second = await joinAs(under, "second");
 
       await expect(ofFirst()).rejects.toMatchObject({ what: SHARD_LEASE });
-      await stores.commands.releaseCommand?.(id);
+      await stores.commands.releaseCommand(id);
       // The first worker has not noticed yet that the shard has moved.
       await expect((await claimAndCommit())()).rejects.toMatchObject({ what: SHARD_LEASE });
-      await stores.commands.releaseCommand?.(id);
+      await stores.commands.releaseCommand(id);
       await (await claimAndCommit(second.stores))();
     });
   });

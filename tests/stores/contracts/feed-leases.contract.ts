@@ -125,7 +125,7 @@ export function feedLeasesContract(options: FeedContractOptions): void {
         [7n, 2],
         [0n, 0],
       ] as const) {
-        await cursors.clearTries?.(all, after);
+        await cursors.clearTries(all, after);
         await under.passTime(LEASE_MS + 1);
         expect((await acquire("second"))?.suspectTries).toBe(tries);
       }

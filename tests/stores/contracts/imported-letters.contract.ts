@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { pairWithTwins } from "../../../packages/core/src/intake/pair-copies.ts";
-import type { ImportedLetterStore } from "../../../packages/core/src/ports/imported-letter-store.ts";
 import {
   commitOf,
   letterOf,
@@ -10,14 +9,11 @@ import {
   type EngineContractOptions,
 } from "../../../packages/core/src/testing/fixtures/stores/contract-stores.ts";
 
-/**
- * The contract of {@link ImportedLetterStore}, for our own stores. The port is optional, so the published contracts
- * omit it.
- */
+/** The contract of `ImportedLetterStore`. */
 export function importedLettersContract(options: EngineContractOptions): void {
   describe("imported dead letters", () => {
     const bench = contractBench(options);
-    const store = () => bench().stores.commands.imported as ImportedLetterStore;
+    const store = () => bench().stores.commands.imported;
     const write = (id: string, fields: Parameters<typeof letterOf>[1] = {}) =>
       bench().stores.lanes.commit([
         commitOf("o-1", [], { deadLetters: [letterOf(id, { source: "external", ...fields })] }),

@@ -156,8 +156,8 @@ export function instanceWorkContract(options: EngineContractOptions): void {
       expect(await stores.charts.findVersion("order", version)).toMatchObject({ id: chartId });
       expect(await stores.charts.findVersion("order", "no such")).toBeUndefined();
       expect(await stores.charts.findVersion("no such", version)).toBeUndefined();
-      expect(await stores.charts.listVersions?.("order")).toEqual([version]);
-      expect(await stores.charts.listVersions?.("no such")).toEqual([]);
+      expect(await stores.charts.listVersions("order")).toEqual([version]);
+      expect(await stores.charts.listVersions("no such")).toEqual([]);
     });
   });
 }

@@ -23,8 +23,7 @@ export function keyCallsContract(options: EngineContractOptions): void {
       const result = await bench().stores.lanes.commit([commitOf("o-1", [], { effects })]);
       return result.effects[0] as EffectRecord;
     }
-    const find = async (key: string) =>
-      (await bench().stores.lanes.findKeyCalls?.(ORDER, [key])) ?? [];
+    const find = async (key: string) => await bench().stores.lanes.findKeyCalls(ORDER, [key]);
 
     it("are as old as their first attempt, however often they are claimed", async () => {
       const { id, startedAtMs } = await create("charge");
@@ -40,7 +39,7 @@ export function keyCallsContract(options: EngineContractOptions): void {
     it("keep one refusal if a lookup's write is repeated", async () => {
       const { id } = await create("charge");
       for (const _ of [1, 2])
-        await bench().stores.effects.recordLookup?.(id, "refused", {
+        await bench().stores.effects.recordLookup(id, "refused", {
           ...failure,
           found: "refused",
         });
@@ -58,11 +57,11 @@ export function keyCallsContract(options: EngineContractOptions): void {
       const applied = { kind: "lookup", found: "applied", result, after: 1, at } as const;
       const nothing = { kind: "lookup", found: "nothing", after: 1, at } as const;
 
-      await effects.recordKeyNote?.(id, checked);
-      await effects.recordKeyNote?.(id, checked);
-      await effects.recordLookup?.(id, "applied", undefined, applied);
-      await effects.recordLookup?.(id, "nothing", undefined, nothing);
-      await effects.recordLookup?.(id, "nothing", undefined, { ...nothing, at: "2026-01-02" });
+      await effects.recordKeyNote(id, checked);
+      await effects.recordKeyNote(id, checked);
+      await effects.recordLookup(id, "applied", undefined, applied);
+      await effects.recordLookup(id, "nothing", undefined, nothing);
+      await effects.recordLookup(id, "nothing", undefined, { ...nothing, at: "2026-01-02" });
 
       const [call] = await find("charge");
       expect(call?.notes).toEqual([checked, applied, nothing]);
@@ -91,24 +90,6 @@ export function keyCallsContract(options: EngineContractOptions): void {
       const effects = [{ ...write, call: { ...write.call, replays } }];
       await bench().stores.lanes.commit([commitOf("o-1", [], { effects })]);
       expect(await find(write.idempotencyKey)).toMatchObject([{ replays }]);
-    });
-
-    it("are leased while dead-lettered by one lookup, which may repeat its write", async () => {
-      const { lanes, effects } = bench().stores;
-      const { id: effectId, token } = await create("charge");
-      const lease = (commandId: string) =>
-        effects.leaseDeadCall?.(effectId, commandId, { actor: "on call" });
-      expect(await lease("c-1")).toBeUndefined();
-      const dead = { kind: "effect-dead", effectId, token, errors: [failure] } as const;
-      await lanes.commit([commitOf("o-1", [dead])]);
-
-      expect(await lease("c-1")).toMatchObject({ id: effectId, attempts: 1, commandId: "c-1" });
-      const again = await lease("c-1");
-
-      expect(await lease("c-2")).toBeUndefined();
-      const done = { kind: "effect-done", effectId, token: again?.token ?? "", output: 1 } as const;
-      await lanes.commit([commitOf("o-1", [done])]);
-      expect(await find("charge")).toMatchObject([{ status: "done", output: 1 }]);
     });
 
     it("are reopened and ended in one commit, unless another command came first", async () => {

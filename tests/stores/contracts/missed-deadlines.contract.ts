@@ -8,7 +8,6 @@ import {
   type EngineContractOptions,
 } from "../../../packages/core/src/testing/fixtures/stores/contract-stores.ts";
 
-/** A store without this leaves such dead letters open, so it is not part of `engineStoresContract`. */
 export function missedDeadlinesContract(options: EngineContractOptions): void {
   describe("dead letters", () => {
     const bench = contractBench(options);

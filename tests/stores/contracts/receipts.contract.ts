@@ -71,12 +71,9 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toMatchObject({ fingerprint: "second" });
     });
 
-    it("are found by their fingerprint, within their scope and until they expire", async ({
-      skip,
-    }) => {
-      skip(bench().stores.lanes.hasFingerprint === undefined);
+    it("are found by their fingerprint, within their scope and until they expire", async () => {
       const has = (scope: string, fingerprint: string) =>
-        bench().stores.lanes.hasFingerprint?.(scope, fingerprint);
+        bench().stores.lanes.hasFingerprint(scope, fingerprint);
       await write("first");
       expect([
         await has(key.scope, "first"),

@@ -10,6 +10,8 @@ import type {
 } from "../../../packages/core/src/ports/replay-jobs.ts";
 import {
   commitOf,
+  effectWrite,
+  instanceWrite,
   letterOf,
 } from "../../../packages/core/src/testing/fixtures/stores/commit-makers.ts";
 import {
@@ -68,6 +70,40 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       }
       return { performed, state: "running" };
     };
+
+    it("notice what has become known of an unknown outcome since it was selected", async () => {
+      const { stores, under, chartId } = bench();
+      const charge = { instance: instanceWrite(chartId, 1), effects: [effectWrite("charge")] };
+      const { effects } = await stores.lanes.commit([commitOf("o-1", [], charge)]);
+      const effectId = effects[0]?.id ?? "";
+      const at = new Date(0).toISOString();
+      const report = (name: string) =>
+        write("l-1", "o-1", {
+          source: "effect",
+          reason: "unknown_outcome",
+          workKey: "call:order/o-1/charge/1",
+          errors: [{ source: "service", attempt: 1, name, message: "m", at }],
+        });
+      await report("UnknownOutcome");
+      const { id: selectionId, hash } = await under.jobs.freeze({}, "resolve");
+      const jobId = await start({ selectionId, hash, kind: "resolve" });
+      await advance();
+      const find = () => stores.commands.findNewEvidence(jobId, "l-1");
+      const lookup = { kind: "lookup", found: "nothing", after: 0, at } as const;
+
+      await stores.effects.recordLookup(effectId, "nothing", undefined, lookup);
+      expect(await find()).toBeUndefined();
+      await report("UnknownOutcome");
+      expect(await find()).toBe("reopened");
+      await stores.effects.recordKeyNote(effectId, { ...lookup, commandId: "c-1" });
+      expect(await find()).toBe("not_found");
+      await stores.effects.recordLookup(effectId, "pending");
+      expect(await find()).toBe("pending");
+      await report("LateSuccess");
+      expect(await find()).toBe("applied");
+      await report("Rejected");
+      expect(await find()).toBe("undo_failed");
+    });
 
     it("select a fixed set of open, replayable dead letters that match a filter, in the order they were captured", async () => {
       await writeAll("o-1", "o-2", "o-1");

@@ -18,7 +18,8 @@ export function sentLettersContract(options: EngineContractOptions): void {
       const { stores, chartId } = bench();
       const deadLetters = [letterOf("l-1", { reason: "unknown_outcome" })];
       const readLetters = async () =>
-        (await stores.commands.findPast?.({ machineId: "order", subject: "o-1" }))?.letters;
+        (await stores.lanes.findMembers([{ machineId: "order", subject: "o-1" }]))[0]?.past
+          ?.letters;
       const instance = instanceWrite(chartId, 1);
       await stores.lanes.commit([commitOf("o-1", [], { instance, deadLetters })]);
       expect(await readLetters()).toMatchObject([{ isSent: false }]);
@@ -26,7 +27,7 @@ export function sentLettersContract(options: EngineContractOptions): void {
         commitOf("o-1", [{ kind: "letter-sent", letterId: "l-1", occurrence: 1 }]),
       ]);
       expect(await readLetters()).toMatchObject([{ isSent: true }]);
-      expect(await stores.lanes.findPastLetters?.({ machineId: "order", subject: "o-1" })).toEqual(
+      expect(await stores.lanes.findPastLetters({ machineId: "order", subject: "o-1" })).toEqual(
         await readLetters(),
       );
       await stores.lanes.commit([commitOf("o-1", [], { deadLetters })]);

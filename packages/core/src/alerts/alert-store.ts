@@ -45,9 +45,9 @@ export interface AlertStore {
   rules(): Promise<readonly AlertRule[]>;
   /** The readings of every signal but `incident`. */
   readings(): Promise<readonly AlertReading[]>;
-  incidents?(): Promise<readonly IncidentReading[]>;
+  incidents(): Promise<readonly IncidentReading[]>;
   /** For each machine, its project and the machines that run it as a child saga. */
-  owners?(): Promise<ReadonlyMap<string, readonly string[]>>;
+  owners(): Promise<ReadonlyMap<string, readonly string[]>>;
   open(): Promise<readonly OpenAlert[]>;
   /**
    * Write alert changes and their notifications in one transaction. An alert that another process has raised in the

@@ -17,7 +17,7 @@ export async function evaluateRules(
   const ofIncidents = rules.filter(({ signal }) => signal === "incident");
   const others = rules.filter(({ signal }) => signal !== "incident");
   const owners = rules.some(({ machineId }) => machineId !== undefined)
-    ? await store.owners?.()
+    ? await store.owners()
     : undefined;
   const withOwners = (names: readonly string[]): string[] => {
     const found = new Set(names);
@@ -37,7 +37,7 @@ export async function evaluateRules(
   if (ofIncidents.length === 0) return changes;
 
   // A failed read neither stops the other rules nor ends an incident's alert.
-  const incidents = await store.incidents?.().catch((error: unknown): undefined => {
+  const incidents = await store.incidents().catch((error: unknown): undefined => {
     logger.error("could not read the incidents, so their alerts are not evaluated", { error });
   });
   if (incidents === undefined) return changes;

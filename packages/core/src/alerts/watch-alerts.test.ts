@@ -124,6 +124,8 @@ describe("an alert evaluation", () => {
         looks += 1;
         return [letters(`machine-${looks}`)];
       },
+      incidents: async () => [],
+      owners: async () => new Map(),
       open: async () => [],
       apply: async () => undefined,
       claimNotices: async () => due.splice(0),

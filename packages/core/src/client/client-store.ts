@@ -140,7 +140,7 @@ export interface ClientStore {
    * Run `isKnown` and then `publish` in one round trip, and return the result of `isKnown`. Cannot join a caller's
    * transaction.
    */
-  readonly publishStart?: (key: InstanceKey, envelope: Envelope) => Promise<boolean>;
+  publishStart(key: InstanceKey, envelope: Envelope): Promise<boolean>;
   /**
    * Read instances, and return one reading per key in the same order. With `settledOnly`, an instance that is not
    * settled (see {@link isSettled}) may be reported as missing.

@@ -16,15 +16,13 @@ export function handingStartsOver(
   store: ClientStore,
   findWorker: () => TakeStart | undefined,
 ): ClientStore {
-  const { publishStart } = store;
-  if (publishStart === undefined) return store;
   return {
     ...store,
     async publishStart(key, envelope) {
       checkIndexable(envelope);
       const outcome = await findWorker()?.(key, envelope);
       if (outcome?.kind === "started") return false;
-      const wasKnown = await publishStart(key, envelope);
+      const wasKnown = await store.publishStart(key, envelope);
       // This very start may have created the instance, so neither answer is certain.
       if (wasKnown && outcome?.kind === "unknown") throw outcome.error;
       return wasKnown;

@@ -124,9 +124,8 @@ export function createStoreClient(
     envelope: Envelope,
     transaction: object | undefined,
   ): Promise<boolean> => {
-    const { publishStart: inOneTrip } = store;
-    if (transaction === undefined && inOneTrip !== undefined)
-      return inTurn(key, undefined, () => inOneTrip(key, envelope));
+    if (transaction === undefined)
+      return inTurn(key, undefined, () => store.publishStart(key, envelope));
     const isKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
     await store.publish(key.machineId, envelope, transaction);
     return isKnown;

@@ -35,7 +35,7 @@ export interface DispatcherDependencies {
   readonly relays: ReadonlyMap<string, WatchedRelay>;
   readonly logger: Logger;
   readonly limits: DispatcherLimits;
-  readonly predictShard?: ((subject: string) => number) | undefined;
+  readonly predictShard: (subject: string) => number | undefined;
   /** Executes an operator command in its lane, and returns the service calls that it created. */
   readonly runCommand: (work: CommandWork) => Promise<readonly EffectRecord[]>;
   /** Called with the result of each work item. An error thrown by the hook does not affect processing. */
@@ -137,7 +137,7 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
       // A start must not overtake the backlog of other subjects, or that backlog might never be processed.
       const isBehind = batches.dueCount() >= limits.batchMax;
       if (isStopped || isBehind || suspects.isAlone() || !outage.isOver()) return undefined;
-      const own = deps.predictShard?.(subject);
+      const own = deps.predictShard(subject);
       return shards.find(({ shard }) => shard === own);
     },
     // Bound, so that the batch and its service calls do not inherit the AsyncLocalStorage of the caller's request.

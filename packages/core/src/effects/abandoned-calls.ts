@@ -62,10 +62,10 @@ export function createAbandonedCalls(
 
   /** @throws {StoreUnavailableError} but logs other failures, after which the call is due again */
   const decideAll = async (): Promise<void> => {
-    const due = (await store.claimAbandoned?.(heldIds())) ?? [];
+    const due = await store.claimAbandoned(heldIds());
     for (const call of due) {
       try {
-        if (await decide(deps, call)) await store.endAbandoned?.(call.effect.id, call.ending);
+        if (await decide(deps, call)) await store.endAbandoned(call.effect.id, call.ending);
       } catch (error) {
         if (error instanceof StoreUnavailableError) throw error;
         if (!(error instanceof CommitConflictError)) warn(error, call.effect.id);
@@ -82,7 +82,7 @@ export function createAbandonedCalls(
   const note = async (effect: EffectRecord, ending: AbandonedEnding): Promise<void> => {
     if (!isReported(effect)) return;
     await whenAvailable(NEVER_ABORTED, async () => {
-      await store.noteAbandoned?.(effect.id, ending);
+      await store.noteAbandoned(effect.id, ending);
       await decideAll();
     });
   };
@@ -98,7 +98,7 @@ export function createAbandonedCalls(
     },
     async wasCancelledInDoubt(effect) {
       if (!isReported(effect) || unconfirmedBecause(effect) === undefined) return false;
-      return (await store.findLaterWork?.(effect.id, 0))?.status === "cancelled";
+      return (await store.findLaterWork(effect.id, 0))?.status === "cancelled";
     },
     decideDue: () => decideAll().catch(warn),
   };
@@ -116,7 +116,7 @@ async function decide(
   if (!mayLeaveEffect(runtime, effect) || evidence === undefined) return true;
   const instance = (await lanes.load([effect], [])).instance(effect);
   const graceMs = GRACE_MS - ageMs;
-  const work = await store.findLaterWork?.(effect.id, graceMs);
+  const work = await store.findLaterWork(effect.id, graceMs);
   if (instance === undefined || work === undefined || isTerminated(instance, false)) return true;
   // The machine has received this call's error, and must handle it.
   if (work.status !== "cancelled" && ending !== "succeeded" && ending !== "timed-out") return true;
@@ -127,7 +127,7 @@ async function decide(
   const outcome = { call: effect, evidence };
   const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
   // A call is decided again if the response to one of its writes was lost.
-  const past = (await lanes.findPastLetters?.(effect)) ?? [];
+  const past = await lanes.findPastLetters(effect);
   const earlier = past.find(({ workKey }) => workKey === deadLetters[0]?.workKey);
   if (earlier?.report === evidence.kind || earlier?.report === "late") return true;
   const { machineId, subject } = effect;

@@ -92,9 +92,8 @@ export async function recordReply(
   const at = env.clock.now().toISOString();
   const note: KeyNote = { kind: "lookup", found, result, at, ...fields };
   if (found !== "failure")
-    await whenAvailable(signal, async () => store.recordLookup?.(id, found, refusal, note));
-  else if (reason === undefined)
-    await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
+    await whenAvailable(signal, () => store.recordLookup(id, found, refusal, note));
+  else if (reason === undefined) await whenAvailable(signal, () => store.recordKeyNote(id, note));
 }
 
 function failed(error: Error): EffectOutcome {

@@ -62,7 +62,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
   const queue = async (): Promise<void> => {
     const waiting = [...unqueued.values()];
     if (waiting.length === 0) return;
-    await store.queueCalls?.(await toQueuedCalls(deps, waiting));
+    await store.queueCalls(await toQueuedCalls(deps, waiting));
     for (const one of waiting)
       if (unqueued.get(one.effect.id) === one) unqueued.delete(one.effect.id);
   };
@@ -77,7 +77,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
       if (renew || permit.state !== permit.reported)
         reports.push({ id, state: permit.state, ...(isUnused && { isUnused }) });
     }
-    if (reports.length > 0) await store.reportPermits?.(reports);
+    if (reports.length > 0) await store.reportPermits(reports);
     for (const { id, state } of reports) {
       const permit = permits.get(id);
       if (state === "ended") permits.delete(id);
@@ -91,7 +91,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
       if (permitId !== undefined) {
         permits.set(permitId, { effectId: id, hasBegun: false, state: "held", reported: "held" });
       }
-      const limit = store.queueCalls && findLimit(machines, effect);
+      const limit = findLimit(machines, effect);
       if (limit === undefined || endsWithoutAttempt(effect)) return true;
       if (permitId !== undefined && !hasGainedKey(limit, effect)) return true;
       unqueued.set(id, { effect, limit });
@@ -151,7 +151,7 @@ async function toQueuedCalls(
     // derived from.
     const groupId = limit.perKey && call.forEach?.groupId;
     if (groupId !== undefined && !groupContexts.has(groupId))
-      groupContexts.set(groupId, await store.findGroupContext?.(groupId));
+      groupContexts.set(groupId, await store.findGroupContext(groupId));
     const context =
       groupId === undefined ? call.context : (groupContexts.get(groupId) ?? call.context);
     const lookup = versionOf(machines, effect);

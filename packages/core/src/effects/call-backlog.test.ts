@@ -8,11 +8,7 @@ import { NEVER_ABORTED } from "./when-available.ts";
 it("holds a call through an outage, and asks for another claim if one began before the call was stored", async () => {
   const outage = new StoreUnavailableError("defer service calls", new Error("down"));
   const deferCalls = vi.fn(async () => undefined).mockRejectedValueOnce(outage);
-  const backlog = createCallBacklog(
-    { deferCalls, releaseEffects: vi.fn() },
-    silentLogger,
-    NEVER_ABORTED,
-  );
+  const backlog = createCallBacklog({ deferCalls }, silentLogger, NEVER_ABORTED);
   const foundNothing = { isFull: false, isLargeFull: false };
   backlog.add({ id: "7", token: "1" } as EffectRecord, false);
   backlog.flush();

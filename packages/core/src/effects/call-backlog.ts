@@ -43,7 +43,7 @@ export interface CallBacklog {
 
 /** @param stopped - ends the retries of a write during an outage */
 export function createCallBacklog(
-  store: Pick<EffectStore, "deferCalls" | "releaseEffects">,
+  store: Pick<EffectStore, "deferCalls">,
   logger: Logger,
   stopped: AbortSignal,
 ): CallBacklog {
@@ -52,9 +52,6 @@ export function createCallBacklog(
   const writes = new Map<readonly DeferredCall[], Promise<unknown>>();
   const added: DeferredCall[] = [];
   let writeCount = 0;
-
-  const write = (calls: readonly DeferredCall[]): Promise<void> =>
-    store.deferCalls?.(calls) ?? store.releaseEffects(calls.map(({ id }) => id));
 
   return {
     add({ id, token, queue, permitId }, isLarge, options) {
@@ -66,7 +63,7 @@ export function createCallBacklog(
     flush() {
       if (added.length === 0) return;
       const calls = added.splice(0);
-      const task = whenAvailable(stopped, () => write(calls))
+      const task = whenAvailable(stopped, () => store.deferCalls(calls))
         .catch((error: unknown) => logger.warn("service calls could not be released", { error }))
         .finally(() => writes.delete(calls));
       writes.set(calls, task);

@@ -43,15 +43,12 @@ export class AttemptProgress {
 
   async #write(value: unknown, before: Promise<unknown> | undefined): Promise<void> {
     const { src, call } = this.#effect;
-    if (this.#store.saveProgress === undefined) {
-      throw new ProgressNotSavedError(src, "the effect store has no saveProgress method");
-    }
     if (this.#control.reason !== undefined) throw new ProgressNotSavedError(src, STALE);
     const progress = storableProgress(src, value);
     this.#effect = { ...this.#effect, call: { ...call, progress } };
     await before;
     await whenAvailable(this.#control.signal, async () => {
-      const isSaved = await this.#store.saveProgress?.(this.#effect, progress);
+      const isSaved = await this.#store.saveProgress(this.#effect, progress);
       if (!isSaved) throw new ProgressNotSavedError(src, STALE);
     });
   }
@@ -71,9 +68,7 @@ export async function withEarlierProgress(
   effect: EffectRecord,
   control: CallControl,
 ): Promise<EffectRecord> {
-  const progress = await whenAvailable(control.signal, async () =>
-    store.findEarlierProgress?.(effect),
-  );
+  const progress = await whenAvailable(control.signal, () => store.findEarlierProgress(effect));
   return progress === undefined ? effect : { ...effect, call: { ...effect.call, progress } };
 }
 

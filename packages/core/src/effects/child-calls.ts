@@ -135,7 +135,7 @@ async function advance(
     if (child.phase !== "completed") {
       const isAsked = !declared.isUndo && !isStopped && asksForRestart(effect, child);
       const line = isAsked ? await readLine(lanes, key) : undefined;
-      const ledger = await lanes.findLedger?.(key);
+      const ledger = await lanes.findLedger(key);
       if (line && ledger && canRestart(child, ledger))
         return restart(deps, effect, child, ledger, line);
       return outcomeOfChild(declared, child, ledger, call.replays !== undefined);
@@ -190,7 +190,7 @@ async function restart(
     await store.releaseEffects([effect.id], heldDelayMs());
     return undefined;
   }
-  const records = (await lanes.findMembers?.([{ machineId, subject }]))?.[0]?.past;
+  const records = (await lanes.findMembers([{ machineId, subject }]))[0]?.past;
   let commit: StepCommit;
   try {
     const given = inputOf(env, effect, machineId);

@@ -21,7 +21,7 @@ import { ChildSagaError } from "./errors.ts";
  * The outcome of the call that ran a child saga, or undid it, once the child has ended. The child counts as having no
  * effect only if its ledger shows none.
  *
- * @param ledger - undefined if the store has no `findLedger`
+ * @param ledger - undefined if the child is not a saga
  * @param isReplay - whether an operator asked to undo the child because its outcome is unknown
  */
 export function outcomeOfChild(

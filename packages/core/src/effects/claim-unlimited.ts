@@ -21,19 +21,12 @@ export async function claimUnlimited(
   slots: number,
 ): Promise<number> {
   // One more than there is room for, which shows whether any must wait.
-  const due = await store.listDueCalls?.(shards, Math.max(slots, effects.room()) + 1);
-  const { started, toClaim } = effects.startWaiting(slots, due ?? []);
+  const due = await store.listDueCalls(shards, Math.max(slots, effects.room()) + 1);
+  const { started, toClaim } = effects.startWaiting(slots, due);
   const room = Math.min(slots - started, effects.room());
   if (room === 0) return started;
   const largeRoom = Math.min(room, effects.room(LARGE_QUEUE));
-  const claimed = await store.claimEffects(
-    shards,
-    room,
-    limits,
-    bytesMax,
-    largeRoom,
-    due && toClaim,
-  );
+  const claimed = await store.claimEffects(shards, room, limits, bytesMax, largeRoom, toClaim);
   const isFull = estimateBytes(claimed.map(({ call }) => call)) >= bytesMax;
   noteClaim({
     isFull: isFull || claimed.length === room,
@@ -44,7 +37,7 @@ export async function claimUnlimited(
   const drained = toClaim.filter(
     (own) =>
       claimed.length === 0 ||
-      (!isFull && due?.some((all) => isSameKind(all, own) && all.count === own.count)),
+      (!isFull && due.some((all) => isSameKind(all, own) && all.count === own.count)),
   );
   effects.noteDrained(drained);
   return started + claimed.length;

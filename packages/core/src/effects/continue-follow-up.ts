@@ -25,9 +25,8 @@ export async function continueFollowUp(
 ): Promise<EffectOutcome | StillPending> {
   const { effect, pending: policy } = attempt;
   const { signal } = control;
-  const calls = await whenAvailable(
-    signal,
-    async () => (await deps.lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [],
+  const calls = await whenAvailable(signal, () =>
+    deps.lanes.findKeyCalls(effect, [effect.idempotencyKey]),
   );
   const { hasSucceeded, isRefused } = keyOutcomeOf(calls);
   const isNews = !hasSucceeded && !isRefused && ["applied", "refused"].includes(reply.found);
@@ -78,8 +77,6 @@ async function isStepNeverUndone(
   { lanes }: CallRunDependencies,
   effect: EffectRecord,
 ): Promise<boolean> {
-  const entry = (await lanes.findLedger?.(effect))?.find(
-    ({ key }) => key === effect.idempotencyKey,
-  );
+  const entry = (await lanes.findLedger(effect))?.find(({ key }) => key === effect.idempotencyKey);
   return entry !== undefined && entry.compensation === undefined && !wasUndoneByHand(entry);
 }

@@ -6,6 +6,7 @@ import type { EffectStore } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
 import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));
@@ -30,24 +31,23 @@ function setUp(concurrency = 10) {
     },
     logic: { services: { charge } },
   };
+  const { effects, intake, lanes } = emptyMemoryStores();
   const store: EffectStore = {
-    claimEffects: async () => [],
-    reclaimEffects: async () => [],
+    ...effects,
     markAlone: async () => true,
     renewEffects: async (ids) => ids.filter((id) => held.has(id)),
     rescheduleEffect: async () => undefined,
     recordLateResult: async (id, result) => void late.set(id, result),
-    recordLateAnswer: async () => undefined,
     releaseEffects: async () => undefined,
   };
   const results: string[] = [];
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
-    intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
+    intake,
     findOpenCalls: async () => [],
     prepareCharts: async () => undefined,
     store,
-    lanes: { load: unused, commit: unused },
+    lanes: { ...lanes, load: unused, commit: unused },
     logger: silentLogger,
     concurrency,
     onResult: ({ id }) => results.push(id),

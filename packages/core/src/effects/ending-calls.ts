@@ -39,8 +39,8 @@ export async function checkEnding(
     return instance !== undefined && endsDeadCall(runtime, instance, effect.ref);
   };
   if (!isEnding(effect) && !(await isUnneeded())) return effect;
-  const calls = await read(async () => lanes.findKeyCalls?.(effect, [effect.idempotencyKey]));
-  if (!staysDead(runtime, effect, keyHistoryOf(calls ?? [])))
+  const calls = await read(() => lanes.findKeyCalls(effect, [effect.idempotencyKey]));
+  if (!staysDead(runtime, effect, keyHistoryOf(calls)))
     return { ...effect, replay: { ...ENDING, ...effect.replay, isEnding: true } };
   if (!isEnding(effect)) return effect;
   // Its dead letter is still open, and says why it stopped.

@@ -26,7 +26,7 @@ export async function startFollowUp(
   const lookup = followUpOf(env, { ...effect, call: { ...effect.call, progress } }, after);
   if (lookup === undefined) return;
   const note = { kind: "accepted", after, at: env.clock.now().toISOString() } as const;
-  await whenAvailable(NEVER_ABORTED, async () => store.recordKeyNote?.(effect.id, note));
+  await whenAvailable(NEVER_ABORTED, () => store.recordKeyNote(effect.id, note));
   await commitAndClaim(deps, async () => {
     const line = await readLine(lanes, effect);
     const instance = line.at(-1)?.instance;
@@ -51,7 +51,7 @@ async function listOpenCalls(
   { lanes }: CallRunDependencies,
   { machineId, subject, idempotencyKey: callKey }: EffectRecord,
 ): Promise<readonly OpenCall[]> {
-  const [member] = (await lanes.findMembers?.([{ machineId, subject, callKey }])) ?? [];
+  const [member] = await lanes.findMembers([{ machineId, subject, callKey }]);
   return member?.work.calls.filter(({ idempotencyKey }) => idempotencyKey === callKey) ?? [];
 }
 

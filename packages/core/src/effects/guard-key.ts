@@ -70,16 +70,16 @@ export async function loadKeyHistory(
   if (checkedAt !== undefined && effect.pending === undefined) {
     const after = Math.max(0, errors.length - (attempts - 1));
     const note: KeyNote = { kind: "checked", checkedAt, after, at: checkedAt };
-    await whenAvailable(signal, async () => store.recordKeyNote?.(id, note));
+    await whenAvailable(signal, () => store.recordKeyNote(id, note));
   }
   return whenAvailable(signal, async () => {
-    const calls = (await lanes.findKeyCalls?.(effect, [idempotencyKey])) ?? [];
+    const calls = await lanes.findKeyCalls(effect, [idempotencyKey]);
     const history = keyHistoryOf(calls);
     if (!history || !call.repeatsKey || effect.pending) return history;
     if (!history.isAccepted && history.mayHaveTakenEffect) return history;
     // An operator may have found an effect although every attempt was turned away, or none although the call was accepted.
     const snapshot = (await lanes.load([effect], [])).instance(effect)?.snapshot;
-    return keyHistoryOf(calls, { snapshot, letters: await lanes.findPastLetters?.(effect) });
+    return keyHistoryOf(calls, { snapshot, letters: await lanes.findPastLetters(effect) });
   });
 }
 
@@ -110,7 +110,7 @@ async function sendAndAsk(
   if (effect.call.hasLookup && lookup === undefined) {
     const at = deps.env.clock.now().toISOString();
     const note: KeyNote = { kind: "without-lookup", after: effect.errors.length, at };
-    await whenAvailable(control.signal, async () => deps.store.recordKeyNote?.(effect.id, note));
+    await whenAvailable(control.signal, () => deps.store.recordKeyNote(effect.id, note));
   }
   if (control.reason !== undefined) return { kind: "failed", error: control.reason };
   const outcome = await attempt.send(control.forRequest());

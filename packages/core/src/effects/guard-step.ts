@@ -32,7 +32,7 @@ export async function guardStep(
     return { kind: "failed", error: await earlierRefusal(deps, effect) };
   if (effect.call.stepIdempotencyKey !== undefined)
     return (await isUnneeded(deps, effect)) ? { kind: "answered", output: null } : undefined;
-  const error = contradictionOf(await deps.lanes.findLedger?.(effect));
+  const error = contradictionOf(await deps.lanes.findLedger(effect));
   return error && !(await hasBegun(deps, effect)) ? { kind: "failed", error } : undefined;
 }
 
@@ -41,7 +41,7 @@ async function earlierRefusal(
   { lanes }: CallRunDependencies,
   effect: EffectRecord,
 ): Promise<Error> {
-  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  const calls = await lanes.findKeyCalls(effect, [effect.idempotencyKey]);
   const stored = calls
     .flatMap(({ errors }) => errors)
     .findLast((one) => refusalOf(one) === "definite");
@@ -55,15 +55,15 @@ async function hasBegun(
   { lanes, store }: CallRunDependencies,
   effect: EffectRecord,
 ): Promise<boolean> {
-  if ((await store.findGroupProgress?.(effect.id))?.total !== undefined) return true;
-  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  if ((await store.findGroupProgress(effect.id))?.total !== undefined) return true;
+  const calls = await lanes.findKeyCalls(effect, [effect.idempotencyKey]);
   return keyHistoryOf(calls)?.isAccepted === true;
 }
 
 /** Whether a compensation has succeeded already, or has nothing left to undo. */
 async function isUnneeded({ lanes }: CallRunDependencies, effect: EffectRecord): Promise<boolean> {
   const { idempotencyKey, call } = effect;
-  const entry = (await lanes.findLedger?.(effect))?.find(
+  const entry = (await lanes.findLedger(effect))?.find(
     ({ key }) => key === call.stepIdempotencyKey,
   );
   const instance = entry && (await lanes.load([effect], [])).instance(effect);

@@ -33,7 +33,7 @@ import { whenAvailable } from "./when-available.ts";
 
 export interface ItemCallDependencies {
   readonly env: PlanEnvironment;
-  readonly store: Partial<ItemStore>;
+  readonly store: ItemStore;
   readonly inFlightBytes?: number | undefined;
   readonly lanes: Pick<LaneStore, "load" | "commit" | "findLedger">;
   readonly onResult: (effect: EffectRecord, outcome: EffectOutcome) => void;
@@ -51,13 +51,10 @@ export interface ItemCalls {
 }
 
 export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
-  const store = (): ItemStore => {
-    if (deps.store.listItems !== undefined) return deps.store as ItemStore;
-    throw new Error("a saga has a forEach step, but the effect store has no listItems method");
-  };
+  const { store } = deps;
   // As much as running calls may take, because the contexts of running items are among these.
   const contexts = createGroupContexts(
-    (groupId) => store().findGroupContext(groupId),
+    (groupId) => store.findGroupContext(groupId),
     (deps.inFlightBytes ?? Infinity) / 2,
   );
 
@@ -70,7 +67,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
 
   const isStopped: ItemCalls["isStopped"] = async ({ kind, call: { forEach } }, { signal }) => {
     if (forEach === undefined || kind !== "invoke") return false;
-    const group = await whenAvailable(signal, () => store().findGroupProgress(forEach.groupId));
+    const group = await whenAvailable(signal, () => store.findGroupProgress(forEach.groupId));
     return group?.status !== "pending" || group.isStopped === true;
   };
 
@@ -93,14 +90,14 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     runtime: MachineRuntime,
     declared: ItemGroup,
   ): Promise<EffectOutcome | undefined> => {
-    const { total } = (await store().findGroupProgress(group.id)) ?? {};
-    const records = await store().listItems(group, group.ref);
+    const { total } = (await store.findGroupProgress(group.id)) ?? {};
+    const records = await store.listItems(group, group.ref);
     const made = itemsOfKey(records, group.idempotencyKey);
     const repeatedItemKeys = [...made.values()].flatMap((one) =>
       one.groupKey === undefined ? [] : one.idempotencyKey,
     );
     const { undoes } = declared;
-    const ofStep = undoes ? await store().listItems(group, undoes.step) : [];
+    const ofStep = undoes ? await store.listItems(group, undoes.step) : [];
     const withFactsOfItems = async (outcome: EffectOutcome): Promise<EffectOutcome> => {
       const items = [...made.values()];
       const relies =
@@ -113,7 +110,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
       const outcome = outcomeOfGroup(group, declared, count, made, step);
       if (undoes === undefined) return withFactsOfItems(outcome);
       if (outcome.kind !== "answered") return outcome;
-      const ledger = await deps.lanes.findLedger?.(group);
+      const ledger = await deps.lanes.findLedger(group);
       return { ...outcome, output: outputOfUndo(group, undoes, ofStep, ledger) };
     };
     if (total !== undefined) {
@@ -124,7 +121,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     const reused = group.call.reusedItemKeys ?? repeatedItemKeys;
     const all = undoes
       ? itemsToUndo(group, undoes, ofStep)
-      : await withReusedKeys(store(), await selectItems(deps.env, group), records, reused);
+      : await withReusedKeys(store, await selectItems(deps.env, group), records, reused);
     const open = all
       .filter(({ index }) => made.get(index)?.status !== "done")
       .map((item) => (made.has(item.index) ? { ...item, isRepeated: true } : item));

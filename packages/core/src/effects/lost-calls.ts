@@ -10,7 +10,6 @@ import type {
 } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
-import { claimLimitedFrom } from "./claim-limited.ts";
 
 /**
  * Finds calls that a commit or claim leased to this worker although the store's response was lost, so that the worker
@@ -89,7 +88,7 @@ export function createLostCalls<Stores extends WatchedStores>(
   const claimEffects: EffectStore["claimEffects"] = (...args) =>
     claim(effects.claimEffects(...args));
   const claimLimited: EffectStore["claimLimited"] = (...args) =>
-    claim(claimLimitedFrom(effects, ...args));
+    claim(effects.claimLimited(...args));
 
   const claim = async (
     claimed: Promise<readonly EffectRecord[]>,

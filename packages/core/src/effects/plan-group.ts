@@ -108,7 +108,7 @@ function itemsOfStep(call: EffectCall, records: readonly ItemRecord[]): readonly
  * compensated.
  *
  * @param records - the calls of the step's items
- * @param ledger - undefined if the store has no `findLedger`
+ * @param ledger - undefined if the instance is not a stored saga
  */
 export function outputOfUndo(
   { call }: EffectRecord,

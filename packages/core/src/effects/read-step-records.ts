@@ -1,17 +1,11 @@
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { EffectRecord, SagaRecords } from "../ports/records.ts";
 
-/** The records that the history of a compensation's step needs. Without `findMembers`, it has no other compensation. */
+/** The records that the history of a compensation's step needs. */
 export async function readStepRecords(
-  lanes: Pick<LaneStore, "findMembers" | "findKeyCalls" | "findPastLetters">,
-  { machineId, subject, idempotencyKey, call }: EffectRecord,
+  lanes: Pick<LaneStore, "findMembers">,
+  { machineId, subject }: EffectRecord,
 ): Promise<SagaRecords> {
-  const saga = { machineId, subject };
-  const keys = [call.stepIdempotencyKey ?? "", idempotencyKey];
-  return (
-    (await lanes.findMembers?.([saga]))?.[0]?.past ?? {
-      calls: (await lanes.findKeyCalls?.(saga, keys)) ?? [],
-      letters: (await lanes.findPastLetters?.(saga)) ?? [],
-    }
-  );
+  const [member] = await lanes.findMembers([{ machineId, subject }]);
+  return member?.past ?? { calls: [], letters: [] };
 }

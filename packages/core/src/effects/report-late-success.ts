@@ -104,13 +104,13 @@ async function reportOnce(
   const step = effect.kind === "invoke" && runtime.saga?.calls.get(groupRefOf(effect.ref));
   if (step ? step.isReadOnly : effect.call.stepIdempotencyKey === undefined) return;
   const line = await readLine(lanes, effect);
-  const stored = await store.findGroupProgress?.(effect.id);
+  const stored = await store.findGroupProgress(effect.id);
   // This attempt gave the call's result. It only looks late, because the response to that commit was lost.
   if (stored?.status === "done" && stored.token === effect.token && !stored.isSupplied) return;
   const instance = line.at(-1)?.instance;
   if (instance === undefined || isTerminated(instance, true)) return;
   const key = step ? effect.idempotencyKey : effect.call.stepIdempotencyKey;
-  const ledger = (await lanes.findLedger?.(instance)) ?? [];
+  const ledger = (await lanes.findLedger(instance)) ?? [];
   const entry = ledger.find((one) => one.key === key);
   const late = !step
     ? entry && (await outcomeOfCompensation({ lanes, runtime, instance, entry }, effect, news))
@@ -243,7 +243,7 @@ async function asFirstAttempt(
 ): Promise<EffectRecord> {
   const { earlierAttempts } = effect.call;
   if (earlierAttempts === undefined) return effect;
-  const calls = (await lanes.findKeyCalls?.(effect, [effect.idempotencyKey])) ?? [];
+  const calls = await lanes.findKeyCalls(effect, [effect.idempotencyKey]);
   const [first = effect] = calls
     .filter((one) => one.revision < effect.revision)
     .slice(-earlierAttempts);
@@ -276,8 +276,8 @@ async function outcomeOfItem(
   if (!isItem(call)) return undefined;
   if (status === "failed" || status === "cancelled") return { call, evidence: { kind: "late" } };
   if (status !== "done" || compensation === undefined) return undefined;
-  const undoing = await store.listItems?.(call, compensation.ref);
-  const isOvertaken = undoing?.some(
+  const undoing = await store.listItems(call, compensation.ref);
+  const isOvertaken = undoing.some(
     ({ index, revision }) => index === call.call.forEach?.index && revision > call.revision,
   );
   return isOvertaken ? { call, evidence: { kind: "overtaken" } } : undefined;

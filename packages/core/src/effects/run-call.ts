@@ -3,7 +3,6 @@ import { isCallback } from "../instances/actors/actor-call.ts";
 import { systemTimers } from "../kernel/clock.ts";
 import { areResultsLonger } from "../kernel/context-texts.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
-import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { decideKey } from "../ledger/key-decision.ts";
 import { effectError } from "../planner/effect-error.ts";
@@ -23,7 +22,6 @@ import { isEnding } from "../ports/ending-calls.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { UNLIMITED_LIFETIME_MS } from "../projects/declared-keys.ts";
 import { hasOneCall } from "../sagas/step-facts.ts";
 import type { CallControl } from "./call-control.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
@@ -102,11 +100,6 @@ export async function runCall(
   if (child !== undefined) return runChildCall(deps, ready, child, controller);
   const keys = keyPolicyOfCall(deps.env.machines, ready);
   const facts = keyFactsOfEffect(deps.env.machines, ready);
-  const isDeclared = facts.hasLookup || (facts.lifetimeMs ?? Infinity) < UNLIMITED_LIFETIME_MS;
-  if (isDeclared && deps.lanes.findKeyCalls === undefined) {
-    const error = new NonRetryableError("keyLifetimeMs and lookup need a store with findKeyCalls");
-    return deps.onResult(ready, { kind: "failed", error });
-  }
   const history = needsHistory(ready, facts, deps.env.clock.now().getTime())
     ? await loadKeyHistory(deps, ready, controller)
     : undefined;

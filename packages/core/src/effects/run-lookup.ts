@@ -57,11 +57,10 @@ export async function runLookup(
 
 /** @returns the call as the lookup is to end it, or undefined if it is no longer dead-lettered */
 async function findPausedCall(
-  { lanes, store }: CallRunDependencies,
+  { lanes }: CallRunDependencies,
   { machineId, subject, idempotencyKey, commandId = "", replay = { actor: "" } }: EffectRecord,
   effectId: string,
 ): Promise<EffectRecord | undefined> {
-  if (lanes.findMembers === undefined) return store.leaseDeadCall?.(effectId, commandId, replay);
   const [member] = await lanes.findMembers([{ machineId, subject, callKey: idempotencyKey }]);
   const call = member?.work.calls.find(({ id, status }) => id === effectId && status === "dead");
   return call && { ...call, commandId, replay, whileDead: { commandId: call.commandId } };

@@ -6,6 +6,7 @@ import { WORKER_DIED } from "../ports/errors.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.ts";
 import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createEffectRunner } from "./effect-runner.ts";
 
@@ -31,9 +32,9 @@ function setUp(attemptsMax = 5) {
     services: { charge: { attemptsMax } },
     logic: { services: { charge } },
   };
+  const { effects, intake, lanes } = emptyMemoryStores();
   const store: EffectStore = {
-    claimEffects: async () => [],
-    reclaimEffects: async () => [],
+    ...effects,
     renewEffects: async (ids) => ids,
     markAlone: async (id, alone) => {
       log.push(`${id} is ${alone ? "alone" : "among others"}`);
@@ -41,13 +42,12 @@ function setUp(attemptsMax = 5) {
     },
     rescheduleEffect: async ({ id }) => void log.push(`${id} is put off`),
     recordLateResult: async () => undefined,
-    recordLateAnswer: async () => undefined,
     releaseEffects: async (ids) => void log.push(`${ids} given back`),
   };
   const runner = createEffectRunner({
     env: testPlanEnvironment([machine]),
-    intake: { receive: async () => ({ events: 0, deliveries: 0 }) },
-    lanes: { load: unused, commit: unused },
+    intake,
+    lanes: { ...lanes, load: unused, commit: unused },
     findOpenCalls: async () => [],
     prepareCharts: async () => undefined,
     store,

@@ -183,7 +183,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     }
     suspicion.survived(page.records.length);
     // Only a leader's writes clear the count, so an attempt that merely outlasted its lease would count as a crash.
-    if (!isLeader) await cursors.clearTries?.(partition, attempt.after);
+    if (!isLeader) await cursors.clearTries(partition, attempt.after);
     return isLeader;
   };
 

@@ -131,7 +131,7 @@ export interface FeedCursorStore {
     attempt: { readonly after: bigint; readonly tries: number; readonly fence: FeedFence },
   ): Promise<"noted" | "fenced">;
   /** Clear the count of attempts after this position, for a worker that survived its attempt but no longer leads. */
-  clearTries?(partition: FeedPartition, after: bigint): Promise<void>;
+  clearTries(partition: FeedPartition, after: bigint): Promise<void>;
   /**
    * Record a failure of the batch that starts after a position.
    *

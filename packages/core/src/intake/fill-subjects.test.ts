@@ -6,6 +6,7 @@ import { rawMessageOf, readArrival } from "../brokers/read-arrival.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import type { IntakeDefinition } from "../projects/intake.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createIntakeDecoder } from "./intake-decoder.ts";
 
 type Consumers = Partial<Parameters<typeof createIntakeDecoder>[0]>;
@@ -34,7 +35,11 @@ async function fill(
   project: Consumers = {},
 ) {
   const intake = { broker: memoryBroker(), from: "bus", decode };
-  const decoder = createIntakeDecoder({ routes: [], ...project }, intake, {});
+  const decoder = createIntakeDecoder(
+    { routes: [], ...project },
+    intake,
+    emptyMemoryStores().intake,
+  );
   const delivery = { ...readArrival(content, decoder), raw: () => rawMessageOf(content) };
   const [filled] = await decoder.fillSubjects([delivery as unknown as BrokerDelivery]);
   return (filled as BrokerDelivery).envelope;

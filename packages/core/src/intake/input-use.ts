@@ -17,7 +17,7 @@ export function intakeUseOf(
   const topic = intakeTopic(intake);
   return {
     isOnlyObserved: async () =>
-      isOnlyObserved(project, topic) && !(await store.listConsumedTypes?.(topic, true))?.length,
+      isOnlyObserved(project, topic) && !(await store.listConsumedTypes(topic, true)).length,
     hasRunBefore: () => hasRunBefore(store, `${topic} ${intakeName(intake)}`),
   };
 }
@@ -28,7 +28,7 @@ export async function hasRunBefore(
   name: string,
 ): Promise<boolean> {
   let ageMs = 0;
-  await store.updateRecord?.(name, (stored, nowMs) => {
+  await store.updateRecord(name, (stored, nowMs) => {
     ageMs = nowMs - (stored?.sinceMs ?? nowMs);
     return stored ?? { sinceMs: nowMs, hasReceived: false, keys: [] };
   });

@@ -7,6 +7,7 @@ import { replaceEnvelope } from "../envelope/create-envelope.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { jsonLogger } from "../kernel/logger.ts";
 import type { IntakeDefinition } from "../projects/intake.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createIntakeDecoder } from "./intake-decoder.ts";
 
 type Consumers = Partial<Parameters<typeof createIntakeDecoder>[0]>;
@@ -20,7 +21,7 @@ function open(decode: IntakeDefinition["decode"] = decodeJson(MAPPING), project:
   const decoder = createIntakeDecoder(
     { observers: [{ name: "shop", topic: "bus" }], routes: [], ...project },
     { broker: memoryBroker(), from: "bus", decode },
-    {},
+    emptyMemoryStores().intake,
     jsonLogger((line) => warnings.push(line)),
   );
   const read = (text: string, type = "stock.level") => {

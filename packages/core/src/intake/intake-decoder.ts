@@ -49,7 +49,7 @@ export function createIntakeDecoder(
       ({ types = ["*"], ...one }) =>
         one.topic === topic && (types.includes(type) || types.includes("*")),
     );
-  const listConsumedTypes = async () => (await store.listConsumedTypes?.(topic, true)) ?? [];
+  const listConsumedTypes = () => store.listConsumedTypes(topic, true);
   const fill: IntakeDecoder["fillSubjects"] = async (batch) =>
     declared === undefined
       ? batch
@@ -94,7 +94,7 @@ export function createIntakeDecoder(
   const readStoredTypes = async (): Promise<void> => {
     if (storedTypesAtMs !== undefined && performance.now() - storedTypesAtMs < STORED_TYPES_MS)
       return;
-    const types = (await store.listTypesWithSubject?.(topic)) ?? [];
+    const types = await store.listTypesWithSubject(topic);
     storedTypesAtMs = performance.now();
     hasFound ||= types.length > 0;
     cache(types);
@@ -109,7 +109,7 @@ export function createIntakeDecoder(
   const requireSubjects: IntakeDecoder["requireSubjects"] = async (batch) => {
     const isAnyMissing =
       withoutSubject > 0 && batch.some(({ envelope }) => envelope.subject === undefined);
-    const consumed = (isAnyMissing && (await store.listConsumedTypes?.(topic))) || [];
+    const consumed = (isAnyMissing && (await store.listConsumedTypes(topic))) || [];
     if (isAnyMissing) await readStoredTypes();
     // Cached only at the end: a refused batch is checked again one by one, where a later message must not count.
     const earlier = new Set<string>();

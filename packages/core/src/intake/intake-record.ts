@@ -37,7 +37,7 @@ export function createIntakeRecorder(options: RecorderOptions): IntakeRecorder {
   let sightings = new Map<string, number>();
 
   const update = (unbound?: string) =>
-    store.updateRecord?.(name, (stored, nowMs) => ({
+    store.updateRecord(name, (stored, nowMs) => ({
       sinceMs: stored?.sinceMs ?? nowMs,
       hasReceived: hasReceived || stored?.hasReceived === true,
       keys: [
@@ -49,14 +49,14 @@ export function createIntakeRecorder(options: RecorderOptions): IntakeRecorder {
   const run = async (): Promise<void> => {
     if (record?.hasReceived && keys.length === 0) return;
     record = await update();
-    const others = (record?.keys ?? []).filter(([key]) => !keys.includes(key));
+    const others = record.keys.filter(([key]) => !keys.includes(key));
     sightings = new Map(others.map(String).map((one) => [one, (sightings.get(one) ?? 0) + 1]));
     for (const entry of others) {
       if ((sightings.get(String(entry)) ?? 0) <= UNLISTED_INSPECTIONS) continue;
       await options.unbind(entry[0]);
       await update(entry[0]);
     }
-    if (hasReceived && record?.hasReceived === false) record = await update();
+    if (hasReceived && !record.hasReceived) record = await update();
   };
   const sync = (): Promise<void> => {
     syncing ??= run()

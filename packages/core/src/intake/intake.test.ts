@@ -19,6 +19,7 @@ import type { ReceivedEvent } from "../ports/intake-store.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { IDLE_INFLOW } from "../testing/fixtures/brokers/idle-inflow.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createIntake, type Intake } from "./intake.ts";
 
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
@@ -41,6 +42,7 @@ function begin(
     project: project.name,
     intake: { broker, from: "in", topic: "events" },
     store: {
+      ...emptyMemoryStores().intake,
       async receive(events) {
         fail(events);
         stored.push(...events);

@@ -37,7 +37,7 @@ export async function receiveBatch(
     event: receivedEventOf(topic, delivery),
     sighting: findSighting(intake, delivery),
   }));
-  if (store.receiveUnidentified === undefined || all.every(({ sighting }) => !sighting)) {
+  if (all.every(({ sighting }) => !sighting)) {
     const events = all.map(({ event }) => event);
     await store.receive(events, storedAtMs);
     return;

@@ -17,6 +17,7 @@ import {
 import { isRedisMissing, TEST_REDIS_URL } from "../testing/fixtures/brokers/test-redis.ts";
 import { eventually } from "../testing/fixtures/eventually.ts";
 import { skipReason } from "../testing/fixtures/skip-reason.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createIntake } from "./intake.ts";
 
 const isMissing = await isRedisMissing();
@@ -90,6 +91,7 @@ describe.skipIf(isMissing)(
         logger: silentLogger,
         lanes: { commit: () => Promise.reject(new Error("no dead letter is expected")) },
         store: {
+          ...emptyMemoryStores().intake,
           async receive(events) {
             if (stored.size === 0) {
               await eventually(

@@ -23,17 +23,14 @@ export function createGroupStarter(
   if (group === undefined) return undefined;
   const topic = intakeTopic(intake);
   const update = (change: Partial<IntakeRecord>) =>
-    store.updateRecord?.(
-      `${topic} ${intakeName(intake)} group ${group.name}`,
-      (stored, sinceMs) => ({
-        ...(stored ?? { sinceMs, hasReceived: false, keys: [] }),
-        ...change,
-      }),
-    );
+    store.updateRecord(`${topic} ${intakeName(intake)} group ${group.name}`, (stored, sinceMs) => ({
+      ...(stored ?? { sinceMs, hasReceived: false, keys: [] }),
+      ...change,
+    }));
   let isStarted = false;
   return async () => {
     if (isStarted) return;
-    const hasStarted = (await update({}))?.hasStarted;
+    const { hasStarted } = await update({});
     const isOnlyObserved = await intakeUseOf(project, intake, store).isOnlyObserved();
     await group.create(await decideGroupStart(group, { isOnlyObserved, hasStarted }));
     await update({ hasStarted: true });

@@ -43,7 +43,7 @@ export interface TimerHoldOptions {
   readonly holdMs: number | undefined;
   /** How often the broker is asked. */
   readonly intervalMs: number;
-  readonly updateHold: NonNullable<IntakeStore["updateHold"]>;
+  readonly updateHold: IntakeStore["updateHold"];
   readonly logger: Logger;
 }
 

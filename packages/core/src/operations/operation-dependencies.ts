@@ -36,7 +36,7 @@ export interface Planning extends Omit<OperationDependencies, "lanes" | "command
     LaneStore,
     "load" | "findEnvelope" | "findLedger" | "findPastLetters" | "findKeyCalls" | "findFirstStart"
   >;
-  readonly commands: Omit<CommandStore, "findWork" | "findPast">;
+  readonly commands: Omit<CommandStore, "findWork">;
 }
 
 /** A project's dead-letter source and its queue. */

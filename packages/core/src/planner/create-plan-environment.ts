@@ -40,7 +40,7 @@ interface EnvironmentOptions {
  */
 export function createPlanEnvironment(
   options: EnvironmentOptions,
-  store: ChartStore,
+  store: Pick<ChartStore, "findChart" | "listSubscriptions">,
 ): PlanEnvironment & { readonly machines: LazyMachineCatalog } {
   const { project, keys, random } = options;
   const capture = createLetterCapture(project, keys);

@@ -1,6 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
-import type { ChartStore } from "../ports/engine-store.ts";
 import { defineProject } from "../projects/define-project.ts";
 import { directTopicOf } from "../projects/names.ts";
 import { createNewerRoutes } from "./newer-routes.ts";
@@ -17,9 +16,15 @@ function deliveryOn(topic: string): PreparedWork {
 
 describe("routes added by a newer deployment", () => {
   it("are looked up in the store for a delivery with an unknown route, but not for an event that a client sent directly", async () => {
-    const route = { topic: "orders", type: "placed", sink: "order", kind: "queue", event: null };
+    const route = {
+      topic: "orders",
+      type: "placed",
+      sink: "order",
+      kind: "queue" as const,
+      event: null,
+    };
     const listSubscriptions = vi.fn(async () => [route]);
-    const mark = createNewerRoutes(project, { listSubscriptions } as unknown as ChartStore);
+    const mark = createNewerRoutes(project, { listSubscriptions });
 
     const [direct] = await mark([deliveryOn(directTopicOf("order"))]);
     expect(direct?.hasNewerRoute).toBeUndefined();

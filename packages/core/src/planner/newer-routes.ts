@@ -15,7 +15,10 @@ export type MarkNewerRoutes = (
  * new revision has. Unless they are marked, its old charts would dead-letter or ignore them. Deliveries of a route that
  * is no longer registered are not marked, because no other worker would handle them.
  */
-export function createNewerRoutes(project: Project, store: ChartStore): MarkNewerRoutes {
+export function createNewerRoutes(
+  project: Project,
+  store: Pick<ChartStore, "listSubscriptions">,
+): MarkNewerRoutes {
   const isOwn = routedBy(subscriptionsOf(project));
   const isUnknown = (item: PreparedWork): boolean =>
     item.work.kind === "delivery" &&
@@ -24,7 +27,7 @@ export function createNewerRoutes(project: Project, store: ChartStore): MarkNewe
     machineOfTopic(item.work.delivery.topic) === undefined &&
     !isOwn(item);
   return (prepared) => {
-    if (store.listSubscriptions === undefined || !prepared.some(isUnknown)) return prepared;
+    if (!prepared.some(isUnknown)) return prepared;
     return store.listSubscriptions().then((registered) => {
       const isRegistered = routedBy(registered);
       return prepared.map((item) =>

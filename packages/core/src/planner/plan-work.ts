@@ -2,7 +2,6 @@ import type { Envelope } from "../envelope/envelope.ts";
 import { atEngineTime } from "../kernel/engine-time.ts";
 import { loggingLosses } from "../kernel/lost-values.ts";
 import { errorMessage } from "../kernel/thrown.ts";
-import type { LoadedWork } from "../ports/engine-store.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { DeliveryRecord, TimerRecord } from "../ports/records.ts";
 import { isReferring, RESULT_IS_MISSING } from "../ports/referring-form.ts";
@@ -15,6 +14,7 @@ import { planEffectResult } from "./plan-effect-result.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { planRelayResult } from "./plan-relay-result.ts";
 import { planTimer, planTimerFailure } from "./plan-timer.ts";
+import type { PlanningData } from "./planning-data.ts";
 import { withContradiction } from "./saga/contradicted-step.ts";
 import { followExpired } from "./saga/follow-up-call.ts";
 import { isItem } from "./saga/item-groups.ts";
@@ -32,20 +32,24 @@ const NEWER_ROUTE = "its route belongs to a newer version of the project than th
 const UNHANDLED: Plan = { outcome: "ignored" };
 
 /** Plan one work item. Pure: its inputs were loaded beforehand, and nothing is written. */
-export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
+export function planWork(env: PlanEnvironment, prepared: PreparedWork, loaded: PlanningData): Plan {
   return loggingLosses(env.lossLog, laneOf(prepared.work), () =>
     atEngineTime(env.clock, () => planKindOfWork(env, prepared, loaded)),
   );
 }
 
-function planKindOfWork(shared: PlanEnvironment, prepared: PreparedWork, loaded: LoadedWork): Plan {
+function planKindOfWork(
+  shared: PlanEnvironment,
+  prepared: PreparedWork,
+  loaded: PlanningData,
+): Plan {
   const { work } = prepared;
   const lane = laneOf(work);
   if (work.kind !== "relay-result" && isReferring(loaded.instance(lane)?.snapshot))
     return { outcome: "held", why: RESULT_IS_MISSING };
-  const ledger = loaded.ledger?.(lane);
+  const ledger = loaded.ledger(lane);
   const env = ledger
-    ? withContradiction(shared, loaded.instance(lane), ledger, loaded.pastLetters?.(lane))
+    ? withContradiction(shared, loaded.instance(lane), ledger, loaded.pastLetters(lane))
     : shared;
   switch (work.kind) {
     case "delivery": {
@@ -55,7 +59,7 @@ function planKindOfWork(shared: PlanEnvironment, prepared: PreparedWork, loaded:
         deliveryWork(env, prepared, work.delivery, loaded),
         settlementsOf(work.delivery),
       );
-      const line = plan.commit && loaded.line?.(plan.commit);
+      const line = plan.commit && loaded.line(plan.commit);
       if (plan.commit && line) return { ...plan, commit: ifUnchanged(plan.commit, line) };
       const { unstored } = work.delivery;
       return unstored === undefined ? plan : planUnstoredStart(plan, work.delivery, unstored);
@@ -88,7 +92,7 @@ function planKindOfWork(shared: PlanEnvironment, prepared: PreparedWork, loaded:
 export function planWriteFailure(
   env: PlanEnvironment,
   prepared: PreparedWork,
-  loaded: LoadedWork,
+  loaded: PlanningData,
   error: unknown,
 ): Plan {
   const { work } = prepared;
@@ -134,7 +138,7 @@ function deliveryWork(
   { machines }: PlanEnvironment,
   prepared: PreparedWork,
   delivery: DeliveryRecord,
-  loaded: LoadedWork,
+  loaded: PlanningData,
 ): DeliveryWork {
   const decoded = prepared.decoded ?? { kind: "corrupt", error: new Error("not decoded") };
   const lane = { machineId: delivery.sink, subject: delivery.subject };
@@ -146,12 +150,12 @@ function deliveryWork(
     delivery,
     instance,
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
-    firstStart: instance && loaded.firstStart?.(instance),
-    keyTag: instance ? undefined : loaded.keyTag?.(lane),
-    isRepeat: loaded.isRepeat?.(lane),
-    ledger: instance && loaded.ledger?.(instance),
-    isUndoneAbove: instance && loaded.isUndoneAbove?.(instance),
-    pastLetters: instance && loaded.pastLetters?.(instance),
+    firstStart: instance && loaded.firstStart(instance),
+    keyTag: instance ? undefined : loaded.keyTag(lane),
+    isRepeat: loaded.isRepeat(lane),
+    ledger: instance && loaded.ledger(instance),
+    isUndoneAbove: instance && loaded.isUndoneAbove(instance),
+    pastLetters: instance && loaded.pastLetters(instance),
     undoneStep: prepared.undoneStep,
     traceparent: prepared.span?.traceparent,
   };

@@ -31,6 +31,6 @@ export interface Plan {
    * dropped from memory for a while.
    */
   readonly isElsewhere?: true;
-  /** Set if the work is held only until it is planned with `LoadedWork.firstStart`. */
+  /** Set if the work is held only until it is planned with `PlanningData.firstStart`. */
   readonly needsFirstStart?: true;
 }

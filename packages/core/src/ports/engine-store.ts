@@ -27,12 +27,10 @@ import type {
   LetterRecord,
   PastAction,
   PastLetter,
-  ReadMember,
   RevisionRecord,
-  SagaPast,
   TimerRecord,
 } from "./records.ts";
-import type { MemberKey, ReplayOrigin, ShardFence, StepCommit } from "./step-commit.ts";
+import type { MemberKey, ShardFence, StepCommit } from "./step-commit.ts";
 
 /** Identifies one instance. */
 export interface InstanceKey {
@@ -50,21 +48,9 @@ export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
   receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
   /** For an instance that does not exist: the tag that its keys would get. The commit that creates it checks the tag. */
-  keyTag?(key: InstanceKey): string | undefined;
+  keyTag(key: InstanceKey): string | undefined;
   /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
-  isLeftOut?(key: InstanceKey): boolean;
-  /** Whether an event that only a later state takes repeats the one that led to the current state, under another id. */
-  isRepeat?(key: InstanceKey): boolean;
-  /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
-  firstStart?(key: InstanceKey): FirstStart | "unread" | undefined;
-  /** Loaded only for a saga that has received a reply which it does not wait for. */
-  ledger?(key: InstanceKey): readonly LedgerEntry[] | undefined;
-  /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
-  isUndoneAbove?(key: InstanceKey): boolean;
-  /** For such a saga: the dead letters that its ledger depends on. */
-  pastLetters?(key: InstanceKey): readonly PastLetter[] | undefined;
-  /** For such a saga: it and its ancestors, as they were before those reads. */
-  line?(key: InstanceKey): readonly ReadMember[] | undefined;
+  isLeftOut(key: InstanceKey): boolean;
 }
 
 /** What a commit wrote. */
@@ -88,7 +74,7 @@ export interface DeliveryRequest {
    * immediately.
    */
   readonly claimWith?: readonly string[];
-  /** Larger envelopes are left to {@link LaneStore.readEnvelopes}. Set only if the store has that method. */
+  /** Larger envelopes are left to {@link LaneStore.readEnvelopes}. */
   readonly envelopeBytesMax?: number | undefined;
 }
 
@@ -112,13 +98,9 @@ export interface LaneStore {
 
   /**
    * The envelopes of the first of these deliveries, in the same order, up to and including the one that reaches
-   * `bytesMax`. An entry is undefined if its delivery no longer exists. Without this method, a worker limits its
-   * buffered deliveries only in number.
+   * `bytesMax`. An entry is undefined if its delivery no longer exists.
    */
-  readEnvelopes?(
-    ids: readonly string[],
-    bytesMax: number,
-  ): Promise<readonly (string | undefined)[]>;
+  readEnvelopes(ids: readonly string[], bytesMax: number): Promise<readonly (string | undefined)[]>;
 
   /** Record which deliveries this worker may be handling, replacing its previous claim. */
   holdDeliveries(ids: readonly string[], alone: boolean): Promise<void>;
@@ -134,7 +116,7 @@ export interface LaneStore {
   ): Promise<LoadedWork>;
 
   /** The {@link LoadedWork.keyTag} of a subject that has never had an instance, as of the last heartbeat. */
-  firstKeyTag?(): string | undefined;
+  firstKeyTag(): string | undefined;
 
   /**
    * Write commits in one transaction and lease the effects they create to this worker. If several commits belong to one
@@ -181,30 +163,24 @@ export interface LaneStore {
    * The types of the events that followed a relay's or feed's dead letter on its topic and subject, apart from those that
    * are pending or dead-lettered for the same consumer.
    */
-  findOvertakingTypes?(letter: LetterRecord): Promise<readonly string[]>;
+  findOvertakingTypes(letter: LetterRecord): Promise<readonly string[]>;
 
-  /** Whether any receipt of a scope has the fingerprint. Without this method, only an event's id shows that it is a repeat. */
-  hasFingerprint?(scope: string, fingerprint: string): Promise<boolean>;
+  /** Whether any receipt of a scope has the fingerprint. */
+  hasFingerprint(scope: string, fingerprint: string): Promise<boolean>;
 
-  /** The event that gave an existing instance its input. Without this method, every second start is a duplicate. */
-  findFirstStart?(key: InstanceKey, startEvent: string | undefined): Promise<FirstStart>;
+  /** The event that gave an existing instance its input. */
+  findFirstStart(key: InstanceKey, startEvent: string | undefined): Promise<FirstStart>;
 
-  /** A saga's ledger; undefined for any other instance. Without this method, a replay publishes no `.compensated`. */
-  findLedger?(key: InstanceKey): Promise<readonly LedgerEntry[] | undefined>;
+  /** A saga's ledger; undefined for any other instance. */
+  findLedger(key: InstanceKey): Promise<readonly LedgerEntry[] | undefined>;
   /** A dead letter that the ledger names. */
-  findLetter?(letterId: string): Promise<LetterRecord | undefined>;
+  findLetter(letterId: string): Promise<LetterRecord | undefined>;
   /** The dead letters that a saga's ledger depends on, oldest first. */
-  findPastLetters?(key: InstanceKey): Promise<readonly PastLetter[]>;
-  /**
-   * An instance's calls with these idempotency keys, oldest first. Without this method, a call of a step with a key
-   * lifetime or a lookup fails.
-   */
-  findKeyCalls?(key: InstanceKey, idempotencyKeys: readonly string[]): Promise<readonly KeyCall[]>;
-  /**
-   * One member for each key, in order. Without this method, a repair reads them with the other methods, and its commit
-   * notices only a new revision.
-   */
-  findMembers?(keys: readonly MemberKey[]): Promise<readonly FamilyMember[]>;
+  findPastLetters(key: InstanceKey): Promise<readonly PastLetter[]>;
+  /** An instance's calls with these idempotency keys, oldest first. */
+  findKeyCalls(key: InstanceKey, idempotencyKeys: readonly string[]): Promise<readonly KeyCall[]>;
+  /** One member for each key, in order. */
+  findMembers(keys: readonly MemberKey[]): Promise<readonly FamilyMember[]>;
 }
 
 /**
@@ -238,8 +214,8 @@ export interface TimerPage {
   readonly hasWaiting?: boolean;
 }
 
-/** Leases of service calls. A store without the methods of {@link ItemStore} cannot run a `forEach`. */
-export interface EffectStore extends Partial<ItemStore> {
+/** Leases of service calls. */
+export interface EffectStore extends ItemStore {
   /**
    * Lease due, unleased calls in the given shards, and count the attempt that is about to begin. An expired lease
    * counts as a crash, and its unfinished attempt counts only if the call ran in isolation.
@@ -257,51 +233,41 @@ export interface EffectStore extends Partial<ItemStore> {
     largeLimit?: number,
     only?: readonly DueCalls[],
   ): Promise<readonly EffectRecord[]>;
-  /**
-   * Count the claimable calls that have no declared limit, up to `countMax` of each kind, earliest kind first. Without this method, machines
-   * do not take turns for slots, and one service's retries can hold them all.
-   */
-  listDueCalls?(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
+  /** Count the claimable calls that have no declared limit, up to `countMax` of each kind, earliest kind first. */
+  listDueCalls(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
   /**
    * Undo the leases of calls that could not start. They keep their due times, and the timeouts of their saga steps pause
-   * until they are claimed. Without this method, a saga's calls wait in the worker's memory, and their timeouts run.
+   * until they are claimed.
    */
-  deferCalls?(calls: readonly DeferredCall[]): Promise<void>;
+  deferCalls(calls: readonly DeferredCall[]): Promise<void>;
   /**
    * Like `claimEffects`, but for the queues of one service, within its limits and atomically across workers. It takes
-   * the oldest calls of any shard, round-robin across keys. A store without this method cannot run a project that sets
-   * a limit.
+   * the oldest calls of any shard, round-robin across keys.
    *
    * @param onNext - receives the time after which another claim may admit more, if that is known
    */
-  claimLimited?(
+  claimLimited(
     service: ServiceLimit,
     limit: number,
     onNext?: (delayMs: number) => void,
     bytesMax?: number,
   ): Promise<readonly EffectRecord[]>;
-  /** Whether calls of a limited service are due and not leased. Without this method, a scheduled run does not wait for them. */
-  hasQueuedCalls?(service: ServiceLimit): Promise<boolean>;
-  /**
-   * Move leased calls into queues, without counting their attempt or changing their due time. Without this method and
-   * `reportPermits`, `concurrency` is the only limit that a project can set.
-   */
-  queueCalls?(calls: readonly QueuedCall[]): Promise<void>;
+  /** Whether calls of a limited service are due and not leased. */
+  hasQueuedCalls(service: ServiceLimit): Promise<boolean>;
+  /** Move leased calls into queues, without counting their attempt or changing their due time. */
+  queueCalls(calls: readonly QueuedCall[]): Promise<void>;
   /** Renew or end the permits that `claimLimited` granted. A permit that is not renewed ends with its lease. */
-  reportPermits?(permits: readonly PermitReport[]): Promise<void>;
+  reportPermits(permits: readonly PermitReport[]): Promise<void>;
   /**
    * Store the progress of a running call.
    *
    * @returns false, and stores nothing, if the attempt no longer holds the call's lease
    */
-  saveProgress?(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
+  saveProgress(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
   /** The latest progress saved by the `call.earlierAttempts` previous calls of the same saga step. */
-  findEarlierProgress?(effect: EffectRecord): Promise<JsonValue | undefined>;
-  /**
-   * Return the ids of those given calls whose subjects are outside these shards. Without this method, a callback actor
-   * stays with its worker when its shard moves.
-   */
-  findOutside?(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
+  findEarlierProgress(effect: EffectRecord): Promise<JsonValue | undefined>;
+  /** Return the ids of those given calls whose subjects are outside these shards. */
+  findOutside(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**
    * Re-lease the calls that this worker already holds, excluding `exceptIds`. No attempt is counted, because the one
    * counted with the original lease never began.
@@ -343,37 +309,25 @@ export interface EffectStore extends Partial<ItemStore> {
    * @param refusal - added to the call's errors
    * @param note - stored in the same write, as by `recordKeyNote`
    */
-  recordLookup?(
+  recordLookup(
     effectId: string,
     found: Found,
     refusal?: ErrorRecord,
     note?: KeyNote,
   ): Promise<void>;
-  /**
-   * What a call's instance has done since; undefined if the call has been deleted. Without this method, the abandoned
-   * calls of charts and XState machines are not reported.
-   */
-  findLaterWork?(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
+  /** What a call's instance has done since; undefined if the call has been deleted. */
+  findLaterWork(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
   /** Store a call as abandoned and due, unless a higher ending is known. A commit does so for the attempted calls that it cancels. */
-  noteAbandoned?(effectId: string, ending: AbandonedEnding): Promise<void>;
+  noteAbandoned(effectId: string, ending: AbandonedEnding): Promise<void>;
   /**
    * The abandoned calls that are due, which become due again after `ABANDONED_RECHECK_MS`. A running one is due when its lease
    * expires. One that this worker has leased, and that is not among `heldIds`, is returned as stopped.
    */
-  claimAbandoned?(heldIds: readonly string[]): Promise<readonly AbandonedCall[]>;
+  claimAbandoned(heldIds: readonly string[]): Promise<readonly AbandonedCall[]>;
   /** Mark an abandoned call as decided, provided that its ending has not changed. */
-  endAbandoned?(effectId: string, ending: AbandonedEnding): Promise<void>;
+  endAbandoned(effectId: string, ending: AbandonedEnding): Promise<void>;
   /** Append a note to a call, whatever its status. */
-  recordKeyNote?(effectId: string, note: KeyNote): Promise<void>;
-  /**
-   * Lease a dead-lettered call, to end it with what a lookup has found. Undefined if it is no longer dead-lettered. The engine
-   * needs it only if the store has no `findMembers`.
-   */
-  leaseDeadCall?(
-    effectId: string,
-    commandId: string,
-    replay: ReplayOrigin,
-  ): Promise<EffectRecord | undefined>;
+  recordKeyNote(effectId: string, note: KeyNote): Promise<void>;
   /**
    * Release these calls without counting their attempt; they are due again after `delayMs`.
    *
@@ -395,10 +349,10 @@ export interface CommandStore {
   claimCommands(shards: readonly number[], limit: number): Promise<readonly CommandRecord[]>;
   findLetter(letterId: string): Promise<LetterRecord | undefined>;
   /** Whether the audit log has a send of these dead letters with the outcome `unknown`, and no confirmed one after it. */
-  isLastSendUnconfirmed?(letterIds: readonly string[]): Promise<boolean>;
+  isLastSendUnconfirmed(letterIds: readonly string[]): Promise<boolean>;
   /** When a job's dead letters were selected. */
-  findSelectionTime?(jobId: string): Promise<Date | undefined>;
-  readonly imported?: ImportedLetterStore;
+  findSelectionTime(jobId: string): Promise<Date | undefined>;
+  readonly imported: ImportedLetterStore;
   findEffect(effectId: string): Promise<(EffectRecord & { readonly status: string }) | undefined>;
   /**
    * An instance's pending work. Call it after loading the instance: any change in between then raises the revision, so
@@ -413,16 +367,14 @@ export interface CommandStore {
     refs: readonly string[],
     upToRevision: number,
   ): Promise<readonly EarlierCall[]>;
-  /** The facts about a saga's earlier executions that a restart needs. Without this method, restarts are refused. */
-  findPast?(key: InstanceKey): Promise<SagaPast>;
   /** What is known of an unknown outcome, if that has changed, or it was reported again, since it was selected for this job. */
-  findNewEvidence?(jobId: string, letterId: string): Promise<LetterEvidence | undefined>;
-  /** The latest late report of a command's dead letter. Without this method, a resolution neither checks nor mentions it. */
-  findLateReport?(commandId: string, letterId: string): Promise<LateReport | undefined>;
+  findNewEvidence(jobId: string, letterId: string): Promise<LetterEvidence | undefined>;
+  /** The latest late report of a command's dead letter. */
+  findLateReport(commandId: string, letterId: string): Promise<LateReport | undefined>;
   /** The latest actions on these instances and their dead letters, newest first. */
-  listLastActions?(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
-  /** Release a claimed command for its shard's new owner. Without this method, that worker waits for the claim to expire. */
-  releaseCommand?(commandId: string): Promise<void>;
+  listLastActions(keys: readonly InstanceKey[]): Promise<readonly PastAction[]>;
+  /** Release a claimed command for its shard's new owner. */
+  releaseCommand(commandId: string): Promise<void>;
   finishCommand(
     commandId: string,
     status: "done" | "refused" | "failed",
@@ -446,7 +398,7 @@ export interface WorkerStore {
     readonly nowMs?: number;
   }>;
   /** Replace the stored status of this worker's dead-letter sources and intakes. */
-  reportInputs?(reports: readonly InputReport[]): Promise<void>;
+  reportInputs(reports: readonly InputReport[]): Promise<void>;
   /**
    * Deregister, which releases everything that this worker holds immediately.
    *
@@ -475,9 +427,9 @@ export interface ChartStore {
   /** The most recently registered chart of a machine with this version name. */
   findVersion(machineId: string, version: string): Promise<ChartRecord | undefined>;
   /** The distinct names of a machine's versions, newest first; empty for an unknown machine. */
-  listVersions?(machineId: string): Promise<readonly string[]>;
+  listVersions(machineId: string): Promise<readonly string[]>;
   /** The ids of the project's charts that have running instances. */
-  listRunningCharts?(): Promise<readonly number[]>;
-  /** The registered routes and relays. Needed only where workers of different revisions share the store. */
-  listSubscriptions?(): Promise<readonly Subscription[]>;
+  listRunningCharts(): Promise<readonly number[]>;
+  /** The registered routes and relays. */
+  listSubscriptions(): Promise<readonly Subscription[]>;
 }

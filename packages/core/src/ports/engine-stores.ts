@@ -15,7 +15,7 @@ import type { ScheduleStore } from "./schedule-store.ts";
 /** All the stores that an engine needs. */
 export interface EngineStores {
   /** The name of the underlying system, for logs. */
-  readonly name?: string;
+  readonly name: string;
   readonly lanes: LaneStore;
   readonly effects: EffectStore;
   readonly commands: CommandStore;
@@ -26,13 +26,13 @@ export interface EngineStores {
   readonly intake: IntakeStore;
   readonly upkeep: UpkeepStore;
   readonly wakeUps: WakeUps;
-  /** A subject's shard. Only a store that can write `StepCommit.start` has this. */
-  readonly predictShard?: (subject: string) => number;
+  /** The shard for a subject's `StepCommit.start`; undefined if the start must be published instead. */
+  predictShard(subject: string): number | undefined;
   /**
    * Compare the registered worker's seal keys with the keys of the stored dead-letter originals and of the other
    * workers.
    */
-  checkSealKeys?(ring: SealKeyRing): Promise<KeyMismatch | undefined>;
+  checkSealKeys(ring: SealKeyRing): Promise<KeyMismatch | undefined>;
 }
 
 /** Housekeeping that any worker may do at any time. */
@@ -49,7 +49,7 @@ export interface UpkeepStore {
   /** Sample the size and age of each queue's backlog, at most once per minute across all callers. */
   recordPipes(): Promise<void>;
   /** Sample the size of the store, at most once per day across all callers. */
-  recordSize?(): Promise<void>;
+  recordSize(): Promise<void>;
   /** Delete old per-minute and per-hour counts and samples. */
   forgetOldCounts(): Promise<number>;
   /** Apply dead-letter changes to their tallies. Safe to call at any frequency. */
@@ -57,17 +57,17 @@ export interface UpkeepStore {
   /** Roll up older hourly tallies into daily ones. */
   rollUpTallies(): Promise<void>;
   /** Update the index of searchable fields. @returns whether more work is ready */
-  indexFields?(bytesMax?: number): Promise<boolean>;
+  indexFields(bytesMax?: number): Promise<boolean>;
   /** Find the receivers and steps at which observed orders have stalled. */
-  judgeStalls?(): Promise<void>;
+  judgeStalls(): Promise<void>;
   /** Assign failed sagas to their failure groups. @returns whether more failed sagas are ready */
-  groupFailures?(bytesMax?: number): Promise<boolean>;
+  groupFailures(bytesMax?: number): Promise<boolean>;
   /** Update the index of the effects that rollbacks have left. @returns whether more sagas are ready */
-  indexLeftEffects?(bytesMax?: number): Promise<boolean>;
+  indexLeftEffects(bytesMax?: number): Promise<boolean>;
   /** Update the observed orders and the summaries of their steps. @returns whether more events are ready */
-  indexOrders?(): Promise<boolean>;
+  indexOrders(): Promise<boolean>;
   /** End the operator commands that wait for a child saga which has stopped again. */
-  endBlockedCommands?(): Promise<void>;
+  endBlockedCommands(): Promise<void>;
   /** Delete dead letters past their retention period, and audit the deletion. @returns the number deleted */
   purgeLetters(retention: LetterRetention): Promise<number>;
 }

@@ -83,31 +83,31 @@ export interface IntakeStore {
    */
   receive(events: readonly ReceivedEvent[], storedAtMs?: number): Promise<ReceivedCounts>;
   /** Like `receive`, for messages without an id. Stores all of the plan atomically, and one plan of an intake at a time. */
-  receiveUnidentified?(
+  receiveUnidentified(
     intake: string,
     storedAtMs: number | undefined,
     plan: PlanReception,
   ): Promise<void>;
   /** The types that any project routes, relays or optionally feeds from a topic, with `*` if one takes all. */
-  listConsumedTypes?(topic: string, includesFeeds?: boolean): Promise<readonly string[]>;
+  listConsumedTypes(topic: string, includesFeeds?: boolean): Promise<readonly string[]>;
   /** The types of a topic's recent events that have a subject. */
-  listTypesWithSubject?(topic: string): Promise<readonly string[]>;
+  listTypesWithSubject(topic: string): Promise<readonly string[]>;
   /** Store a Kafka topic's number of partitions, unless one is stored and `replaces` is false. @returns the stored number */
-  keepPartitions?(topic: string, partitions: number, replaces: boolean): Promise<number>;
+  keepPartitions(topic: string, partitions: number, replaces: boolean): Promise<number>;
   /** Replace an intake's hold atomically. `change` gets the store's time, and may be called again. @returns the new state */
-  updateHold?(
+  updateHold(
     intake: string,
     change: (stored: HoldState | undefined, nowMs: number) => HoldState,
   ): Promise<HoldState>;
-  /** Records which worker reads an intake that must have one reader. Absent if the store serves only one process. */
-  readonly readers?: {
+  /** Records which worker reads an intake that must have one reader. */
+  readonly readers: {
     /** Become the reader, unless another live worker is. @returns undefined if another one is */
     claim(intake: string): Promise<ReaderClaim | undefined>;
     /** See `HeldLease.release`. */
     release(intake: string, isSettled: boolean): Promise<void>;
   };
   /** Like `updateHold`, for an intake's record. */
-  updateRecord?(
+  updateRecord(
     intake: string,
     change: (stored: IntakeRecord | undefined, nowMs: number) => IntakeRecord,
   ): Promise<IntakeRecord>;

@@ -393,10 +393,12 @@ export interface FamilyMember extends MemberKey {
   readonly actions: readonly PastCall[];
   /**
    * Changes with each dead letter of a call or state, and with each late result, finding, answer and replay. Empty if the
-   * instance has none of these. A call's ordinary progress does not change it. Undefined if the store has no versions.
+   * instance has none of these. A call's ordinary progress does not change it.
    */
-  readonly version: string | undefined;
+  readonly version: string;
 }
 
-/** What a commit can check of a member. */
-export type ReadMember = MemberKey & Pick<FamilyMember, "instance" | "version">;
+/** What a commit can check of a member. Without a `version`, it checks only the instance's revision. */
+export interface ReadMember extends MemberKey, Pick<FamilyMember, "instance"> {
+  readonly version: string | undefined;
+}

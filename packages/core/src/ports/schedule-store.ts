@@ -51,9 +51,9 @@ export interface ScheduleStore {
    *
    * @param lettersOf - the dead letters to store together with a plan
    */
-  runDueSchedules?(lettersOf?: PlanLetters): Promise<DueSchedules>;
+  runDueSchedules(lettersOf?: PlanLetters): Promise<DueSchedules>;
   /** Have `runDueSchedules` start occurrences that the schedule has missed. */
-  catchUp?: (schedule: string, missed: readonly Timetable[]) => Promise<void>;
+  catchUp(schedule: string, missed: readonly Timetable[]): Promise<void>;
 }
 
 export type PlanLetters = (plan: SchedulePlan) => readonly NewDeadLetter[];

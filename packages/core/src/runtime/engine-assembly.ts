@@ -1,4 +1,3 @@
-import { claimLimitedFrom } from "../effects/claim-limited.ts";
 import { claimUnlimited } from "../effects/claim-unlimited.ts";
 import { createEffectRunner, type EffectRunner } from "../effects/effect-runner.ts";
 import { createLostCalls } from "../effects/lost-calls.ts";
@@ -93,7 +92,7 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
     if (limits.length > 0) await effects.reportLimited();
     return effects.turns.serve({
       async limited(limit, slots) {
-        const claimed = await claimLimitedFrom(stores.effects, limit, slots, claimIn, bytesMax);
+        const claimed = await stores.effects.claimLimited(limit, slots, claimIn, bytesMax);
         effects.start(claimed);
         return claimed.length;
       },

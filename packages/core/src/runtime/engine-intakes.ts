@@ -12,7 +12,6 @@ import { reconcileDeadLetters } from "../intake/reconcile-dead-letters.ts";
 import { createGroupStarter } from "../intake/start-group.ts";
 import { createTimerHold, type TimerHold, withoutHeldTimers } from "../intake/timer-hold.ts";
 import { type Clock, systemClock } from "../kernel/clock.ts";
-import { InvalidConfigError } from "../kernel/errors.ts";
 import type { PeriodicTask } from "../kernel/every.ts";
 import { divideReadBytes, readBytesOf } from "../kernel/in-flight-bytes.ts";
 import type { Logger } from "../kernel/logger.ts";
@@ -89,8 +88,8 @@ export function createEngineIntakes(options: {
     watches.push(outcomes);
     if (open.source.paused) return;
     const store = stores.commands.imported;
-    const keyed = store && { name: open.source.name, queue: open.queue, keys, store, capture };
-    const lanes = keyed ? joiningLanes(stores.lanes, keyed) : stores.lanes;
+    const keyed = { name: open.source.name, queue: open.queue, keys, store, capture };
+    const lanes = joiningLanes(stores.lanes, keyed);
     imports.push(
       importDeadLetters(
         {
@@ -104,7 +103,7 @@ export function createEngineIntakes(options: {
         stopped.signal,
       ),
     );
-    if (keyed) imports.push(reconcileDeadLetters(keyed, logger, stopped.signal));
+    imports.push(reconcileDeadLetters(keyed, logger, stopped.signal));
   };
   return {
     startGroup: async (intake) => starters.get(intake)?.(),
@@ -115,7 +114,7 @@ export function createEngineIntakes(options: {
         const open = options.sources.find(name);
         if (open !== undefined) startSource(open);
       }
-      const store = async () => stores.workers.reportInputs?.(reports());
+      const store = () => stores.workers.reportInputs(reports());
       reporter = reportInputs(watches, { store, intervalMs: options.reportMs, logger });
       if (watches.length === 0) return;
       reporter.start();
@@ -146,21 +145,17 @@ function holdOf(
   { project, store, ...parts }: SharedParts,
 ): TimerHold | undefined {
   const { holdTimersMs: holdMs } = intake;
-  const updateHold = store.updateHold?.bind(store);
-  if (holdMs && updateHold === undefined)
-    throw new InvalidConfigError("holdTimersMs", "needs an intake store with updateHold");
   const consumers = project.routes.filter(({ topic }) => topic === intakeTopic(intake));
   const machines = [...new Set(consumers.map(({ machine }) => machine))];
-  if (holdMs === 0 || machines.length === 0 || updateHold === undefined) return undefined;
+  if (holdMs === 0 || machines.length === 0) return undefined;
   const name = storedNameOf(intake, project);
-  return createTimerHold({ ...parts, name, machines, holdMs, updateHold });
+  return createTimerHold({ ...parts, name, machines, holdMs, updateHold: store.updateHold });
 }
 
 function readerLeaseOf(
   intake: IntakeDefinition,
   { project, store: { readers }, intervalMs }: SharedParts,
-): ReaderLease | undefined {
-  if (readers === undefined) return undefined;
+): ReaderLease {
   const name = storedNameOf(intake, project);
   return createReaderLease({
     claim: () => readers.claim(name),

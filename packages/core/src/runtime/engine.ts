@@ -134,7 +134,7 @@ export function createEngineWith(
   const timings = { ...DEFAULT_TIMINGS, ...options.timings };
   const dispatcherLimits = withDefaultLimits(options.limits);
   const feeds = createEngineFeeds(options);
-  const watch = watchStore(options.stores.lanes, options.stores.name ?? "store", logger);
+  const watch = watchStore(options.stores.lanes, options.stores.name, logger);
   const registration = createRegistration(options.stores.workers, options);
   const { parts, stores, effects, limits, startLostCalls, claimCalls } = assembleEngine(
     {
@@ -293,7 +293,7 @@ export function createEngineWith(
   // Compile every version in use, so that an instance without code is reported as held before it has any work.
   const versions = every(
     VERSIONS_POLL_MS,
-    async () => prepareCharts((await stores.charts.listRunningCharts?.()) ?? []),
+    async () => prepareCharts(await stores.charts.listRunningCharts()),
     logger,
     "the versions in use could not be read",
   );

@@ -5,6 +5,7 @@ import { START_EVENT } from "../envelope/event-names.ts";
 import { LookupRefusedError } from "../planner/errors.ts";
 import type { Plan } from "../planner/plan.ts";
 import { planWork } from "../planner/plan-work.ts";
+import { NOTHING_LOADED } from "../planner/planning-data.ts";
 import { findChild } from "../planner/saga/child-links.ts";
 import type { EffectOutcome, PreparedWork } from "../planner/work/work.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -71,7 +72,7 @@ function errorOf(Class: ErrorConstructor, facts: object): Error {
  */
 export function takeMove(model: Model, world: World, move: Move): readonly [Outcome, World][] {
   const work = workOf(model, move);
-  const loaded = { instance: () => world.instance, receipt: () => undefined };
+  const loaded = { ...NOTHING_LOADED, instance: () => world.instance };
   return model.choices
     .branches(world.assumptions, () =>
       planWithItems(model, world, work, (one) => planWork(model.env, one, loaded)),

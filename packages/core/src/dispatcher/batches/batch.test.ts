@@ -9,6 +9,7 @@ import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import type { StepCommit } from "../../ports/step-commit.ts";
 import { testPlanEnvironment } from "../../testing/fixtures/sagas/plan-environment.ts";
+import { emptyMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 import { createRedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import { runBatch } from "./batch.ts";
 import { createInstanceCache } from "./instance-cache.ts";
@@ -39,11 +40,14 @@ function smallStore() {
     const { expectedRevision: _expected, ...written } = instance;
     instances.set(subject, { machineId, subject, ...written });
   };
-  const store: Pick<LaneStore, "load" | "commit"> = {
+  const { lanes } = emptyMemoryStores();
+  const store: LaneStore = {
+    ...lanes,
     load: async (_keys, receiptKeys) => {
       asked.loads += 1;
       if (receiptKeys.length > 0) asked.inbox += 1;
       return {
+        ...(await lanes.load([], [])),
         instance: ({ subject }) => instances.get(subject),
         receipt: ({ key }) => {
           const isAsked = receiptKeys.some((asking) => asking.key === key);
@@ -64,7 +68,7 @@ function smallStore() {
       return { effects: [], hasDeliveries: false };
     },
   };
-  return { store: store as LaneStore, instances, asked };
+  return { store, instances, asked };
 }
 
 const delivery = (

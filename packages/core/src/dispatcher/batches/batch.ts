@@ -3,9 +3,10 @@ import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
 import { resultText } from "../../kernel/result-texts.ts";
 import type { Plan } from "../../planner/plan.ts";
 import { type PreparedWork, planWork, planWriteFailure } from "../../planner/plan-work.ts";
+import type { PlanningData } from "../../planner/planning-data.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
-import type { CommittedSteps, LaneStore, LoadedWork } from "../../ports/engine-store.ts";
+import type { CommittedSteps, LaneStore } from "../../ports/engine-store.ts";
 import { CommitConflictError } from "../../ports/errors.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
@@ -240,7 +241,7 @@ async function runAlone(
  * Plan a work item, and turn an exception into a failure plan for that item. Planning throws only on an engine bug,
  * which must not stop the other lanes of the batch.
  */
-function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: LoadedWork): Plan {
+function planSafely(deps: BatchDependencies, item: PreparedWork, loaded: PlanningData): Plan {
   try {
     cacheResultText(item.work);
     return planWork(deps.env, item, loaded);

@@ -1,12 +1,13 @@
 import { findRepeatQuery } from "../../planner/early-event.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { PreparedWork } from "../../planner/plan-work.ts";
+import { NOTHING_LOADED, type PlanningData } from "../../planner/planning-data.ts";
 import { mayBeContradicted } from "../../planner/saga/contradicted-step.ts";
 import { isItem } from "../../planner/saga/item-groups.ts";
 import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
-import type { InstanceKey, LaneStore, LoadedWork, ReceiptKey } from "../../ports/engine-store.ts";
+import type { InstanceKey, LaneStore, ReceiptKey } from "../../ports/engine-store.ts";
 import type { FirstStart } from "../../ports/first-start.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter, ReadMember } from "../../ports/records.ts";
@@ -40,7 +41,7 @@ export interface LoadDependencies {
 
 /** The data for planning, and how fresh it is. */
 export interface Loaded {
-  readonly work: LoadedWork;
+  readonly work: PlanningData;
   /** Lanes whose instance came from the cache. */
   readonly fromCache: Pick<ReadonlySet<string>, "has">;
   readonly askedInbox: boolean;
@@ -68,36 +69,36 @@ export async function loadUnknown(
   const receipts = askedInbox ? prepared.flatMap(receiptKeyOf) : [];
   const isKnown = unknown.length + receipts.length === 0;
   const stored = isKnown
-    ? NOTHING
+    ? undefined
     : await deps.store.load(uniqueKeys(unknown), receipts, deps.loadBytesMax);
   const instanceOf = (key: InstanceKey) => {
-    const instance = known.get(laneKey(key)) ?? stored.instance(key);
+    const instance = known.get(laneKey(key)) ?? stored?.instance(key);
     return instance === "none" ? undefined : instance;
   };
-  const work: LoadedWork = {
+  const work: PlanningData = {
+    ...NOTHING_LOADED,
     instance: instanceOf,
-    receipt: stored.receipt,
+    receipt: (key) => stored?.receipt(key),
     firstStart: () => "unread",
-    keyTag: (key) => (known.has(laneKey(key)) ? deps.store.firstKeyTag?.() : stored.keyTag?.(key)),
+    keyTag: (key) => (known.has(laneKey(key)) ? deps.store.firstKeyTag() : stored?.keyTag(key)),
   };
   await prepareChartsOf(deps, lanes, work);
   const late = lanesWithLedgers(prepared, work);
   const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
-  const leftOut = isKnown
-    ? []
-    : prepared.filter((item) => lanesOf([item]).some((lane) => stored.isLeftOut?.(lane)));
+  const leftOut = stored
+    ? prepared.filter((item) => lanesOf([item]).some((lane) => stored.isLeftOut(lane)))
+    : [];
   return { work: whole, fromCache: known, askedInbox, leftOut };
 }
-
-const NOTHING: LoadedWork = { instance: () => undefined, receipt: () => undefined };
 
 /** Read all planning data from the store, bypassing the cache. */
 export async function load(
   deps: LoadDependencies,
   prepared: readonly PreparedWork[],
-): Promise<LoadedWork> {
+): Promise<PlanningData> {
   const lanes = lanesOf(prepared);
-  const work = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
+  const stored = await deps.store.load(uniqueKeys(lanes), prepared.flatMap(receiptKeyOf));
+  const work = { ...NOTHING_LOADED, ...stored };
   await prepareChartsOf(deps, lanes, work);
   const starts = new Map<string, FirstStart | undefined>();
   const repeats = new Set<string>();
@@ -110,7 +111,7 @@ export async function load(
       decoded &&
       dedup &&
       findRepeatQuery(deps.env, { ...received, decoded, dedup, delivery: item.delivery });
-    if (query && (await deps.store.hasFingerprint?.(query.scope, query.fingerprint)))
+    if (query && (await deps.store.hasFingerprint(query.scope, query.fingerprint)))
       repeats.add(laneKey(lane));
   }
   const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work);
@@ -124,7 +125,7 @@ export async function load(
 /** Instances whose ledger the planner needs, to judge a late reply or to stop a request after a contradicted step. */
 function lanesWithLedgers(
   prepared: readonly PreparedWork[],
-  loaded: LoadedWork,
+  loaded: PlanningData,
 ): readonly InstanceRecord[] {
   return prepared.flatMap(({ work, decoded }) => {
     const instance = needsInstance(work) ? loaded.instance(laneOf(work)) : undefined;
@@ -137,8 +138,8 @@ function lanesWithLedgers(
 async function withLedgers(
   { store }: LoadDependencies,
   lanes: readonly InstanceRecord[],
-  loaded: LoadedWork,
-): Promise<LoadedWork> {
+  loaded: PlanningData,
+): Promise<PlanningData> {
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
   const undoneAbove = new Set<string>();
   const letters = new Map<string, readonly PastLetter[] | undefined>();
@@ -150,15 +151,12 @@ async function withLedgers(
       laneKey(lane),
       line.map((one) => (one.callKey ? one : { ...one, instance: lane })),
     );
-    ledgers.set(laneKey(lane), await store.findLedger?.(lane));
-    letters.set(laneKey(lane), await store.findPastLetters?.(lane));
+    ledgers.set(laneKey(lane), await store.findLedger(lane));
+    letters.set(laneKey(lane), await store.findPastLetters(lane));
     if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
   }
   return {
-    instance: (key) => loaded.instance(key),
-    receipt: (key) => loaded.receipt(key),
-    firstStart: loaded.firstStart,
-    keyTag: (key) => loaded.keyTag?.(key),
+    ...loaded,
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
     line: (key) => lines.get(laneKey(key)),
@@ -169,7 +167,7 @@ async function withLedgers(
 async function prepareChartsOf(
   deps: LoadDependencies,
   lanes: readonly InstanceKey[],
-  work: LoadedWork,
+  work: PlanningData,
 ): Promise<void> {
   const chartIds = new Set(lanes.map((lane) => work.instance(lane)?.chartId));
   await deps.prepareCharts([...chartIds].filter((id) => id !== undefined));

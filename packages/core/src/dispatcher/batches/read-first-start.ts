@@ -31,6 +31,6 @@ export async function readFirstStart(
   const names = event === undefined ? [type, defaultEventName(type)] : [event];
   const isStart = names.some((name) => name === START_EVENT || name === logic.startEvent);
   return isStart && secondStart !== "ignore"
-    ? store.findFirstStart?.(instance, logic.startEvent)
+    ? store.findFirstStart(instance, logic.startEvent)
     : undefined;
 }

@@ -9,15 +9,11 @@ import type { MemberKey } from "../../ports/step-commit.ts";
  * @throws {StoreUnavailableError} if the store cannot be reached
  */
 export async function readLine(
-  store: Pick<LaneStore, "load" | "findMembers">,
+  store: Pick<LaneStore, "findMembers">,
   { machineId, subject, callKey }: MemberKey,
 ): Promise<readonly ReadMember[]> {
-  const key = { machineId, subject, callKey };
-  const member: ReadMember = (await store.findMembers?.([key]))?.[0] ?? {
-    ...key,
-    instance: (await store.load([key], [])).instance(key),
-    version: undefined,
-  };
-  const parent = member.instance && parentKeyOf(member.instance);
-  return [...(parent ? await readLine(store, parent) : []), member];
+  const members = await store.findMembers([{ machineId, subject, callKey }]);
+  const instance = members[0]?.instance;
+  const parent = instance && parentKeyOf(instance);
+  return [...(parent ? await readLine(store, parent) : []), ...members];
 }

@@ -19,8 +19,8 @@ export async function isUndoneAbove(
   const parent = link && (await store.load([link], [])).instance(link);
   if (parent === undefined) return false;
   const ownKey = keyOfChild(subject);
-  const entry = (await store.findLedger?.(parent))?.find(({ key }) => key === ownKey);
-  const letter = entry?.deadLetterId && (await store.findLetter?.(entry.deadLetterId));
+  const entry = (await store.findLedger(parent))?.find(({ key }) => key === ownKey);
+  const letter = entry?.deadLetterId && (await store.findLetter(entry.deadLetterId));
   const ofLetter = letter ? answerOfResolution(letter.resolution) : undefined;
   const answer = ofLetter ?? skipAnswersOf(parent.snapshot)?.[ownKey]?.answer;
   return answer === "undone" || isUndoneAbove(store, parent);

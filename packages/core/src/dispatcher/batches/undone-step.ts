@@ -37,10 +37,10 @@ export async function findUndoneStep(
   instance: InstanceKey,
   undo: ReplayedUndo,
 ): Promise<string | undefined> {
-  const own = lastEffectOfStep((await store.findLedger?.(instance)) ?? [], undo.key);
+  const own = lastEffectOfStep((await store.findLedger(instance)) ?? [], undo.key);
   if (own?.deadLetterId === undefined) return undefined;
   // A success that was reported since the replay began may have landed after the compensation.
-  const letter = await store.findLetter?.(own.deadLetterId);
+  const letter = await store.findLetter(own.deadLetterId);
   const isUnchanged =
     letter?.workKey === undo.workKey &&
     letter.occurrences === (undo.occurrences ?? letter.occurrences);

@@ -48,7 +48,7 @@ export function createLargeEvents(deps: {
   };
 
   const read = async (ids: readonly string[], freeBytes: number): Promise<void> => {
-    const envelopes = (await store.readEnvelopes?.(ids, freeBytes)) ?? [];
+    const envelopes = await store.readEnvelopes(ids, freeBytes);
     for (const [at, envelope] of envelopes.entries()) lanes.setEnvelope(ids[at] ?? "", envelope);
   };
 
@@ -70,9 +70,7 @@ export function createLargeEvents(deps: {
   return {
     // A buffer that is full of smaller envelopes takes at most a quarter of the budget, at two bytes per character.
     envelopeBytesMax:
-      store.readEnvelopes && inFlightBytes !== undefined
-        ? Math.ceil(inFlightBytes / 8 / deps.heldMax)
-        : undefined,
+      inFlightBytes !== undefined ? Math.ceil(inFlightBytes / 8 / deps.heldMax) : undefined,
     load() {
       const heads = loading ? [] : lanes.largeHeads(nowMs());
       if (heads.length === 0) return undefined;

@@ -77,8 +77,8 @@ async function describeChange(
   );
   if (owner !== undefined && seen.entry !== undefined)
     return `'${seen.entry}' is an entry of the child saga ${owner.machineId}/${owner.subject}: name that saga instead`;
-  const actions = await commands.listLastActions?.([read.instance, ...childrenOf(entries)]);
-  const last = actions?.find(({ isFollowUp }) => !isFollowUp);
+  const actions = await commands.listLastActions([read.instance, ...childrenOf(entries)]);
+  const last = actions.find(({ isFollowUp }) => !isFollowUp);
   const letters = entries.filter(awaitsOperator).map(({ deadLetterId }) => deadLetterId);
   const isReported = read.records.letters.some(
     ({ id, errorName }) => letters.includes(id) && isLateReport(errorName),

@@ -18,13 +18,13 @@ export function groupLoads(store: LaneStore): LaneStore {
     return requests.map(() => loaded);
   });
   const findMembers = grouped(async (requests: readonly (readonly MemberKey[])[]) => {
-    const members = [...((await store.findMembers?.(requests.flat())) ?? [])];
+    const members = [...(await store.findMembers(requests.flat()))];
     return requests.map(({ length }) => members.splice(0, length));
   });
   return {
     ...store,
     load: (...request) => load(request),
-    ...(store.findMembers && { findMembers }),
+    findMembers,
   };
 }
 

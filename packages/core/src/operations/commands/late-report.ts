@@ -24,7 +24,7 @@ export async function loadLateReport(
   if (letter.reason !== "unknown_outcome" && letter.errorName !== LATE_COMPENSATION)
     return undefined;
   if (letter.resolvedAt !== undefined && parameters.answer === undefined) return undefined;
-  const report = await commands.findLateReport?.(id, letter.id);
+  const report = await commands.findLateReport(id, letter.id);
   if (report === undefined) return undefined;
   return { ...report, isNew: report.isNew || report.occurrence > (planned ?? letter).occurrences };
 }

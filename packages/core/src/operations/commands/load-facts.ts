@@ -56,7 +56,7 @@ export async function loadFacts(
   // Read after the members, whose versions cover the same rows, so that any later evidence makes the commit conflict.
   const ofJob =
     kind === "resolve" && typeof jobId === "string" && letter?.reason === "unknown_outcome"
-      ? await deps.commands.findNewEvidence?.(jobId, letter.id)
+      ? await deps.commands.findNewEvidence(jobId, letter.id)
       : undefined;
   const lateReport = await loadLateReport(deps, command, letter, planned);
   const newEvidence = jobId === undefined ? undefined : (ofJob ?? newEvidenceOf(lateReport));
@@ -109,30 +109,11 @@ async function readMembers(
   keys: readonly MemberKey[],
 ): Promise<Members> {
   if (keys.length === 0) return [];
-  const members = await (deps.lanes.findMembers?.(keys) ??
-    Promise.all(keys.map((key) => readWithoutVersion(deps, key))));
+  const members = await deps.lanes.findMembers(keys);
   await deps.prepareCharts([
     ...new Set(members.flatMap(({ instance }) => instance?.chartId ?? [])),
   ]);
   return members;
-}
-
-/** For a store without `findMembers`. The instance is read first, so that a later step makes the commit conflict. */
-async function readWithoutVersion(
-  { lanes, commands }: OperationDependencies,
-  key: MemberKey,
-): Promise<FamilyMember> {
-  const instance = (await lanes.load([key], [])).instance(key);
-  const work = await commands.findWork(key);
-  const past = await commands.findPast?.(key);
-  const keys = work.calls.filter(
-    ({ kind, call }) => kind === "action" && !call.stepIdempotencyKey && !call.asks,
-  );
-  const actions = await lanes.findKeyCalls?.(
-    key,
-    keys.map((one) => one.idempotencyKey),
-  );
-  return { ...key, instance, work, past, actions: actions ?? [], version: undefined };
 }
 
 async function withLedger(

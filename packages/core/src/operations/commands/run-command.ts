@@ -119,7 +119,7 @@ async function tryCommit(
   } catch (error) {
     if (!(error instanceof CommitConflictError)) throw error;
     if (error.what !== SHARD_LEASE) return undefined;
-    await deps.commands.releaseCommand?.(command.id);
+    await deps.commands.releaseCommand(command.id);
     return NOTHING;
   }
 }

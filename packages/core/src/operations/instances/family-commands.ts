@@ -94,7 +94,7 @@ export async function planContinuedParent(
   if (action.kind !== "resume" || action.letterId !== undefined || isCallInFlight(situation))
     return undefined;
   if (resumeTarget({ ...situation, action }).kind !== "none") return undefined;
-  const actions = (await commands.listLastActions?.([instance])) ?? [];
+  const actions = await commands.listLastActions([instance]);
   const isContinued = actions.some(
     (one) => one.isFollowUp && one.commandId === actions[0]?.commandId,
   );

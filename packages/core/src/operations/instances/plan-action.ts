@@ -174,7 +174,7 @@ async function lookUp(
   record: ChartRecord | undefined,
 ): Promise<MachineLookup> {
   if (record === undefined) {
-    const why = unknownVersion(machineId, version, await charts.listVersions?.(machineId));
+    const why = unknownVersion(machineId, version, await charts.listVersions(machineId));
     return { kind: "missing", why };
   }
   await prepareCharts([record.id]);

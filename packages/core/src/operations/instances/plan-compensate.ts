@@ -2,7 +2,7 @@ import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { isCancelling, whyTooLate } from "../../instances/cancel-saga.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { remainderOf, summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
-import { type SagaLedger, sagaLedgerOf } from "../../ledger/entries/saga-ledger.ts";
+import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { standingOf } from "../../ledger/ledger-standing.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
@@ -22,7 +22,6 @@ import { planAbandonPivot } from "./plan-abandon-pivot.ts";
 import { planEvent } from "./plan-send.ts";
 import { type PredictedEnding, predictEnding } from "./predict-ending.ts";
 
-const NO_RECORDS = { calls: [], letters: [] };
 const ABANDON_ADVICE =
   "if the pivot is paused and had no effect, abandon it (the checkbox in the console's cancel dialog, or --abandon-pivot)";
 
@@ -30,15 +29,8 @@ const ABANDON_ADVICE =
 export function planCompensate(situation: ActionContext<CompensateAction>): InstancePlan {
   const { reason } = situation.command;
   const payload: JsonObject = reason === undefined ? {} : { reason };
-  const saga = situation.lookup.kind === "found" ? situation.lookup.runtime.saga : undefined;
-  // A store without `findPast` has only the snapshot.
-  const { read = saga && sagaLedgerOf(saga, situation.instance, NO_RECORDS) } = situation;
-  if (situation.action.abandonPivot) return planAbandonPivot({ ...situation, read }, payload);
-  return planEvent(
-    situation,
-    { type: CANCEL_EVENT, payload },
-    cancelFindings({ ...situation, read }),
-  );
+  if (situation.action.abandonPivot) return planAbandonPivot(situation, payload);
+  return planEvent(situation, { type: CANCEL_EVENT, payload }, cancelFindings(situation));
 }
 
 function cancelFindings(situation: ActionContext): readonly Finding[] {

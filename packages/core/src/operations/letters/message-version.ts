@@ -38,7 +38,7 @@ export async function checkVersion(
   { edit, editedAt }: LetterRecord,
 ): Promise<CheckedTarget> {
   if (typeof jobId === "string") {
-    const selectedAt = editedAt && (await commands.findSelectionTime?.(jobId));
+    const selectedAt = editedAt && (await commands.findSelectionTime(jobId));
     const isOutdated = editedAt && selectedAt && editedAt > selectedAt;
     const why = "the message was edited after it was selected: select it again";
     return { findings: isOutdated ? [finding("Target", "refusal", why)] : [] };

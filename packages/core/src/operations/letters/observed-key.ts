@@ -25,7 +25,7 @@ export async function findObservedKey(
     if (read.kind !== "envelope" || read.envelope.type !== PROBE_KEY) continue;
     const { id, source, subject = "" } = read.envelope;
     const event = { topic: intakeTopic(intake), id, source, subject };
-    for (const type of (await commands.imported?.listEventTypes(event)) ?? []) keys.add(type);
+    for (const type of await commands.imported.listEventTypes(event)) keys.add(type);
   }
   return keys.size === 1 ? [...keys][0] : undefined;
 }

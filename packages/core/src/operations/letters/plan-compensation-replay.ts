@@ -116,7 +116,7 @@ async function withTimelyResult(
   found: LetterEntry | undefined,
 ): Promise<EarlierCall> {
   if (!found?.hasResult || call.hasSucceededLate || call.call.child) return call;
-  const history = keyHistoryOf((await lanes.findKeyCalls?.(call, [call.idempotencyKey])) ?? []);
+  const history = keyHistoryOf(await lanes.findKeyCalls(call, [call.idempotencyKey]));
   return history?.hasResult ? { ...call, lateOutput: history.output ?? null } : call;
 }
 

@@ -147,7 +147,9 @@ async function planReplay(
   return late.length === 0 ? proposal : { ...proposal, findings: [...proposal.findings, ...late] };
 }
 
-type ReplayDependencies = Pick<Planning, "env" | "keys" | "routes" | "prepareCharts" | "lanes">;
+interface ReplayDependencies extends Pick<Planning, "env" | "keys" | "routes" | "prepareCharts"> {
+  readonly lanes: Omit<Planning["lanes"], "findKeyCalls">;
+}
 
 /** Plan the replay of the envelope that a dead letter stores. Nothing is written. */
 export async function planStoredReplay(
@@ -192,10 +194,10 @@ export async function planStoredReplay(
   const { keys } = deps;
   const event = target.kind === "machine" ? target.event : undefined;
   const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
-  const stored = { instance, receipt, firstStart, keyTag: loaded.keyTag?.(key) };
+  const stored = { instance, receipt, firstStart, keyTag: loaded.keyTag(key) };
   const replay = { command, letter, original, decoded, target, ...stored, dedup, keys };
-  const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger?.(key));
-  const letters = ledger ? await deps.lanes.findPastLetters?.(key) : undefined;
+  const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger(key));
+  const letters = ledger ? await deps.lanes.findPastLetters(key) : undefined;
   const env = withContradiction(deps.env, instance, ledger || undefined, letters);
   return planEnvelopeReplay(env, edit === undefined ? replay : { ...replay, edit });
 }

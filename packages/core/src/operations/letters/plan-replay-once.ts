@@ -36,10 +36,9 @@ export async function planReplayOnce(
   given: LetterRecord,
 ): Promise<Proposal> {
   const store = deps.commands.imported;
-  const messageKey =
-    store && command.kind === "replay" && (await findMessageKey(deps, store, given));
+  const messageKey = command.kind === "replay" && (await findMessageKey(deps, store, given));
   if (!messageKey) {
-    const warnings = store && command.kind === "replay" ? await warnOfTwin(store, given) : [];
+    const warnings = command.kind === "replay" ? await warnOfTwin(store, given) : [];
     return planExternalReplay(deps, command, given, warnings);
   }
   if (!command.dryRun && !(await reserve(store, command.id, messageKey))) return IN_FLIGHT;

@@ -26,7 +26,7 @@ export async function unconfirmedSendFindings(
   commands: Pick<CommandStore, "isLastSendUnconfirmed">,
   letters: readonly LetterRecord[],
 ): Promise<readonly Finding[]> {
-  if (!(await commands.isLastSendUnconfirmed?.(letters.map(({ id }) => id)))) return [];
+  if (!(await commands.isLastSendUnconfirmed(letters.map(({ id }) => id)))) return [];
   const detail =
     "an earlier send was not confirmed and may have arrived, so sending again may deliver a duplicate";
   return [finding("Earlier send", "warning", detail)];

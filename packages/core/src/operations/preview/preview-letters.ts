@@ -168,6 +168,7 @@ async function planOne(
   const load: LetterPage["load"] = async (...wanted): Promise<LoadedWork> => {
     const stored = await page.load(...wanted);
     return {
+      ...stored,
       instance: (key) => instances.get(key.machineId) ?? stored.instance(key),
       receipt: (key) => receipts.get(`${key.scope}\0${key.key}`) ?? stored.receipt(key),
     };
@@ -188,7 +189,7 @@ async function planOne(
       keys,
       routes: project.routes,
       prepareCharts: env.machines.prepare,
-      lanes: { load, findEnvelope: async () => undefined },
+      lanes: { ...page, load, findEnvelope: async () => undefined },
     },
     command,
     letter,

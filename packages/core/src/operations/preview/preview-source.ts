@@ -82,16 +82,16 @@ export interface LetterCount extends Pick<OpenLetter, "fingerprint" | "causeTitl
 }
 
 /**
- * Open dead letters, in bulk replay order within each subject, with the `load` function that planning their replay
- * needs.
+ * Open dead letters, in bulk replay order within each subject, with the reads that planning their replay needs.
  */
-export interface LetterPage extends Pick<LaneStore, "load"> {
+export interface LetterPage
+  extends Pick<LaneStore, "load" | "findFirstStart" | "findLedger" | "findPastLetters"> {
   readonly letters: readonly OpenLetter[];
 }
 
 /** The read-only data source of a preview. Each page is read in its own short transaction. */
 export interface PreviewSource {
-  readonly charts: ChartStore;
+  readonly charts: Pick<ChartStore, "findChart" | "findVersion" | "listSubscriptions">;
   /** The database's current time. */
   now(): Promise<Date>;
   listVersions(): Promise<readonly StoredVersion[]>;

@@ -25,7 +25,7 @@ export interface LazyMachineCatalog extends MachineCatalog {
 export function createMachineCatalog(
   definitions: readonly MachineDefinition[],
   current: readonly ChartRecord[],
-  charts: ChartStore,
+  charts: Pick<ChartStore, "findChart">,
   redactFor: (machineId: string) => (value: JsonValue) => JsonValue,
   onMissing?: (chartId: number, why: string) => void,
   onRisk?: (risk: string) => void,

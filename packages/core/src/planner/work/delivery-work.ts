@@ -33,17 +33,17 @@ export interface DeliveryWork {
   readonly receipt: { readonly fingerprint: string } | undefined;
   /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
-  /** See `LoadedWork.firstStart`. Without it, a second start is not compared with the first. */
+  /** See `PlanningData.firstStart`. Without it, a second start is not compared with the first. */
   readonly firstStart?: FirstStart | "unread" | undefined;
   /** See `LoadedWork.keyTag`. */
   readonly keyTag?: string | undefined;
-  /** See `LoadedWork.isRepeat`. */
+  /** See `PlanningData.isRepeat`. */
   readonly isRepeat?: boolean | undefined;
-  /** See `LoadedWork.ledger`. */
+  /** See `PlanningData.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
-  /** See `LoadedWork.isUndoneAbove`. */
+  /** See `PlanningData.isUndoneAbove`. */
   readonly isUndoneAbove?: boolean | undefined;
-  /** See `LoadedWork.pastLetters`. */
+  /** See `PlanningData.pastLetters`. */
   readonly pastLetters?: readonly PastLetter[] | undefined;
   /** See `PreparedWork.undoneStep`. */
   readonly undoneStep?: string;

@@ -1,4 +1,3 @@
-import { claimLimitedFrom } from "../../effects/claim-limited.ts";
 import type { EffectStore } from "../../ports/engine-store.ts";
 import type { ServiceLimit } from "../../projects/service-limits.ts";
 
@@ -15,9 +14,9 @@ export async function nextAdmissionMs(
 ): Promise<number | undefined> {
   const delays: number[] = [];
   for (const limit of limits) {
-    if (!(await store.hasQueuedCalls?.(limit))) continue;
+    if (!(await store.hasQueuedCalls(limit))) continue;
     let delayMs = UNKNOWN_WAIT_MS;
-    await claimLimitedFrom(store, limit, 0, (nextMs) => {
+    await store.claimLimited(limit, 0, (nextMs) => {
       delayMs = nextMs;
     });
     delays.push(delayMs);

@@ -88,6 +88,7 @@ async function setUp(seed: number, { suspectShare = 0.15, relayMs = 0 } = {}) {
   const dispatcher: Dispatcher = createDispatcher({
     ...parts,
     store: stores.lanes,
+    predictShard: stores.predictShard,
     logger,
     limits: { ...DEFAULT_LIMITS, batchMax: 4, besideMin: 2 },
     async runCommand() {

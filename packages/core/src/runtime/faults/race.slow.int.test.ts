@@ -177,7 +177,7 @@ describe("many workers competing for one subject", () => {
         balance: async () => ({ shards, surplus: [] }),
         leave: async () => undefined,
       };
-      await startAll(stores.map((own) => ({ ...own, workers: deluded })));
+      await startAll(stores.map((own) => ({ ...own, workers: { ...own.workers, ...deluded } })));
       await publishEntries();
       await untilSteps(EVENTS);
 

@@ -50,7 +50,7 @@ export function createSealGuard(
       },
     },
     async check() {
-      const mismatch = keys && (await stores.checkSealKeys?.(keys));
+      const mismatch = keys && (await stores.checkSealKeys(keys));
       if (mismatch === undefined) return;
       const { problem, fix, isWrongKey } = mismatch;
       if (isWrongKey) {

@@ -10,7 +10,7 @@ export function findMissedRunsReplay(
   { catchUp }: Pick<ScheduleStore, "catchUp">,
   { subject: name, redactedEnvelope }: LetterRecord,
 ): ReplayDestination {
-  if (catchUp === undefined || !schedules.some((schedule) => schedule.name === name))
+  if (!schedules.some((schedule) => schedule.name === name))
     return { kind: "none", why: `schedule '${name}' is no longer declared` };
   return {
     kind: "found",

@@ -3,6 +3,7 @@ import type { FeedSource, FeedStores } from "../../feeds/feed-stores.ts";
 import { systemTimers } from "../../kernel/clock.ts";
 import type { LetterRecord } from "../../ports/records.ts";
 import { defineProject } from "../../projects/define-project.ts";
+import { emptyMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 import { createReplayDestinations } from "./replay-destinations.ts";
 
 const project = defineProject({
@@ -37,10 +38,11 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
   };
   const feeds = { name: "fake", source: { findRecord } } as unknown as FeedStores;
   const lanes = { findEnvelope: async () => undefined, findOvertakingTypes: async () => [] };
-  const intake = { receive: async () => ({ events: 0, deliveries: 0 }) };
+  const { intake, schedule } = emptyMemoryStores();
   await createReplayDestinations({
     project,
     intake,
+    schedule,
     lanes,
     feeds,
     keys: undefined,

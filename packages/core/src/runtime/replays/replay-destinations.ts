@@ -24,7 +24,7 @@ const NOT_KEPT = "the original was not kept, neither sealed nor as an event";
 export interface ReplayDestinationParts extends IntakeReplayParts {
   readonly lanes: Pick<LaneStore, "findEnvelope" | "findOvertakingTypes">;
   readonly feeds: FeedStores | undefined;
-  readonly schedule?: Pick<ScheduleStore, "catchUp">;
+  readonly schedule: Pick<ScheduleStore, "catchUp">;
   readonly timers: Timers;
   readonly share?: Share | undefined;
 }
@@ -39,7 +39,7 @@ export function createReplayDestinations(parts: ReplayDestinationParts): ReplayD
       if (letter.source === "intake") return findIntakeReplay(parts, letter);
       if (letter.reason === "foreign_subject") return findOwner(parts, letter);
       if (letter.reason === "missed_runs")
-        return findMissedRunsReplay(parts.project, parts.schedule ?? {}, letter);
+        return findMissedRunsReplay(parts.project, parts.schedule, letter);
       return letter.source === "relay" ? findRelay(parts, letter) : findFeed(parts, letter);
     },
   };
@@ -117,7 +117,7 @@ async function overtakingTypesOf(
   letter: LetterRecord,
   { types = [ANY_TYPE] }: { readonly types?: readonly string[] },
 ): Promise<readonly string[]> {
-  const later = (await lanes.findOvertakingTypes?.(letter)) ?? [];
+  const later = await lanes.findOvertakingTypes(letter);
   return later.filter((type) => types.includes(type) || types.includes(ANY_TYPE));
 }
 

@@ -125,7 +125,7 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
     for (const id of options.takeIgnored?.() ?? []) tally.ignore(id);
     await runRound(context, tally).finally(context.parts.sources.close);
     if (options.project.machines.some(({ searchable }) => searchable?.length)) {
-      await context.stores.upkeep.indexFields?.().catch((error: unknown) => {
+      await context.stores.upkeep.indexFields().catch((error: unknown) => {
         options.logger.warn("searchable fields could not be indexed", { error });
       });
     }

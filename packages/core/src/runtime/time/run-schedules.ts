@@ -25,8 +25,6 @@ export async function runSchedules(
   logger: Logger,
 ): Promise<number | undefined> {
   if (schedules.length === 0) return undefined;
-  if (store.runDueSchedules === undefined)
-    throw new Error("the project has schedules, but its store has no runDueSchedules method");
   // The stored definition cannot say whether `missed` was set, because a worker of release 0.10 may have written it.
   const lettersOf: PlanLetters = ({ state: { schedule }, missed = [] }) =>
     schedule.missed === "latest" &&

@@ -26,11 +26,5 @@ export function followStoreClock(
       offsetMs += nowMs - afterMs;
     return balanced;
   };
-  const following: typeof workers = {
-    balance,
-    register: (worker) => workers.register(worker),
-    reportInputs: workers.reportInputs?.bind(workers),
-    leave: (stalledOn) => workers.leave(stalledOn),
-  };
-  return { clock, stores: { ...stores, workers: following } };
+  return { clock, stores: { ...stores, workers: { ...workers, balance } } };
 }

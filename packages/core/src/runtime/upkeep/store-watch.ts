@@ -71,29 +71,19 @@ export function watchStore(
     return operation;
   };
 
-  const readEnvelopes = lanes.readEnvelopes?.bind(lanes);
   return {
     track,
     lanes: {
+      ...lanes,
       // Counted as a read, because a failure lasts until the next success of its kind, and no other large event may come.
-      readEnvelopes: readEnvelopes && ((...request) => track("read", readEnvelopes(...request))),
+      readEnvelopes: (...request) => track("read", lanes.readEnvelopes(...request)),
       readDeliveries: (request) => track("read", lanes.readDeliveries(request)),
       holdDeliveries: (ids, alone) => track("claim", lanes.holdDeliveries(ids, alone)),
       load: (...request) => track("load", lanes.load(...request)),
-      firstKeyTag: () => lanes.firstKeyTag?.(),
       commit: (commits) => track("commit", lanes.commit(commits)),
       dueTimers: (...request) => track("timers", lanes.dueTimers(...request)),
       countTimerTry: (timer, change) => track("timer attempt", lanes.countTimerTry(timer, change)),
-      findOvertakingTypes: lanes.findOvertakingTypes?.bind(lanes),
-      findEnvelope: (envelopeId, use) => lanes.findEnvelope(envelopeId, use),
-      findLedger: async (key) => lanes.findLedger?.(key),
-      findLetter: async (letterId) => lanes.findLetter?.(letterId),
-      findPastLetters: lanes.findPastLetters?.bind(lanes),
-      findMembers: lanes.findMembers?.bind(lanes),
-      findFirstStart: lanes.findFirstStart?.bind(lanes),
-      hasFingerprint: lanes.hasFingerprint?.bind(lanes),
-      findKeyCalls: lanes.findKeyCalls?.bind(lanes),
-    } satisfies LaneStore & Record<keyof LaneStore, unknown>,
+    },
     isUnavailable: () => failing.size > 0,
     oldestOperation: () =>
       [...pending, ...[...failing].map(([kind, { sinceMs }]) => ({ kind, sinceMs }))]

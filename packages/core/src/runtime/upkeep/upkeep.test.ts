@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { silentLogger } from "../../kernel/logger.ts";
 import type { UpkeepStore } from "../../ports/engine-stores.ts";
+import { emptyMemoryStores } from "../../testing/fixtures/stores/memory-contract-stores.ts";
 import { doUpkeep } from "./upkeep.ts";
 
 it("a failing maintenance task is logged, and the other tasks still run", async () => {
@@ -11,15 +12,12 @@ it("a failing maintenance task is logged, and the other tasks still run", async 
     return count;
   };
   const store: UpkeepStore = {
+    ...emptyMemoryStores().upkeep,
     ensurePartitions: async () => {
       throw new Error("permission denied for schema sagascope");
     },
     forgetExpiredReceipts: note("receipts", 7),
-    foldCounts: async () => undefined,
     forgetOldCounts: note("counts", 0),
-    recordPipes: async () => undefined,
-    foldTallies: async () => undefined,
-    indexFields: async () => false,
     rollUpTallies: async () => void done.push("tallies"),
     purgeLetters: note("letters", 1),
   };

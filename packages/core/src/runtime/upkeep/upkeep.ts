@@ -66,30 +66,30 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
     [RECORD_MS, () => store.recordPipes(), "queue statistics could not be recorded"],
     [
       hasFields ? FIELDS_MS : TALLY_MS,
-      () => store.indexFields?.(bytesMax),
+      () => store.indexFields(bytesMax),
       "searchable fields could not be indexed",
     ],
     [
       hasSagas ? FAILURES_MS : TALLY_MS,
-      () => store.groupFailures?.(bytesMax),
+      () => store.groupFailures(bytesMax),
       "failed sagas could not be grouped",
     ],
     [
       hasSagas ? FAILURES_MS : TALLY_MS,
-      () => store.indexLeftEffects?.(bytesMax),
+      () => store.indexLeftEffects(bytesMax),
       "remaining effects could not be indexed",
     ],
     [
       project.observers.length > 0 ? ORDERS_MS : TALLY_MS,
-      () => store.indexOrders?.(),
+      () => store.indexOrders(),
       "observed orders could not be indexed",
     ],
     [
       project.observers.length > 0 ? STALLS_MS : TALLY_MS,
-      () => store.judgeStalls?.(),
+      () => store.judgeStalls(),
       "stalled orders could not be judged",
     ],
-    [BLOCKED_MS, () => store.endBlockedCommands?.(), "blocked commands could not be ended"],
+    [BLOCKED_MS, () => store.endBlockedCommands(), "blocked commands could not be ended"],
     [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],
   ];
 }
@@ -128,7 +128,7 @@ export async function doUpkeep(
   const tasks: Readonly<Record<string, () => Promise<unknown>>> = {
     "create partitions": () => store.ensurePartitions(),
     "delete old counts": () => store.forgetOldCounts(),
-    "record database size": async () => store.recordSize?.(),
+    "record database size": () => store.recordSize(),
     "roll up tallies": () => store.rollUpTallies(),
     "delete expired receipts": () => store.forgetExpiredReceipts(),
     ...(letterRetention === undefined

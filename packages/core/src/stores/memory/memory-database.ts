@@ -1,4 +1,6 @@
+import type { ReaderClaim } from "../../brokers/reader-lease.ts";
 import { type Clock, systemClock } from "../../kernel/clock.ts";
+import type { HoldState, IntakeRecord, RecentMessages } from "../../ports/intake-store.ts";
 import type { WorkCounts } from "../../ports/work-counts.ts";
 import type { ScheduleState } from "../../schedules/schedule-state.ts";
 import type {
@@ -56,7 +58,7 @@ export interface MemoryTables {
   /** An index of the pending and dead-lettered effects, so that a claim does not scan all effects. */
   readonly openEffects: Table<EffectRow>;
   /** By effect id. */
-  readonly abandonedCalls?: Table<AbandonedCallRow>;
+  readonly abandonedCalls: Table<AbandonedCallRow>;
   readonly permits: Table<PermitRow>;
   /** The queue that each limited service served last. */
   readonly lastQueues: Table<string>;
@@ -74,6 +76,13 @@ export interface MemoryTables {
   readonly feedPositions: Table<FeedPositionRow>;
   readonly feeds: Table<FeedRow>;
   readonly feedCursors: Table<FeedCursorRow>;
+  /** These four are by project and intake. A reader without a worker was lost. */
+  readonly intakeHolds: Table<HoldState>;
+  readonly intakeRecords: Table<IntakeRecord>;
+  readonly recentMessages: Table<RecentMessages>;
+  readonly intakeReaders: Table<ReaderClaim & { readonly workerId?: string }>;
+  /** By project and Kafka topic. */
+  readonly topicPartitions: Table<number>;
   /** Work counters by machine id. */
   readonly workCounts: Table<WorkCounts>;
 }
@@ -197,6 +206,11 @@ function createTables(journal: Journal): MemoryTables {
     feedPositions: createTable(journal),
     feeds: createTable(journal),
     feedCursors: createTable(journal),
+    intakeHolds: createTable(journal),
+    intakeRecords: createTable(journal),
+    recentMessages: createTable(journal),
+    intakeReaders: createTable(journal),
+    topicPartitions: createTable(journal),
     workCounts: createTable(journal),
   };
 }

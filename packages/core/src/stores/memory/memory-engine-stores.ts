@@ -5,12 +5,14 @@ import { memoryEffectStore } from "./effects/memory-effect-store.ts";
 import { memoryLaneStore } from "./lanes/memory-lane-store.ts";
 import type { MemoryDatabase } from "./memory-database.ts";
 import type { MemoryWorker } from "./memory-worker.ts";
+import { endBlockedCommands } from "./operations/end-blocked-commands.ts";
 import { memoryCommandStore } from "./operations/memory-command-store.ts";
 import { memoryIntakeStore } from "./outbox/memory-intake-store.ts";
 import { memoryScheduleStore } from "./outbox/schedule-events.ts";
 import { catchUp, runDueSchedules } from "./projects/schedules.ts";
 import { memoryReplayJobStore } from "./replay-jobs/memory-replay-job-store.ts";
 import { keyOf } from "./table.ts";
+import { checkSealKeys } from "./workers/check-seal-keys.ts";
 import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
 
 /**
@@ -19,6 +21,9 @@ import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
  */
 export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): EngineStores {
   return {
+    name: "memory",
+    predictShard: () => undefined, // A commit here cannot store a start event.
+    checkSealKeys: async (ring) => checkSealKeys(db, worker, ring),
     lanes: memoryLaneStore(db, worker),
     effects: memoryEffectStore(db, worker),
     commands: memoryCommandStore(db, worker),
@@ -36,13 +41,23 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
         const newestFirst = charts.sort((first, second) => second.id - first.id);
         return [...new Set(newestFirst.map(({ version }) => version))];
       },
+      async listRunningCharts() {
+        const running = db.instances.rows().filter(({ status }) => status === "active");
+        const ids = [...new Set(running.map(({ chartId }) => chartId))];
+        return ids.filter((id) => db.charts.get(keyOf(id))?.project === worker.project);
+      },
+      listSubscriptions: async () =>
+        db.subscriptions
+          .rows()
+          .filter(({ project }) => project === worker.project)
+          .map(({ topic, type, sink, kind, event }) => ({ topic, type, sink, kind, event })),
     },
     schedule: {
       ...memoryScheduleStore(db),
       runDueSchedules: async (lettersOf) => runDueSchedules(db, worker.project, lettersOf),
       catchUp: async (name, missed) => catchUp(db, worker.project, name, missed),
     },
-    intake: memoryIntakeStore(db, worker.project),
+    intake: memoryIntakeStore(db, worker),
     upkeep: memoryUpkeepStore(db, worker),
     wakeUps: memoryWakeUps(db, worker.project),
   };
@@ -54,9 +69,14 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     // Dead letters are counted directly, so there are no tallies.
     foldTallies: async () => undefined,
     rollUpTallies: async () => undefined,
-    // Nothing to index: only the console searches, and it reads PostgreSQL.
+    // Nothing to index: only the console and the alerts use these, and they read PostgreSQL.
     indexFields: async () => false,
     groupFailures: async () => false,
+    indexLeftEffects: async () => false,
+    indexOrders: async () => false,
+    judgeStalls: async () => undefined,
+    recordSize: async () => undefined,
+    endBlockedCommands: async () => db.transaction(() => endBlockedCommands(db, project)),
     forgetExpiredReceipts: async () =>
       db.transaction(() => {
         const expired = db.receipts.rows().filter((row) => hasExpired(db, row));

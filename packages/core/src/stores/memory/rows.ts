@@ -1,6 +1,8 @@
+import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { StoredEdit } from "../../dead-letters/letter-edits.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import type { KeyFingerprint } from "../../kernel/seal/seal-key-ring.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { AbandonedEnding } from "../../ports/abandoned-call.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
@@ -212,6 +214,7 @@ export interface WorkerRow {
   readonly registration: WorkerRegistration;
   readonly heartbeatAtMs: number;
   readonly stopped: boolean;
+  readonly sealKeys?: readonly KeyFingerprint[];
 }
 
 export interface ClaimRow {
@@ -261,6 +264,8 @@ export interface SelectionItem {
   readonly turn: number;
   /** How many occurrences the dead letter had when it was selected. */
   readonly occurrences: number;
+  /** What was known of an unknown outcome when it was selected. */
+  readonly evidence: LetterEvidence | undefined;
 }
 
 export interface JobRow extends Omit<ReplayJobRecord, "unusedRateMs"> {

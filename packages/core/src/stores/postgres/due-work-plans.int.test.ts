@@ -154,11 +154,11 @@ describe("queries for due work", () => {
       // A prepared statement gets its generic plan after five runs.
       for (let round = 0; round < 7; round += 1) {
         const calls = [
-          ...((await store.claimLimited?.(limit, 100)) ?? []),
+          ...(await store.claimLimited(limit, 100)),
           ...(await store.claimEffects(SHARDS, 100, [limit])),
         ];
         claimed.push(...calls.map(({ subject }) => subject));
-        await store.reportPermits?.(
+        await store.reportPermits(
           calls.map(({ permitId = "" }) => ({ id: permitId, state: "ended" })),
         );
       }
@@ -198,7 +198,7 @@ describe("queries for due work", () => {
       const before = await rowsRead("effect");
       const claimed: string[] = [];
       for (let round = 0; round < 7; round += 1) {
-        const due = (await store.listDueCalls?.(SHARDS, 5)) ?? [];
+        const due = await store.listDueCalls(SHARDS, 5);
         const only = due.filter(({ machineId, retryOf }) => machineId === "order" && !retryOf);
         const calls = await store.claimEffects(SHARDS, 4, [], undefined, 4, only);
         claimed.push(...calls.map(({ subject }) => subject));
@@ -218,7 +218,7 @@ describe("queries for due work", () => {
         UPDATE sagascope.effect SET due_at = due_at - interval '2 days'`);
       const store = postgresEffectStore(sql, OWNER);
       const claim = async (slots: number) => {
-        const due = (await store.listDueCalls?.(SHARDS, slots + 1)) ?? [];
+        const due = await store.listDueCalls(SHARDS, slots + 1);
         const only = due.map((kind) => ({ ...kind, count: slots }));
         const calls = await store.claimEffects(SHARDS, slots, [], undefined, slots, only);
         return calls.map(({ subject }) => Number(subject.slice("order-".length)));

@@ -131,7 +131,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       db.openEffects.rows().filter((row) => isOf(member)(row) && row.status === "pending"),
     );
 
-  return {
+  const store: ClientStore = {
     findAccepted: async (key) =>
       openCallsOfFamily(key)
         .filter(({ accepted }) => accepted !== undefined)
@@ -169,6 +169,11 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     },
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
+    async publishStart(key, envelope) {
+      const wasKnown = await store.isKnown(key);
+      await store.publish(key.machineId, envelope);
+      return wasKnown;
+    },
     read: (keys) => Promise.all(keys.map(readOne)),
     readProgress: (requests) => Promise.all(requests.map(readChange)),
     readLedger: async (key) => readLedger(db, key),
@@ -211,6 +216,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       };
     },
   };
+  return store;
 }
 
 function summaryOf(letter: LetterRow | undefined): LetterSummary | undefined {

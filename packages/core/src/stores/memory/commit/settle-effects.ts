@@ -167,10 +167,10 @@ export function cancelEffects(
     putEffect(db, { ...row, status: "cancelled" });
     const { leasedUntilMs } = row;
     const wasAttempted = leasedUntilMs !== undefined || row.deaths + row.errors.length > 0;
-    if (wasAttempted && db.abandonedCalls?.get(String(row.id)) === undefined) {
+    if (wasAttempted && db.abandonedCalls.get(String(row.id)) === undefined) {
       const ending = leasedUntilMs === undefined ? "stopped" : "running";
       const times = { sinceMs: db.nowMs(), dueAtMs: leasedUntilMs ?? db.nowMs() };
-      db.abandonedCalls?.put(String(row.id), { ending, ...times });
+      db.abandonedCalls.put(String(row.id), { ending, ...times });
     }
     // A replay command that retried this call is concluded too.
     if (row.commandId !== undefined) {

@@ -17,14 +17,14 @@ export function memoryAbandonedCalls(
   const claim = (heldIds: readonly string[]): AbandonedCall[] => {
     const nowMs = db.nowMs();
     const claimed: AbandonedCall[] = [];
-    for (const [id, row] of [...(db.abandonedCalls?.entries() ?? [])]) {
+    for (const [id, row] of [...(db.abandonedCalls.entries() ?? [])]) {
       const call = db.effects.get(id);
-      if (call === undefined) db.abandonedCalls?.remove(id);
+      if (call === undefined) db.abandonedCalls.remove(id);
       if (call?.project !== project || claimed.length === ABANDONED_CLAIMED_MAX) continue;
       const isOwn = row.ending === "running" && call.leasedBy === workerId;
       if (isOwn ? heldIds.includes(id) : row.dueAtMs > nowMs) continue;
       const ending = isOwn ? "stopped" : row.ending;
-      db.abandonedCalls?.put(id, { ...row, ending, dueAtMs: nowMs + ABANDONED_RECHECK_MS });
+      db.abandonedCalls.put(id, { ...row, ending, dueAtMs: nowMs + ABANDONED_RECHECK_MS });
       const lateError = typeof call.late?.error === "string" ? call.late.error : undefined;
       const effect = toEffectRecord(db, call);
       claimed.push({ effect, ending, ageMs: nowMs - row.sinceMs, lateError });
@@ -34,14 +34,14 @@ export function memoryAbandonedCalls(
   return {
     noteAbandoned: async (id, ending) =>
       db.transaction(() => {
-        const known = db.abandonedCalls?.get(id)?.ending ?? "running";
+        const known = db.abandonedCalls.get(id)?.ending ?? "running";
         if (ABANDONED_ENDINGS.indexOf(ending) < ABANDONED_ENDINGS.indexOf(known)) return;
-        db.abandonedCalls?.put(id, { ending, sinceMs: db.nowMs(), dueAtMs: db.nowMs() });
+        db.abandonedCalls.put(id, { ending, sinceMs: db.nowMs(), dueAtMs: db.nowMs() });
       }),
     claimAbandoned: async (heldIds) => db.transaction(() => claim(heldIds)),
     endAbandoned: async (id, ending) =>
       db.transaction(() => {
-        if (db.abandonedCalls?.get(id)?.ending === ending) db.abandonedCalls?.remove(id);
+        if (db.abandonedCalls.get(id)?.ending === ending) db.abandonedCalls.remove(id);
       }),
   };
 }

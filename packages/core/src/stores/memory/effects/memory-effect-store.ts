@@ -160,9 +160,9 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       db.transaction(() =>
         ids.filter((id) => {
           const untilMs = db.nowMs() + worker.effectLeaseMs;
-          const abandoned = db.abandonedCalls?.get(id);
+          const abandoned = db.abandonedCalls.get(id);
           if (abandoned?.ending === "running")
-            db.abandonedCalls?.put(id, { ...abandoned, dueAtMs: untilMs });
+            db.abandonedCalls.put(id, { ...abandoned, dueAtMs: untilMs });
           const row = findOwnCall(id);
           if (row === undefined) return false;
           putEffect(db, { ...row, leasedUntilMs: untilMs });
@@ -210,25 +210,6 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       db.transaction(() => {
         const row = db.effects.get(effectId);
         if (row !== undefined) putEffect(db, withNote(row, note));
-      }),
-
-    leaseDeadCall: async (effectId, commandId, replay) =>
-      db.transaction(() => {
-        const row = db.effects.get(effectId);
-        const isOwn = findOwnCall(effectId)?.commandId === commandId;
-        if (row === undefined || (row.status !== "dead" && !isOwn)) return undefined;
-        const leased: EffectRow = {
-          ...row,
-          status: "pending",
-          dueAtMs: db.nowMs(),
-          commandId,
-          replay,
-          token: row.token + 1,
-          leasedBy: worker.workerId,
-          leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
-        };
-        putEffect(db, leased);
-        return toEffectRecord(db, leased);
       }),
 
     releaseEffects: async (ids, delayMs = 0, interruption = undefined) =>

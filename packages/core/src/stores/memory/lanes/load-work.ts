@@ -30,6 +30,8 @@ export function loadWork(
       return row === undefined ? undefined : toInstanceRecord(row);
     },
     receipt: ({ scope, key }) => byReceipt.get(keyOf(scope, key)),
+    keyTag: () => undefined,
+    isLeftOut: () => false,
   };
 }
 

@@ -35,6 +35,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     holdDeliveries: async (deliveryIds, alone) =>
       db.transaction(() => db.claims.put(workerId, { workerId, project, deliveryIds, alone })),
     load: async (instances, receipts) => loadWork(db, instances, receipts),
+    firstKeyTag: () => undefined, // No instance is deleted here, so no subject repeats its keys.
     commit: async (commits) => commitSteps(db, worker, commits),
     dueTimers: async (shards, limit, after, heldAfter) =>
       db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, heldAfter)),

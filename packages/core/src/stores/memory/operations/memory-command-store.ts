@@ -5,9 +5,9 @@ import type { CommandRecord, PastAction, RevisionRecord } from "../../../ports/r
 import { finishCommand } from "../commit/finish-commands.ts";
 import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
-import { findPast } from "../lanes/read-ledger.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
+import { findNewEvidence } from "../replay-jobs/find-new-evidence.ts";
 import type { CommandRow, HistoryRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
 import { findCalls, findWork } from "./find-work.ts";
@@ -69,7 +69,7 @@ export function memoryCommandStore(
       return row === undefined ? undefined : toRevision(row);
     },
     findCalls: async (key, refs, upToRevision) => findCalls(db, key, refs, upToRevision),
-    findPast: async (key) => findPast(db, key),
+    findNewEvidence: async (jobId, letterId) => findNewEvidence(db, jobId, letterId),
     findLateReport: async (commandId, letterId) => {
       const report = db.letters.rows().find(({ id }) => id === letterId)?.lateReport;
       const known = db.commands.get(commandId)?.knownOccurrences ?? 0;

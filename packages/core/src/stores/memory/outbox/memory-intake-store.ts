@@ -1,40 +1,34 @@
-import type {
-  HoldState,
-  IntakeRecord,
-  IntakeStore,
-  RecentMessages,
-} from "../../../ports/intake-store.ts";
+import type { IntakeStore } from "../../../ports/intake-store.ts";
 import { writeLetter } from "../commit/write-letters.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
-import { keyOf } from "../table.ts";
+import type { MemoryWorker } from "../memory-worker.ts";
+import { keyOf, type Table } from "../table.ts";
 import { insertEvents } from "./publish-events.ts";
 
-/** Not a table, because `MemoryDatabase` is a released interface. */
-const holdsOf = new WeakMap<MemoryDatabase, Map<string, HoldState>>();
-const recordsOf = new WeakMap<MemoryDatabase, Map<string, IntakeRecord>>();
-const recentOf = new WeakMap<MemoryDatabase, Map<string, RecentMessages>>();
-
 /** {@link IntakeStore} in process memory. */
-export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeStore {
+export function memoryIntakeStore(
+  db: MemoryDatabase,
+  { project, workerId }: MemoryWorker,
+): IntakeStore {
   const updating =
-    <Value>(valuesOf: WeakMap<MemoryDatabase, Map<string, Value>>) =>
-    async (intake: string, change: (stored: Value | undefined, nowMs: number) => Value) => {
-      const values = valuesOf.get(db) ?? new Map<string, Value>();
-      const value = change(values.get(keyOf(project, intake)), db.nowMs());
-      valuesOf.set(db, values.set(keyOf(project, intake), value));
-      return value;
-    };
+    <Value>(table: Table<Value>) =>
+    async (name: string, change: (stored: Value | undefined, nowMs: number) => Value) =>
+      db.transaction(() => {
+        const value = change(table.get(keyOf(project, name)), db.nowMs());
+        table.put(keyOf(project, name), value);
+        return value;
+      });
+  const isRunning = (id: string | undefined): boolean =>
+    db.workers.get(id ?? "")?.stopped === false;
   return {
     receive: async (events, storedAtMs) => insertEvents(db, events, "received", storedAtMs),
     async receiveUnidentified(intake, storedAtMs, plan) {
-      await updating(recentOf)(intake, (stored, nowMs) =>
-        db.transaction(() => {
-          const { recent, events, deadLetters } = plan(stored, nowMs);
-          insertEvents(db, events, "received", storedAtMs);
-          for (const letter of deadLetters) writeLetter(db, letter);
-          return recent;
-        }),
-      );
+      await updating(db.recentMessages)(intake, (stored, nowMs) => {
+        const { recent, events, deadLetters } = plan(stored, nowMs);
+        insertEvents(db, events, "received", storedAtMs);
+        for (const letter of deadLetters) writeLetter(db, letter);
+        return recent;
+      });
     },
     listConsumedTypes: async (topic) =>
       db.subscriptions
@@ -46,7 +40,29 @@ export function memoryIntakeStore(db: MemoryDatabase, project: string): IntakeSt
         .rows()
         .filter((one) => one.topic === topic && one.subject !== "")
         .map(({ type }) => type),
-    updateHold: updating(holdsOf),
-    updateRecord: updating(recordsOf),
+    updateHold: updating(db.intakeHolds),
+    updateRecord: updating(db.intakeRecords),
+    keepPartitions: (topic, partitions, replaces) =>
+      updating(db.topicPartitions)(topic, (stored) =>
+        replaces ? partitions : (stored ?? partitions),
+      ),
+    readers: {
+      async claim(intake) {
+        const key = keyOf(project, intake);
+        const reader = db.intakeReaders.get(key);
+        if (reader?.workerId === workerId) return { followsLostReader: reader.followsLostReader };
+        if (isRunning(reader?.workerId) || !isRunning(workerId)) return undefined;
+        const claim = { followsLostReader: reader !== undefined };
+        db.transaction(() => db.intakeReaders.put(key, { ...claim, workerId }));
+        return claim;
+      },
+      release: async (intake, isSettled) =>
+        db.transaction(() => {
+          const key = keyOf(project, intake);
+          if (db.intakeReaders.get(key)?.workerId !== workerId) return;
+          if (isSettled) db.intakeReaders.remove(key);
+          else db.intakeReaders.put(key, { followsLostReader: true });
+        }),
+    },
   };
 }

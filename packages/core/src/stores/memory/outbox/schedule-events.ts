@@ -53,7 +53,7 @@ export function cancelScheduled(
 }
 
 /** {@link ScheduleStore} in process memory. There are no row locks, so `held` is always 0. */
-export function memoryScheduleStore(db: MemoryDatabase): ScheduleStore {
+export function memoryScheduleStore(db: MemoryDatabase): Pick<ScheduleStore, "promoteDue"> {
   return {
     promoteDue: async (limit) =>
       db.transaction(() => {

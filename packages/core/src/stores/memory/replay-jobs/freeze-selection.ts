@@ -10,6 +10,7 @@ import type {
 } from "../../../ports/replay-jobs.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow, SelectionItem } from "../rows.ts";
+import { evidenceOf } from "./find-new-evidence.ts";
 
 /**
  * Whether dead letters from this source can be replayed. A chart state's dead letter has no envelope, so its instance
@@ -39,7 +40,7 @@ export function freezeSelection(
     .filter((row) => isMeant(filter, row))
     .sort((one, other) => one.capturedAtMs - other.capturedAtMs || (one.id < other.id ? -1 : 1));
   const selected = found.filter(({ source }) => !isReplay || isReplayable(source));
-  const items = itemsOf(selected);
+  const items = itemsOf(db, selected);
   const hash = createHash("sha256").update(items.map(({ letterId }) => letterId).join("\n"));
   const selection = {
     id: newId(),
@@ -68,13 +69,21 @@ function isFor(purpose: SelectionPurpose, { resolvedAtMs }: LetterRow): boolean 
   return (resolvedAtMs !== undefined) === (purpose === "archive");
 }
 
-function itemsOf(letters: readonly LetterRow[]): readonly SelectionItem[] {
+function itemsOf(db: MemoryDatabase, letters: readonly LetterRow[]): readonly SelectionItem[] {
   const turns = new Map<string, number>();
-  return letters.map(({ id, subject, source, occurrences }, index) => {
+  return letters.map((letter, index) => {
+    const { id, subject, source, occurrences } = letter;
     const isAlone = source === "external" && subject === "";
     const turn = isAlone ? 1 : (turns.get(subject) ?? 0) + 1;
     if (!isAlone) turns.set(subject, turn);
-    return { ordinal: index + 1, letterId: id, subject, turn, occurrences };
+    return {
+      ordinal: index + 1,
+      letterId: id,
+      subject,
+      turn,
+      occurrences,
+      evidence: evidenceOf(db, letter),
+    };
   });
 }
 

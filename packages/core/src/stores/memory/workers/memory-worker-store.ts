@@ -24,6 +24,8 @@ export function memoryWorkerStore(db: MemoryDatabase, worker: MemoryWorker): Wor
         return { shards: [...held, ...taken].map(toFence), surplus };
       }),
 
+    reportInputs: async () => undefined, // Only the console displays them, and it reads PostgreSQL.
+
     leave: async () =>
       db.transaction(() => {
         freeShardsOf(db, project, workerId);

@@ -163,7 +163,7 @@ export function postgresEffectStore(
 
     ...postgresLimitedCalls(sql, owner),
     ...postgresCallProgress(sql, owner),
-    ...postgresCallLookups(sql, owner),
+    ...postgresCallLookups(sql),
     ...postgresAbandonedCalls(sql, owner),
 
     claimEffects: async (

@@ -37,7 +37,7 @@ const POLL = {
     (await dueTimers(sql, OWNER, [0], 10, undefined, floor.current())).timers,
   effect: async (floor: DueFloor) => {
     const store = postgresEffectStore(sql, OWNER, floor);
-    return store.claimEffects([0], 10, [], undefined, 10, await store.listDueCalls?.([0], 10));
+    return store.claimEffects([0], 10, [], undefined, 10, await store.listDueCalls([0], 10));
   },
 };
 const ago = (seconds: number) => `clock_timestamp() - interval '${seconds} s'`;

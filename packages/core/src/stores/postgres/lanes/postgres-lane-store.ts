@@ -38,7 +38,7 @@ export function postgresLaneStore(
     readEnvelopes: (ids, bytesMax) => readEnvelopes(sql, ids, bytesMax),
     holdDeliveries: (ids, alone) => holdDeliveries(relaxed, committer, ids, alone),
     load: (instances, receipts, bytesMax) => loadWork(sql, instances, receipts, { bytesMax }),
-    firstKeyTag: () => committer.firstKeyTag?.(),
+    firstKeyTag: () => committer.firstKeyTag(),
     commit: async (commits) => {
       const { effects, projects, topics } = await commitSteps(sql, committer, commits);
       onCommit?.();

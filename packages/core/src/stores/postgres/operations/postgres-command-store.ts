@@ -6,7 +6,6 @@ import { isLastSendUnconfirmed } from "../dead-letters/last-send.ts";
 import { postgresImportedLetters } from "../dead-letters/postgres-imported-letters.ts";
 import { EFFECT_COLUMNS, type EffectRow, toEffect } from "../effects/effect-row.ts";
 import { escapedJson } from "../escaped-json.ts";
-import { findPast } from "../instances/read-ledger.ts";
 import { findNewEvidence } from "../replay-jobs/find-new-evidence.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMAND_LEASE_MS, claimCommands } from "./claim-commands.ts";
@@ -62,7 +61,6 @@ export function postgresCommandStore(
     findWork: (key) => findWork(sql, owner.project, key),
     findRevision: (key, revision) => findRevision(sql, key, revision),
     findCalls: (key, refs, upToRevision) => findCalls(sql, key, refs, upToRevision),
-    findPast: (key) => findPast(sql, key),
     findNewEvidence: (jobId, letterId) => findNewEvidence(sql, jobId, letterId),
     findLateReport: (commandId, letterId) => findLateReport(sql, commandId, letterId),
     listLastActions: (keys) => listLastActions(sql, keys),

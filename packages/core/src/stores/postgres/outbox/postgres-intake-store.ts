@@ -17,7 +17,9 @@ const TYPES_WITH_SUBJECT = `
   WHERE topic = $1 AND subject <> ''`;
 
 /** Stores broker messages the same way as events received over HTTP. */
-export function postgresIntakeStore(sql: Sql): IntakeStore {
+export function postgresIntakeStore(
+  sql: Sql,
+): Pick<IntakeStore, "receive" | "listConsumedTypes" | "listTypesWithSubject"> {
   const listTypes = async (operation: string, text: string, topic: string) =>
     (await sql.query<{ type: string }>(operation, text, [topic])).map(({ type }) => type);
   return {

@@ -62,7 +62,7 @@ interface Promoted {
 }
 
 /** {@link ScheduleStore} on PostgreSQL. Costs one statement when nothing is due. */
-export function postgresScheduleStore(sql: SqlPool): ScheduleStore {
+export function postgresScheduleStore(sql: SqlPool): Pick<ScheduleStore, "promoteDue"> {
   return {
     async promoteDue(limit) {
       const dueInMs = await findNextDue(sql);

@@ -5,8 +5,12 @@ import type {
 } from "../../../operations/preview/preview-source.ts";
 import { CAUSE_TITLE } from "../dead-letters/cause-sql.ts";
 import { LETTER_COLUMNS, type LetterRow, toLetter } from "../dead-letters/find-letter.ts";
+import { findFirstStart } from "../instances/first-start.ts";
+import { readLedger } from "../instances/read-ledger.ts";
 import { loadWork } from "../lanes/load-work.ts";
+import { findPastLetters } from "../operations/find-past.ts";
 import { findChart, findVersion } from "../projects/find-chart.ts";
+import { listSubscriptions } from "../projects/list-subscriptions.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import type { SqlPool, SqlSession } from "../sql.ts";
 import { readOnly } from "./read-only.ts";
@@ -51,6 +55,7 @@ export function postgresPreviewSource(sql: SqlPool, project: string): PreviewSou
     charts: {
       findChart: (chartId) => read((tx) => findChart(tx, chartId)),
       findVersion: (machineId, version) => read((tx) => findVersion(tx, machineId, version)),
+      listSubscriptions: () => read((tx) => listSubscriptions(tx, project)),
     },
     async now() {
       const [row] = await read((tx) =>
@@ -75,6 +80,9 @@ export function postgresPreviewSource(sql: SqlPool, project: string): PreviewSou
               causeTitle: row.title,
             })),
             load: (instances, receipts) => loadWork(tx, instances, receipts, { isPreview: true }),
+            findFirstStart: (key, startEvent) => findFirstStart(tx, key, startEvent),
+            findLedger: async (key) => (await readLedger(tx, key))?.ledger,
+            findPastLetters: (key) => findPastLetters(tx, key),
           });
           const last = rows[PAGE_LETTERS - 1];
           return last && [last.subject, last.at, last.id];

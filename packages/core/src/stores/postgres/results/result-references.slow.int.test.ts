@@ -199,7 +199,7 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
     const keys = ["o-1", "none", "o-2", "o-3"].map((subject) => ({ machineId: "order", subject }));
     await Promise.all(["o-1", "o-2", "o-3"].map(shop.start));
     const loaded = await loadWork(shop.sql, keys, [], { bytesMax: 100_000 });
-    expect(keys.map((key) => loaded.isLeftOut?.(key))).toEqual([false, false, false, true]);
+    expect(keys.map((key) => loaded.isLeftOut(key))).toEqual([false, false, false, true]);
     expect(keys.map((key) => loaded.instance(key)?.subject)).toEqual([
       "o-1",
       undefined,

@@ -1,0 +1,32 @@
+import type { InstanceKey, LoadedWork } from "../ports/engine-store.ts";
+import type { FirstStart } from "../ports/first-start.ts";
+import type { LedgerEntry } from "../ports/ledger-entry.ts";
+import type { PastLetter, ReadMember } from "../ports/records.ts";
+
+/** What a batch is planned with: the store's load, and further reads for the lanes that need them. */
+export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
+  /** Whether an event that only a later state takes repeats the one that led to the current state, under another id. */
+  isRepeat(key: InstanceKey): boolean;
+  /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
+  firstStart(key: InstanceKey): FirstStart | "unread" | undefined;
+  /** Loaded only for a saga that has received a reply which it does not wait for. */
+  ledger(key: InstanceKey): readonly LedgerEntry[] | undefined;
+  /** For such a saga: whether an operator has answered in an ancestor that it was undone by hand. */
+  isUndoneAbove(key: InstanceKey): boolean;
+  /** For such a saga: the dead letters that its ledger depends on. */
+  pastLetters(key: InstanceKey): readonly PastLetter[] | undefined;
+  /** For such a saga: it and its ancestors, as they were before those reads. */
+  line(key: InstanceKey): readonly ReadMember[] | undefined;
+}
+
+export const NOTHING_LOADED: PlanningData = {
+  instance: () => undefined,
+  receipt: () => undefined,
+  keyTag: () => undefined,
+  isRepeat: () => false,
+  firstStart: () => undefined,
+  ledger: () => undefined,
+  isUndoneAbove: () => false,
+  pastLetters: () => undefined,
+  line: () => undefined,
+};
