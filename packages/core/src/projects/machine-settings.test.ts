@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { collectMistakes } from "../kernel/mistakes.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { defineProject } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";
@@ -17,4 +18,16 @@ it("refuses an invalid setting of a previous version, at any depth", () => {
   expect(define({ ...saga("2"), previous: [invalid] })).toThrow(
     "machines[0].previous[0].previous[0].attemptsMax must be an integer",
   );
+});
+
+it("lists every invalid setting of a previous version for `project check`", async () => {
+  const mistakes: Error[] = [];
+  const previous = [{ ...saga("1"), attemptsMax: 0, receiptTtlMs: -1 }];
+  await collectMistakes(mistakes, async () =>
+    defineProject({ name: "shop", machines: [{ ...saga("2"), previous }] }),
+  );
+  expect(mistakes.map(({ message }) => message)).toEqual([
+    expect.stringContaining("previous[0].attemptsMax"),
+    expect.stringContaining("previous[0].receiptTtlMs"),
+  ]);
 });

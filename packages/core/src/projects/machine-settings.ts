@@ -1,3 +1,4 @@
+import { refuseMistake } from "../kernel/mistakes.ts";
 import {
   findRedactionSettingsProblem,
   type RedactionSettings,
@@ -36,7 +37,19 @@ export function requireMachineSettings(field: string, settings: Partial<MachineD
   }
   requireRedaction(`${field}.redaction`, redaction);
   for (const [index, version] of (settings.previous ?? []).entries())
-    requireMachineSettings(`${field}.previous[${index}]`, version);
+    checkPreviousSettings(`${field}.previous[${index}]`, version);
+}
+
+/** Checks each setting separately, so that `project check` lists all invalid ones. */
+function checkPreviousSettings(field: string, version: MachineDefinition): void {
+  for (const [name, value] of Object.entries(version)) {
+    try {
+      requireMachineSettings(field, { [name]: value });
+    } catch (error) {
+      if (!(error instanceof InvalidProjectError)) throw error;
+      refuseMistake(error);
+    }
+  }
 }
 
 /** @throws {InvalidProjectError} naming the setting under `field` that is invalid */
