@@ -97,9 +97,9 @@ describe("sagascope asyncapi with registered projects", () => {
     ]);
     expect((await run("--service", "Mail", "--format", "yaml")).stdout).toContain("title: Mail");
 
-    expect((await run("forget", "Mail")).code).toBe(2);
-    expect((await run("forget", "Mail", "--yes")).code).toBe(0);
-    expect(await run("forget", "Mail", "--yes")).toMatchObject({ code: 1 });
+    expect((await run("delete", "Mail")).code).toBe(2);
+    expect((await run("delete", "Mail", "--yes")).code).toBe(0);
+    expect(await run("delete", "Mail", "--yes")).toMatchObject({ code: 1 });
     const audit = await listAudit(fromPgPool(database.pool), { afterSeq: "0", limit: 10 });
     expect(audit.map(({ action, target }) => [action, target])).toEqual([
       ["asyncapi.import", "service Mail"],
