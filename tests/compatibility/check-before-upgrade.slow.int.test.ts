@@ -63,7 +63,7 @@ it("project check reports in one run everything that a 0.10 project must change"
       redaction: { keys: ["plate"] },
       machines: [
         order,
-        { ...byCard, searchable: ["plate"], redaction: { keys: ["badge"] } },
+        { ...byCard, previous: [{ ...byCard, attemptsMax: 0 }], searchable: ["plate"], redaction: { keys: ["badge"] } },
         ...released.machines.slice(1),
       ],
       relays: [{ name: "audit", topic: "events", types: ["order.*"], publish: invoke, owner: "finance" }],
@@ -82,6 +82,7 @@ it("project check reports in one run everything that a 0.10 project must change"
     /'transfer' was added after/,
     /recommendedOptions has been removed/,
     /'plate' is masked/,
+    /previous\[0\]\.attemptsMax/,
     /'owner'/,
     /the type 'order\.\*'/,
     /feeds\[0\]\.startAt is required/,
