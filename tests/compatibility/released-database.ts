@@ -24,8 +24,15 @@ export async function restoreDatabase(format: string): Promise<TestDatabase> {
   return database;
 }
 
-/** Migrate to the current schema, and assert that every stored value is unchanged. */
-export async function expectLosslessMigration({ pool, url }: TestDatabase): Promise<void> {
+/**
+ * Migrate to the current schema, and assert that every stored value is unchanged.
+ *
+ * @param ofDeleted - the transitions that the dump keeps of a deleted instance whose subject was used again
+ */
+export async function expectLosslessMigration(
+  { pool, url }: TestDatabase,
+  ofDeleted: readonly object[] = [],
+): Promise<void> {
   // A migration may add a setting.
   const reads = await pool.query(`
     SELECT format('SELECT ROW(%s)::text FROM sagascope.%I %s ORDER BY 1', string_agg(quote_ident(column_name), ','), table_name,
@@ -39,8 +46,8 @@ export async function expectLosslessMigration({ pool, url }: TestDatabase): Prom
   expect(await checkSchema(pool)).toEqual([]);
   expect(await readAll()).toEqual(before);
   const disowned = await pool.query(`
-    SELECT subject, h.revision FROM sagascope.history h JOIN sagascope.instance i USING (machine_id, subject) WHERE h.at < i.started_at`);
-  expect(disowned.rows, "transitions that would look like an earlier life's").toEqual([]);
+    SELECT subject, h.revision FROM sagascope.history h JOIN sagascope.instance i USING (machine_id, subject) WHERE h.at < i.started_at ORDER BY 1, 2`);
+  expect(disowned.rows, "transitions that would look like an earlier life's").toEqual(ofDeleted);
 }
 
 /** Run a command that must succeed, and parse its result. */
