@@ -23,7 +23,7 @@ export interface DocumentChange {
 }
 
 /** The fields of AsyncAPI objects that only document them. */
-export const PROSE: readonly string[] =
+const PROSE: readonly string[] =
   "name title summary description tags externalDocs examples deprecated contact license termsOfService".split(
     " ",
   );
