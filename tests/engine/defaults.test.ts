@@ -29,8 +29,8 @@ import {
   DEFAULT_DELIVERIES_MAX,
   DEFAULT_ROUNDS_MAX,
 } from "../../packages/core/src/runtime/single-runs/run-once.ts";
+import { defineSaga } from "../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../packages/core/src/sagas/saga-builder.ts";
 
 const read = (page: string) =>
   readFileSync(new URL(`../../docs/reference/${page}`, import.meta.url), "utf8");
@@ -56,7 +56,7 @@ const project = defineProject({
 });
 const [machine] = project.machines;
 const retry = new RetryPolicy();
-const patient = sagaBuilder("s").step("a", { invoke: "A", timeoutMs: 1 }).logic();
+const patient = defineSaga("s").step("a", { invoke: "A", timeoutMs: 1 }).logic();
 
 /** The maximum length of a deduplication key that the inbox accepts. */
 function longestKey(): number {

@@ -4,12 +4,12 @@ import type { LogicArgs } from "../../packages/core/src/charts/logic.ts";
 import { createEnvelope } from "../../packages/core/src/envelope/create-envelope.ts";
 import { decodeEnvelope } from "../../packages/core/src/envelope/decode-envelope.ts";
 import { defineProject } from "../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../packages/core/src/sagas/define-saga.ts";
 import { createMemoryEngine } from "../../packages/core/src/testing/kit/memory-engine.ts";
-import { failing, sagaBench, startOf } from "./sagas/saga-project.ts";
+import { refusing, sagaBench, startOf } from "./sagas/saga-project.ts";
 
 const fulfil = () =>
-  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+  defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release" })
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });
@@ -66,7 +66,7 @@ describe("the documentation's examples", () => {
   });
 
   it("saga: a failed shipment is compensated in reverse order [EXA-03]", async () => {
-    const bench = sagaBench(fulfil(), { ship: failing("no courier") });
+    const bench = sagaBench(fulfil(), { ship: refusing("no courier") });
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil", "o-1"));
     expect(bench.calls.map((call) => call.split(" ")[0])).toEqual([
@@ -84,8 +84,8 @@ describe("the documentation's examples", () => {
 
   it("saga started by an event: runs as one instance per subject, and a failed compensation creates one dead letter [EXA-04]", async () => {
     const bench = sagaBench(fulfil(), {
-      charge: failing("card declined"),
-      release: failing("warehouse API down"),
+      charge: refusing("card declined"),
+      release: refusing("warehouse API down"),
     });
     const engine = createMemoryEngine(bench.project);
     const start = startOf("fulfil", "order-7", { sku: "a" });

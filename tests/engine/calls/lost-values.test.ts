@@ -13,7 +13,7 @@ import {
   toStoredJson,
 } from "../../../packages/core/src/kernel/lost-values.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { HOUR_MS, startOrder } from "../sagas/forward-shop.ts";
 
@@ -70,7 +70,7 @@ describe("a value that JSON does not keep", () => {
   it("is logged once for each step, unless no step can read it", async () => {
     const lines: (LogFields | undefined)[] = [];
     const logger: Logger = { ...silentLogger, warn: (_message, fields) => lines.push(fields) };
-    const order = sagaBuilder("order", { input: z.object({}).transform(() => new Fee()) })
+    const order = defineSaga("order", { input: z.object({}).transform(() => new Fee()) })
       .step("price", { invoke, compensate: invoke })
       .forEach("pay", { items: () => [new Fee(), new Fee()], invoke })
       .request("hold", {
@@ -100,7 +100,7 @@ describe("a value that JSON does not keep", () => {
   it("is printed by a test kit without a logger, and refused by the client", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     const { engine, after } = await startOrder([
-      sagaBuilder("order").step("price", { invoke }).machine(),
+      defineSaga("order").step("price", { invoke }).machine(),
     ]);
     expect(await after()).toMatchObject({ state: "completed" });
     expect(warn.mock.calls).toEqual([[expect.stringMatching(/Money.*price/)]]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../../packages/core/src/envelope/event-names.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { purgeLetters } from "../../../packages/core/src/stores/memory/dead-letters/purge-letters.ts";
 import { createProviders, startOrder } from "../sagas/forward-shop.ts";
 
@@ -16,12 +16,12 @@ async function start(brokenEvent: string = START_EVENT) {
     if (isBroken && brokenEvent === START_EVENT && starts > 1) throw new TypeError("a bug");
     return true;
   };
-  const shipment = sagaBuilder("shipment").waitFor("pickup", { event: "PICKED", when }).machine();
+  const shipment = defineSaga("shipment").waitFor("pickup", { event: "PICKED", when }).machine();
   const dedupKey = ({ id, type }: { id: string; type: string }): string => {
     if (isBroken && type === brokenEvent) throw new TypeError("a bug");
     return id;
   };
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", shop.undoable("charge"))
     .step("ship", { invoke: shipment, input: () => ({}) })
     .machine();

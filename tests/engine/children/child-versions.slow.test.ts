@@ -5,7 +5,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createMemoryDatabase } from "../../../packages/core/src/stores/memory/memory-database.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
@@ -19,12 +19,12 @@ function createShop() {
   const clock = simulatedClock();
   const database = createMemoryDatabase({ clock });
   const charge = shop.undoable("charge");
-  const payment = sagaBuilder("payment")
+  const payment = defineSaga("payment")
     .step("charge", charge)
     .sleep("settle", { durationMs: 10_000 })
     .machine();
   const begin = (version: string) =>
-    sagaBuilder("order", { version }).sleep("review", { durationMs: 1_000 });
+    defineSaga("order", { version }).sleep("review", { durationMs: 1_000 });
   const child = { invoke: payment, input };
   const delivery = { event: "DELIVERED" };
   const orders = {

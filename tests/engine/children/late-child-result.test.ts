@@ -2,7 +2,7 @@ import { assert, expect, it } from "vitest";
 import { reportLateSuccess } from "../../../packages/core/src/effects/report-late-success.ts";
 import type { EngineStores } from "../../../packages/core/src/ports/engine-stores.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { testPlanEnvironment } from "../../../packages/core/src/testing/fixtures/sagas/plan-environment.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { HOUR_MS } from "../sagas/forward-shop.ts";
@@ -16,8 +16,8 @@ it.each([
   "a worker that wakes after the compensation with the result of %s (%s) reports %j",
   async (_what, ref, reasons) => {
     const bank = createBank({ ship: "refused" });
-    const payment = sagaBuilder("payment").step("charge", bank.step("charge")).machine();
-    const order = sagaBuilder("order")
+    const payment = defineSaga("payment").step("charge", bank.step("charge")).machine();
+    const order = defineSaga("order")
       .step("reserve", bank.step("reserve"))
       .step("pay", { invoke: payment, input: () => ({}) })
       .forEach("tip", { items: () => [1], invoke: payment, input: () => ({}) })

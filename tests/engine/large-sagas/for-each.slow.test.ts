@@ -1,8 +1,9 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import type { InstanceAction } from "../../../packages/core/src/operations/instances/instance-action.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
   createMemoryEngine,
   type MemoryEngine,
@@ -84,7 +85,7 @@ describe("a forEach step", () => {
 
   it("compensates every item when a later step fails", async () => {
     const { bank, engine } = await startPayroll("abc");
-    bank.beforeReport = () => Promise.reject(new Error("no printer"));
+    bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
 
     expect(await stateOf(engine)).toMatchObject({ state: "failed", compensated: ["pay"] });
     expect(bank.reversed()).toEqual([..."abc"]);
@@ -145,7 +146,7 @@ describe("a forEach step", () => {
 
   it("reports the item whose compensation failed, and retries only that compensation when the saga is resumed", async () => {
     const { bank, engine } = await startPayroll("abcd", { concurrency: 1 });
-    bank.beforeReport = () => Promise.reject(new Error("no printer"));
+    bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
     bank.beforeReverse = failFor(["c"], new Error("account closed"));
 
     expect(await stateOf(engine)).toMatchObject({ state: "compensationFailed" });
@@ -265,14 +266,14 @@ describe("a forEach step", () => {
 
   it("is neither run nor compensated if its condition is false", async () => {
     const calls: string[] = [];
-    const saga = sagaBuilder("payroll")
+    const saga = defineSaga("payroll")
       .forEach("pay", {
         when: () => false,
         items: () => [1],
         invoke: async () => calls.push("pay"),
         compensate: async () => calls.push("reverse"),
       })
-      .step("report", { invoke: () => Promise.reject(new Error("no printer")) })
+      .step("report", { invoke: () => Promise.reject(new NonRetryableError("no printer")) })
       .machine();
     const engine = createMemoryEngine(defineProject({ name: "hr", machines: [saga] }));
     await engine.client.start(saga, "may");
@@ -282,7 +283,7 @@ describe("a forEach step", () => {
   });
 
   it("masks secrets from the item and the context in the item's error message", async () => {
-    const saga = sagaBuilder<{ apiKey: string }>("payroll")
+    const saga = defineSaga<{ apiKey: string }>("payroll")
       .forEach("pay", {
         items: () => [{ password: "hunter-22" }],
         invoke: ({ item, context }) =>
@@ -304,7 +305,7 @@ describe("a forEach step", () => {
       let isAlive = false;
       for (let atCall = 1; !isAlive; atCall += 1) {
         const bank = createBank();
-        bank.beforeReport = () => Promise.reject(new Error("no printer"));
+        bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
         const { machine, project } = payroll(bank);
         const clock = simulatedClock();
         const mortal = createMortalEngine(project, { clock, workerId: "first" });
@@ -336,7 +337,7 @@ describe("a forEach step", () => {
 
   it("infers the types of the item, the item's result and the step's results, and rejects invalid options", () => {
     const options = { items: () => [new Date(0)], invoke: async () => ({ id: 1 }) };
-    sagaBuilder("typed")
+    defineSaga("typed")
       .forEach("each", {
         ...options,
         async compensate({ item, result }) {
@@ -358,7 +359,7 @@ describe("a forEach step", () => {
       });
 
     const declare = (wrong: object) => () =>
-      sagaBuilder("wrong").forEach("each", { ...options, ...wrong });
+      defineSaga("wrong").forEach("each", { ...options, ...wrong });
     expect(declare({ concurrency: 0 })).toThrow("must be an integer from 1 to 1000, got 0");
     expect(declare({ items: [1] })).toThrow("items of step 'each' must be a function");
     expect(declare({ compensateOnFailure: true })).toThrow("but no compensate");

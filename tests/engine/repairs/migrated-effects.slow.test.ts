@@ -6,8 +6,8 @@ import type { InstanceReport } from "../../../packages/core/src/operations/insta
 import type { EngineStores } from "../../../packages/core/src/ports/engine-stores.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaModelOf } from "../../../packages/core/src/sagas/saga-model.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { HOUR_MS, lostAnswer, refusal } from "../sagas/forward-shop.ts";
@@ -49,9 +49,9 @@ async function startOrder(layout: string, initial: Faults) {
       retry,
     };
   };
-  const payment = sagaBuilder("payment").step("charge", stepOf("charge")).machine();
+  const payment = defineSaga("payment").step("charge", stepOf("charge")).machine();
   function build(stages: string, version: string): MachineDefinition {
-    const empty = sagaBuilder("order", { version });
+    const empty = defineSaga("order", { version });
     const add = (saga: typeof empty, stage: string): unknown => {
       const [name = "", kind] = stage.split(":");
       const branches = name.split("+").map((one) => [one, stepOf(one)]);

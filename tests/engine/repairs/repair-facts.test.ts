@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { InstanceAction } from "../../../packages/core/src/operations/instances/instance-action.ts";
 import type { EngineStores } from "../../../packages/core/src/ports/engine-stores.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { createBank } from "../children/family-shop.ts";
 import { HOUR_MS } from "../sagas/forward-shop.ts";
@@ -10,8 +10,8 @@ import { HOUR_MS } from "../sagas/forward-shop.ts";
 /** An order that cannot be shipped, and whose two payments, each a child saga, cannot be refunded. */
 async function withFailedRefunds(wrapStores: (stores: EngineStores) => EngineStores) {
   const bank = createBank({ ship: "refused", "undo charge": "refused" });
-  const payment = sagaBuilder("payment").step("charge", bank.step("charge")).machine();
-  const order = sagaBuilder("order")
+  const payment = defineSaga("payment").step("charge", bank.step("charge")).machine();
+  const order = defineSaga("order")
     .forEach("pay", { items: () => [1, 2], concurrency: 2, invoke: payment, input: () => ({}) })
     .step("ship", bank.step("ship"))
     .machine();

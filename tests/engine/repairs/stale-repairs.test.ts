@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { InstanceAction } from "../../../packages/core/src/operations/instances/instance-action.ts";
 import type { TargetConditions } from "../../../packages/core/src/ports/records.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createBank } from "../children/family-shop.ts";
 import { CHARGE, startIncident } from "./incident-shop.ts";
 
@@ -21,14 +21,14 @@ const onOrder = (action: InstanceAction, conditions: TargetConditions = {}) =>
 async function withFailedRefunds(shape: "flat" | "child" | "children") {
   const bank = createBank({ ship: "refused", "undo charge": "refused", "undo deposit": "refused" });
   const steps = (name: string) =>
-    sagaBuilder(name).step("deposit", bank.step("deposit")).step("charge", bank.step("charge"));
+    defineSaga(name).step("deposit", bank.step("deposit")).step("charge", bank.step("charge"));
   const payment = steps("payment").machine();
   const paid =
     shape === "flat"
       ? steps("order")
       : shape === "child"
-        ? sagaBuilder("order").step("pay", { invoke: payment, input })
-        : sagaBuilder("order").forEach("pay", { items: () => [1, 2], invoke: payment, input });
+        ? defineSaga("order").step("pay", { invoke: payment, input })
+        : defineSaga("order").forEach("pay", { items: () => [1, 2], invoke: payment, input });
   const order = (paid as ReturnType<typeof steps>).step("ship", bank.step("ship")).machine();
   return { bank, ...(await startIncident(bank, [order, payment])) };
 }
@@ -56,7 +56,7 @@ it("a skip is refused after a colleague's failed retry", async () => {
 });
 
 it("an answer is refused if the service has replied since it was offered", async () => {
-  const order = sagaBuilder("order").request("charge", CHARGE).machine();
+  const order = defineSaga("order").request("charge", CHARGE).machine();
   const { advice, run, work } = await startIncident(createBank(), [order]);
   const resolve = advice("resolve");
   await work();
@@ -66,7 +66,7 @@ it("an answer is refused if the service has replied since it was offered", async
 });
 
 it("a second answer from the same diagnosis does not replace the first", async () => {
-  const order = sagaBuilder("order").request("charge", CHARGE).machine();
+  const order = defineSaga("order").request("charge", CHARGE).machine();
   const { advice, run, summary } = await startIncident(createBank(), [order]);
   const resolve = advice("resolve");
   await run(resolve, { answer: "kept" });
@@ -77,7 +77,7 @@ it("a second answer from the same diagnosis does not replace the first", async (
 it("a second restart from the same diagnosis is refused, although the saga has failed again", async () => {
   const bank = createBank({ ship: "refused" });
   const { advice, run } = await startIncident(bank, [
-    sagaBuilder("order").step("ship", bank.step("ship")).machine(),
+    defineSaga("order").step("ship", bank.step("ship")).machine(),
   ]);
   const restart = advice("restart");
   await run(restart);

@@ -6,7 +6,7 @@ import { choreographyOfProject } from "../../../packages/core/src/choreography/c
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 
 const invoke = async () => null;
 const request = (command: string) => ({
@@ -16,8 +16,8 @@ const request = (command: string) => ({
   failure: `${command}.no`,
   timeoutMs: 1_000,
 });
-const mail = sagaBuilder("mail").step("send", { invoke }).machine();
-const order = sagaBuilder("order")
+const mail = defineSaga("mail").step("send", { invoke }).machine();
+const order = defineSaga("order")
   .waitFor("answer", { event: ["YES", "NO"], timeoutMs: 1_000, onTimeout: "continue" })
   .request("reserve", {
     ...request("reserve"),

@@ -6,7 +6,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { directTopicOf } from "../../../packages/core/src/projects/names.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { keyOf } from "../../../packages/core/src/stores/memory/table.ts";
 import {
   createMemoryEngine,
@@ -17,15 +17,15 @@ const START_ID = "checkout-7";
 const APPROVE = { type: "APPROVE" };
 const invoke = async (): Promise<null> => null;
 
-const payment = sagaBuilder("payment").step("charge", { invoke }).machine();
-const order = sagaBuilder("order")
+const payment = defineSaga("payment").step("charge", { invoke }).machine();
+const order = defineSaga("order")
   .step("reserve", { invoke, compensate: invoke })
   .waitFor("approval", { event: "APPROVE" })
   .sleep("cooling", { durationMs: 100 })
   .step("pay", { invoke: payment, input: () => null })
   .machine();
 /** Ends in the transition of the event itself. */
-const review = sagaBuilder("review").waitFor("approval", { event: "APPROVE" }).machine();
+const review = defineSaga("review").waitFor("approval", { event: "APPROVE" }).machine();
 const cart = fromXState(
   setup({ actors: { review: fromSaga(review) } }).createMachine({
     id: "cart",

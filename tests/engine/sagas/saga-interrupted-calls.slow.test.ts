@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { silentLogger } from "../../../packages/core/src/kernel/logger.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { createEngine } from "../../../packages/core/src/runtime/engine.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createMemoryDatabase } from "../../../packages/core/src/stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../../packages/core/src/stores/memory/memory-engine-stores.ts";
 import { insertEvents } from "../../../packages/core/src/stores/memory/outbox/publish-events.ts";
@@ -15,7 +16,7 @@ const shop = (invoke: () => Promise<unknown>) =>
   defineProject({
     name: "shop",
     machines: [
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke, compensate: async () => null })
         .machine(),
     ],
@@ -52,7 +53,7 @@ it.each(["stops", "crashes"])(
     await first.stop(0);
 
     const next = createMemoryEngine(
-      shop(() => Promise.reject(new Error("503"))),
+      shop(() => Promise.reject(new NonRetryableError("declined"))),
       { clock, database },
     );
     await next.advance(60_000);

@@ -1,6 +1,7 @@
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import type { JsonValue } from "../../../packages/core/src/kernel/json.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
 import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
 
@@ -83,4 +84,11 @@ export function sagaBench(
 /** The command that starts a saga. */
 export function startOf(saga: string, subject = "o-1", data: JsonValue = {}) {
   return createEnvelope({ type: `xsm.${saga}.START`, source: "/shop", subject, data });
+}
+
+/** A service that refuses every call. */
+export function refusing(message: string): FakeService {
+  return () => {
+    throw new NonRetryableError(message);
+  };
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import type { Envelope } from "../../../packages/core/src/envelope/envelope.ts";
 import { readEnvelope } from "../../../packages/core/src/envelope/read-envelope.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 import { createProviders, startOrder } from "./forward-shop.ts";
 
@@ -12,7 +12,7 @@ const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 500, factor: 1, jitter: 
 async function start(options: { pivot?: true; pauseOn?: "any-error" } = {}) {
   const shop = createProviders();
   const sent: Envelope[] = [];
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", shop.undoable("charge"))
     .request("ship", {
       service: "carrier",

@@ -9,7 +9,7 @@ import type { JsonObject } from "../../../packages/core/src/kernel/json.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { letterKey } from "../../../packages/core/src/stores/memory/commit/write-letters.ts";
 import { keyOf } from "../../../packages/core/src/stores/memory/table.ts";
 import {
@@ -32,7 +32,7 @@ const CHARGE = {
 const REFUND = { command: "refund", success: "refunded", failure: "notRefunded" };
 
 function saga(options: object = {}, name = "order") {
-  return sagaBuilder<Input, Charged>(name)
+  return defineSaga<Input, Charged>(name)
     .request("charge", {
       ...CHARGE,
       data: ({ context }) => ({ cents: context.input.cents }),
@@ -174,7 +174,7 @@ describe("a request step", () => {
 
 describe("a reply to a request step", () => {
   it("does not answer a later request that uses the same command and reply types", async () => {
-    const twice = sagaBuilder("order").request("deposit", CHARGE).request("rest", CHARGE).machine();
+    const twice = defineSaga("order").request("deposit", CHARGE).request("rest", CHARGE).machine();
     const { bench, reply, state } = await start(twice as never);
     await reply("charged", CH_1);
     await reply("charged", CH_1, 0);
@@ -340,10 +340,10 @@ describe("a failed compensation", () => {
   const refuse = () => Promise.reject(new NonRetryableError("release refused"));
 
   it.each([
-    ["a call", sagaBuilder("order").step("hold", { invoke: async () => 1, compensate: refuse })],
+    ["a call", defineSaga("order").step("hold", { invoke: async () => 1, compensate: refuse })],
     [
       "an item",
-      sagaBuilder("order").forEach("hold", {
+      defineSaga("order").forEach("hold", {
         items: () => [1],
         invoke: async () => 1,
         compensate: refuse,
@@ -353,7 +353,7 @@ describe("a failed compensation", () => {
     "of %s is reported as the dead letter's last error when a failed forEach step triggered it",
     async (_what, builder) => {
       const { bench } = await start(
-        (builder as ReturnType<typeof sagaBuilder>).forEach("ship", failing).machine() as never,
+        (builder as ReturnType<typeof defineSaga>).forEach("ship", failing).machine() as never,
       );
       expect(await bench.reported()).toEqual([expect.stringContaining("release refused")]);
     },
@@ -364,7 +364,7 @@ describe("a failed compensation", () => {
    */
   async function timedOut() {
     const request = { ...CHARGE, compensate: REFUND };
-    const twice = sagaBuilder("order").request("deposit", request).request("rest", request);
+    const twice = defineSaga("order").request("deposit", request).request("rest", request);
     const started = await start(twice.forEach("ship", failing).machine() as never);
     await started.reply("charged");
     await started.reply("charged");

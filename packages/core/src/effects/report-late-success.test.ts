@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { SagaBuilder } from "../sagas/builder-types.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
 
@@ -20,7 +20,7 @@ async function holdSeat(kind: string, failAfterMs: number) {
     },
     compensate: async ({ stepIdempotencyKey = "" }) => seats.delete(stepIdempotencyKey),
   };
-  const saga: SagaBuilder = sagaBuilder("order");
+  const saga: SagaBuilder = defineSaga("order");
   saga.step("open", { invoke: async () => null, compensate: () => clock.sleep(3_000) });
   if (kind === "step") saga.step("hold", step);
   else saga.forEach("hold", { ...step, items: () => [1] });

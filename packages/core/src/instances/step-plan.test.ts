@@ -4,7 +4,7 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import type { LogicArgs } from "../charts/logic.ts";
 import { markPureLogic } from "../charts/pure-logic.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { countOne, failureOf, machineOf } from "../testing/fixtures/sagas/step-makers.ts";
 import { serviceDone } from "./machine-events.ts";
 import { startInstance, stepInstance } from "./step.ts";
@@ -252,7 +252,7 @@ describe("a cached step plan", () => {
 });
 
 it("step plan caching lets XState interpret each saga step only once, however many instances run", () => {
-  const saga = sagaBuilder("fulfil", { startEvent: "START" })
+  const saga = defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000 })
     .step("ship", { invoke: "ship" });
   const services = Object.fromEntries(

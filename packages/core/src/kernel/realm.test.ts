@@ -1,7 +1,7 @@
 import { runInNewContext, runInThisContext } from "node:vm";
 import { expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { isDestinationOutage } from "./destination-outage.ts";
 import { createRedactor } from "./redaction/redactor.ts";
@@ -25,7 +25,7 @@ async function outcomeOf(use: () => unknown): Promise<unknown> {
 }
 
 async function runSaga(input: object, output: object): Promise<unknown> {
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("save", { invoke: async () => output })
     .machine();
   const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }));

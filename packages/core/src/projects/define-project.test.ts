@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { defineProject } from "./define-project.ts";
 import type { ProjectDefinition, RelayDefinition } from "./project.ts";
 
@@ -64,7 +64,7 @@ describe("a project's consumers (machines, relays and feeds)", () => {
 });
 
 it.each([
-  ["a saga without .machine()", sagaBuilder("order").step("pay", { invoke: "pay" })],
+  ["a saga without .machine()", defineSaga("order").step("pay", { invoke: "pay" })],
   ["a bare chart", { id: "m", initial: "a", states: { a: {} } }],
   ["a failed import", undefined],
 ])("defineProject says what to list instead of %s", (_, machine) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { defineProject } from "./define-project.ts";
 import { machineStartsOf } from "./machine-starts.ts";
 import type { MachineDefinition, Route } from "./project.ts";
@@ -7,7 +7,7 @@ import type { MachineDefinition, Route } from "./project.ts";
 const schema = { type: "object", required: ["room"] };
 const route = { topic: "in", type: "asked" };
 const saga = (startEvent?: string) =>
-  sagaBuilder("m", startEvent ? { startEvent } : {})
+  defineSaga("m", startEvent ? { startEvent } : {})
     .step("one", { invoke: async () => 1 })
     .machine();
 const chart = {

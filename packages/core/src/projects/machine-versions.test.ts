@@ -4,7 +4,7 @@ import { choreographyOfProject } from "../choreography/choreography-of-project.t
 import { createLetterCapture } from "../dead-letters/redacting-capture.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { deploy, sent, started } from "../testing/fixtures/sagas/deploy-machine.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { defineProject } from "./define-project.ts";
@@ -151,7 +151,7 @@ describe("the limits of a version under 'previous'", () => {
       ended += 1;
     };
     const saga = (version: string, name: string, limits: ServicePolicy) => ({
-      ...sagaBuilder("m", { version })
+      ...defineSaga("m", { version })
         .waitFor("go", { event: "GO" })
         .step(name, { invoke })
         .machine(),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { outlineOf } from "../asyncapi/outline.ts";
 import { choreographyOfProject } from "../choreography/choreography-of-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { defineProject } from "./define-project.ts";
 import { machineDocumentOf } from "./project-documents.ts";
 
-const payout = sagaBuilder("payout")
+const payout = defineSaga("payout")
   .step("reserve", { invoke: async () => 1 })
   .request("pay", { service: "bank", command: "bank.pay", success: "bank.paid", timeoutMs: 1_000 })
   .machine();

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../envelope/create-envelope.ts";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { memoryInspection } from "../stores/memory/inspection/memory-inspection.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../stores/memory/memory-engine-stores.ts";
@@ -12,7 +12,7 @@ import { createEngine } from "./engine.ts";
 
 const SAGAS = 50;
 
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = defineSaga("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("ship", { invoke: "ship" });
 

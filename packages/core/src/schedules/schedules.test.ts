@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { silentLogger } from "../kernel/logger.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { createMemoryDatabase } from "../stores/memory/memory-database.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
 import { simulatedClock } from "../testing/kit/simulated-clock.ts";
@@ -19,7 +19,7 @@ function deployment(start: string, isLong = false) {
   clock.advance(Date.parse(start) - clock.now().getTime());
   const database = createMemoryDatabase({ clock });
   const billed: string[] = [];
-  const saga = sagaBuilder<{ scheduledFor: string }>("billing").step("bill", {
+  const saga = defineSaga<{ scheduledFor: string }>("billing").step("bill", {
     invoke: async ({ context }) => billed.push(context.input.scheduledFor),
   });
   const machines = [(isLong ? saga.waitFor("end", { event: "DONE" }) : saga).machine()];

@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { chartGraph } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
@@ -92,7 +92,7 @@ it("lists a saga's new pivot and changed tolerance", () => {
   const version = (share: number, options: { pivot?: true }) =>
     chartGraph(
       parseChart(
-        sagaBuilder("sale")
+        defineSaga("sale")
           .forEach("pay", { items: () => [1], invoke, tolerate: { share } })
           .step("ship", { invoke, ...options })
           .machine().chart,
@@ -101,6 +101,6 @@ it("lists a saga's new pivot and changed tolerance", () => {
   const { lines } = compareGraphs(version(0.07, {}), version(0.5, { pivot: true }));
   expect(lines.filter(({ part }) => part === "state").map(({ what }) => what)).toEqual([
     "options tolerates errors in 7% of its items → tolerates errors in 50% of its items",
-    expect.stringContaining("options none → point of no return"),
+    "options can pause, is retried → point of no return, can pause, is retried",
   ]);
 });

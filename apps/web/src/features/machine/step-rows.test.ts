@@ -1,11 +1,11 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { type SagaModel, sagaModelOf } from "@sagascope/core/internal/sagas";
 import { expect, it } from "vitest";
 import type { StateRow } from "./state-rows.ts";
 import { fullestState, stepHeatOf, stepRowsOf, withStops } from "./step-rows.ts";
 
-const { chart } = sagaBuilder("order")
+const { chart } = defineSaga("order")
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" })
   .machine();

@@ -230,8 +230,8 @@ describe("checkBrokers", () => {
   });
 
   it("says what is wrong with an invalid saga", async () => {
-    const file = projectFile(`import { sagaBuilder } from ${JSON.stringify(core)};
-      sagaBuilder("order").step("pay", { invoke: "pay" }).step("pay", { invoke: "pay" }).machine();`);
+    const file = projectFile(`import { defineSaga } from ${JSON.stringify(core)};
+      defineSaga("order").step("pay", { invoke: "pay" }).step("pay", { invoke: "pay" }).machine();`);
     expect(await checkBrokers(file, LIMITS)).toMatchObject([
       { state: "problem", found: expect.stringContaining("duplicate step 'pay'") },
     ]);

@@ -1,8 +1,8 @@
-import { defineProject, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga } from "@sagascope/core";
 import { expect, it, vi } from "vitest";
 import { readWorkerOptions } from "./worker-options.ts";
 
-const saga = sagaBuilder("order").step("pay", { invoke: async () => null });
+const saga = defineSaga("order").step("pay", { invoke: async () => null });
 const project = defineProject({ name: "shop", machines: [saga.machine()] });
 
 it.each([

@@ -4,7 +4,7 @@ import type { LogicArgs } from "../../charts/logic.ts";
 import { defineProject, type Project } from "../../projects/define-project.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition, Route } from "../../projects/project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import {
   objections,
   sent,
@@ -24,7 +24,7 @@ function verdictOf(project: Project, engine: MemoryEngine) {
 
 describe("a project with its own routes", () => {
   const saga = (version: string, event: string) =>
-    sagaBuilder("m", { version })
+    defineSaga("m", { version })
       .waitFor("payment", { event: "PAID" })
       .waitFor("delivery", { event })
       .machine();
@@ -68,7 +68,7 @@ describe("a project with its own routes", () => {
 
 describe("a saga that is edited under the same version", () => {
   const invoke = async () => null;
-  const begin = () => sagaBuilder("m").waitFor("go", { event: "GO" });
+  const begin = () => defineSaga("m").waitFor("go", { event: "GO" });
   const request = { service: "bank", command: "pay", success: "paid", timeoutMs: 1_000 };
   const wait = { event: "OK", when: () => true };
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { createRedactor } from "../../kernel/redaction/redactor.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { servicePolicyId } from "../../sagas/key-lifetime.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { diagnose } from "./diagnose.ts";
 import { headlineOf } from "./diagnosis-text.ts";
 import { overallStatusOf } from "./overall-status.ts";
@@ -300,7 +300,7 @@ describe("diagnose", () => {
     [
       "a saga's rejection",
       "steps.packing",
-      sagaBuilder("order")
+      defineSaga("order")
         .waitFor("packing", { event: "cancel", rejectEvent: "payment.captured" })
         .build(),
     ],
@@ -444,7 +444,7 @@ describe("diagnose", () => {
 
 describe("the diagnosis of a saga", () => {
   const chart = parseChart(
-    sagaBuilder("payment")
+    defineSaga("payment")
       .step("charge", { invoke: "capturePayment", compensate: "refund" })
       .build(),
   );
@@ -519,7 +519,7 @@ describe("the diagnosis of a saga", () => {
 
 describe("a wait for a client's event", () => {
   const waitingSaga = (timers: readonly string[] = []) => {
-    const builder = sagaBuilder("order").waitFor("approval", {
+    const builder = defineSaga("order").waitFor("approval", {
       event: ["APPROVE", "WAIVE"],
       rejectEvent: "REJECT",
       timeoutMs: 60_000,
@@ -583,7 +583,7 @@ describe("a wait for a client's event", () => {
 
 const chartOf = (id: string, step: string) =>
   parseChart(
-    sagaBuilder(id)
+    defineSaga(id)
       .step(step, { invoke: async () => null })
       .build(),
   );

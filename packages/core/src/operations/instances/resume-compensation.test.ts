@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { failing, sagaBench, startOf } from "../../../../../tests/engine/sagas/saga-project.ts";
+import { refusing, sagaBench, startOf } from "../../../../../tests/engine/sagas/saga-project.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import {
   everythingIn,
   onlyLetter,
@@ -15,7 +16,7 @@ const CALL_MS = 20_000;
 
 describe("resuming a saga whose compensation failed", () => {
   const saga = () =>
-    sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+    defineSaga("fulfil", { startEvent: "START" })
       .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
       .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
       .step("ship", { invoke: "ship" });
@@ -25,10 +26,10 @@ describe("resuming a saga whose compensation failed", () => {
     const keys: string[] = [];
     const world = { broken: true };
     const bench = sagaBench(saga(), {
-      ship: failing("no courier"),
+      ship: refusing("no courier"),
       refundCard: ({ idempotencyKey }) => {
         keys.push(idempotencyKey);
-        if (world.broken) throw new Error("bank down");
+        if (world.broken) throw new NonRetryableError("bank down");
         return "refunded";
       },
     });
@@ -70,8 +71,8 @@ describe("resuming a saga whose compensation failed", () => {
 
   it("creates a new dead letter when the compensation fails again", async () => {
     const bench = sagaBench(saga(), {
-      ship: failing("no courier"),
-      refundCard: failing("bank down"),
+      ship: refusing("no courier"),
+      refundCard: refusing("bank down"),
     });
     const engine = createMemoryEngine(bench.project);
     await engine.handle(startOf("fulfil"));
@@ -85,9 +86,9 @@ describe("resuming a saga whose compensation failed", () => {
   it("lets an operator skip the compensation once it is running again", async () => {
     const clock = simulatedClock();
     const bench = sagaBench(saga(), {
-      ship: failing("no courier"),
+      ship: refusing("no courier"),
       refundCard: ({ signal }, n) => {
-        if (n === 0) throw new Error("bank down");
+        if (n === 0) throw new NonRetryableError("bank down");
         return clock.sleep(CALL_MS, signal).then(() => "refunded");
       },
     });

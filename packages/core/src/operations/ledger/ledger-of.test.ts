@@ -3,12 +3,12 @@ import { parseChart } from "../../charts/parse-chart.ts";
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { ledgerOf } from "../../ledger/entries/ledger-of.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { type SagaModel, sagaModelOf } from "../../sagas/saga-model.ts";
 
 const modelOf = (chart: unknown) => sagaModelOf(parseChart(chart)) as SagaModel;
 const SAGA = modelOf(
-  sagaBuilder("order").step("charge", { invoke: "charge", compensate: "refund" }).build(),
+  defineSaga("order").step("charge", { invoke: "charge", compensate: "refund" }).build(),
 );
 
 const PLAIN: ErrorRecord = { name: "Error", message: "failed", at: "", attempt: 1 };
@@ -136,7 +136,7 @@ describe("the ledger entry of a call", () => {
   );
 
   it("remains after a migration has removed its step", () => {
-    const other = modelOf(sagaBuilder("order").step("ship", { invoke: "ship" }).build());
+    const other = modelOf(defineSaga("order").step("ship", { invoke: "ship" }).build());
     expect(statesOf({ context: {}, stepCalls: {} }, [done], [], other)).toBe("applied");
   });
 });
@@ -170,7 +170,7 @@ describe("the ledger of a saga that an earlier release ran", () => {
         timeoutMs: 1,
         compensate: { command: "refund" },
       };
-      const saga = modelOf(sagaBuilder("order").request("charge", request).build());
+      const saga = modelOf(defineSaga("order").request("charge", request).build());
       const context = { ...FAILED, error: { step: "charge", reason } };
       const stepCalls = { charge: { revision: 1, requestId: "order:charge:1" } };
       expect(statesOf({ context, stepCalls }, [], [], saga)).toBe("unknown");

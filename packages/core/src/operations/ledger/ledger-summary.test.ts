@@ -10,8 +10,8 @@ import { parseChart } from "../../charts/parse-chart.ts";
 import { createEnvelope } from "../../envelope/create-envelope.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { summarizeLedger } from "../../ledger/entries/ledger-summary.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { sagaBench } from "../../testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine, type MemoryEngine } from "../../testing/kit/memory-engine.ts";
@@ -137,7 +137,7 @@ describe("the summary of a failed forEach", () => {
 it("the summary of a restarted saga ignores the items of its earlier run", async () => {
   let isOpen = true;
   const refuse = () => Promise.reject(new NonRetryableError("declined"));
-  const machine = sagaBuilder("order")
+  const machine = defineSaga("order")
     .step("open", { invoke: async () => isOpen || refuse(), compensate: async () => {} })
     .forEach("pay", {
       items: () => [0, 1],
@@ -161,7 +161,7 @@ describe.each([
 ])("the summary of an unanswered request whose compensation is sent %s", (_name, compensate) => {
   async function start() {
     const request = { service: "bank", command: "wire", success: "wired", timeoutMs: 1_000 };
-    const machine = sagaBuilder("order")
+    const machine = defineSaga("order")
       .request("wire", { ...request, compensate })
       .machine();
     const relays = [{ name: "bank", topic: "events", publish: async () => undefined }];

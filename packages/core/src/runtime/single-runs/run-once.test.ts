@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
-import { failing, sagaBench, startOf } from "../../../../../tests/engine/sagas/saga-project.ts";
+import { refusing, sagaBench, startOf } from "../../../../../tests/engine/sagas/saga-project.ts";
 import { StoreUnavailableError } from "../../kernel/errors.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { createMemoryEngine } from "../../testing/kit/memory-engine.ts";
 
 /** The time allowed for the whole saga, which is less than one call lease. */
 const NO_LEASE_MS = 14_000;
 
 const fulfil = () =>
-  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+  defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release" })
     .step("charge", { invoke: "charge", compensate: "refund" })
     .step("ship", { invoke: "ship" });
 
 describe("the one-shot runner", () => {
   it("runs a step's service calls without waiting for a lease to expire when the response to the step's commit is lost", async () => {
-    const bench = sagaBench(fulfil(), { ship: failing("no courier") });
+    const bench = sagaBench(fulfil(), { ship: refusing("no courier") });
     let commits = 0;
     const engine = createMemoryEngine(bench.project, {
       wrapStores: (stores) => ({

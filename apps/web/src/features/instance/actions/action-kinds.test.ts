@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { expect, it } from "vitest";
 import { buildMoment } from "../build-moment.ts";
@@ -8,7 +8,7 @@ import { applicableKinds, defaultActionKind } from "./action-kinds.ts";
 
 const done = async () => null;
 const chart = parseChart(
-  sagaBuilder("fulfil").step("charge", { invoke: done, compensate: done }).machine().chart,
+  defineSaga("fulfil").step("charge", { invoke: done, compensate: done }).machine().chart,
 );
 
 it.each<[string, Partial<Instance>, string[]]>([

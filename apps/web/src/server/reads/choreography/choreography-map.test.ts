@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { describe, expect, it } from "vitest";
 import { buildChoreographyMap, type ChoreographyFacts } from "./choreography-map.ts";
@@ -51,7 +51,7 @@ const linkOf = (to: string, type: string, from = map()) =>
 
 describe("the choreography map", () => {
   it("draws a feed and a service of one name as one node, with one link per type", () => {
-    const booking = sagaBuilder("booking")
+    const booking = defineSaga("booking")
       .request("hold", {
         service: "seats",
         command: "seat.hold",
@@ -196,7 +196,7 @@ describe("the choreography map", () => {
       timeoutMs: 1_000,
     };
     const drawn = map({
-      machines: [machine(parseChart(sagaBuilder("order").request("pay", request).build()))],
+      machines: [machine(parseChart(defineSaga("order").request("pay", request).build()))],
       routes: [{ topic: "commands", type: "charged", machine: "order" }],
       seen: [
         seen("outside:/pay-1", "charged", 2, "commands"),
@@ -218,7 +218,7 @@ describe("the choreography map", () => {
 });
 
 describe("the choreography map's warnings", () => {
-  const saga = sagaBuilder("trip", { startEvent: "BOOK" })
+  const saga = defineSaga("trip", { startEvent: "BOOK" })
     .step("hotel", { invoke: async () => null, compensate: async () => null })
     .request("flight", {
       service: "airline",
