@@ -1,7 +1,7 @@
 // The project that the fault test's workers run. It uses every feature at once, because they share one dispatcher.
 import { appendFileSync } from "node:fs";
 import { env, pid } from "node:process";
-import { defineProject, fromXState, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga, fromXState } from "@sagascope/core";
 import { assign, createMachine, fromCallback, sendParent, sendTo, setup } from "xstate";
 import {
   openCalmPool,
@@ -87,7 +87,7 @@ const session = setup({
   },
 });
 
-const closing = sagaBuilder<{ scheduledFor: string }>("closing")
+const closing = defineSaga<{ scheduledFor: string }>("closing")
   .step("close", {
     timeoutMs: 3_600_000,
     invoke: ({ context, idempotencyKey: key }) => post("closing", { ...context.input, key }),

@@ -1,4 +1,5 @@
 // What a seed decides: the sagas, the order of the faults, and the orders that run into each fault.
+import { withDefinedSagas } from "../engine/simulation/defined-scenario.ts";
 import {
   buildFamilyOrder,
   buildFamilyScenario,
@@ -85,10 +86,12 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
     buildScenario(seed, ORDERS_PER_WAVE * faults.length),
     Math.ceil(faults.length / 2),
   );
-  const { sagas, orders } = withRoundSagas(forward, Math.ceil(faults.length / 2));
+  const { sagas, orders } = withRoundSagas(withDefinedSagas(forward), Math.ceil(faults.length / 2));
   const shuffled: Fault[] = [];
   for (const fault of faults) shuffled.splice(dice.int(0, shuffled.length), 0, fault);
-  const random = buildFamilyScenario(seed, RANDOM_FAMILIES).families.map(({ nested }) => nested);
+  const random = buildFamilyScenario(seed, RANDOM_FAMILIES, { mixesBuilders: true }).families.map(
+    ({ nested }) => nested,
+  );
   const moving = buildMovingFamily(dice, "moving");
   const families = [moving, ...random];
   const familyOrdersOf = (fault: Fault, wave: number): readonly Order[] => [

@@ -1,4 +1,4 @@
-// The sagas with `rounds` and `continueOn`, and those declared with `defineSaga`.
+// The sagas with `rounds` and `continueOn`.
 import {
   asDefined,
   buildOrder,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 import { findViolations } from "./oracle.ts";
@@ -14,7 +15,7 @@ describe("random sagas in memory", () => {
   it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
     "workers with few call slots delay orders, and keep every guarantee (seed %i)",
     async (seed) => {
-      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 30)), 1));
       // A crash excuses a timeout without a request, so the first seed has none.
       const outages = scenario.outages.filter(({ kind }) => seed > 1 || kind !== "crash");
       const run = await simulate({ ...scenario, outages }, await openMemoryBackend(), {
@@ -27,7 +28,7 @@ describe("random sagas in memory", () => {
   it.for(Array.from({ length: sized(1, 6) }, (_, at) => at + 1))(
     "workers with memory for only a few calls delay orders, and keep every guarantee (seed %i)",
     async (seed) => {
-      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 30)), 1));
       const capacity = { inFlightBytesMax: 12_000 };
       const run = await simulate(scenario, await openMemoryBackend(), capacity);
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
@@ -37,7 +38,7 @@ describe("random sagas in memory", () => {
   it.for(Array.from({ length: sized(1, 6) }, (_, at) => at + 1))(
     "a step that takes effect and returns a failed response keeps every guarantee (seed %i)",
     async (seed) => {
-      const scenario = withForwardSagas(buildScenario(seed, sized(12, 30)), 1);
+      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 30)), 1));
       const orders = scenario.orders.map((order, at): Order => {
         const calls = stepsOf(order.saga).filter(({ isRequest, child }) => !isRequest && !child);
         const name = calls[at % calls.length]?.name ?? "";

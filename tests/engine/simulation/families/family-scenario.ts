@@ -1,5 +1,6 @@
 // Random sagas whose steps are spread over children and grandchildren, differently in each version.
 import { ownSubject, type Share } from "../../../../packages/core/src/kernel/share.ts";
+import { withDefinedCalls } from "../defined-scenario.ts";
 import {
   asDefined,
   buildOrder,
@@ -46,8 +47,15 @@ export function buildFamilyScenario(
   {
     forgetsKeys = false,
     hasRounds = false,
+    mixesBuilders = hasRounds,
     share,
-  }: { readonly forgetsKeys?: boolean; readonly hasRounds?: boolean; readonly share?: Share } = {},
+  }: {
+    readonly forgetsKeys?: boolean;
+    /** Whether half of the families are declared with `defineSaga`. */
+    readonly mixesBuilders?: boolean;
+    readonly hasRounds?: boolean;
+    readonly share?: Share;
+  } = {},
 ): FamilyScenario {
   const dice = createDice(seed, "families");
   const families = times(familyCount, (at) =>
@@ -57,6 +65,7 @@ export function buildFamilyScenario(
       pends: forgetsKeys && (seed + at) % 6 === 4,
       keyDice: forgetsKeys && (seed + at) % 3 === 2 ? createDice(seed, at, "keys") : undefined,
       roundDice: hasRounds ? createDice(seed, at, "rounds") : undefined,
+      isDefined: mixesBuilders && createDice(seed, at, "defined").chance(0.5),
     }),
   );
   const orders = families.flatMap(({ nested }) =>
@@ -150,14 +159,20 @@ function buildFamily(
   name: string,
   {
     isXState,
+    isDefined,
     roundDice,
     ...keys
-  }: KeyOptions & { readonly isXState: boolean; readonly roundDice: Dice | undefined },
+  }: KeyOptions & {
+    readonly isXState: boolean;
+    readonly isDefined: boolean;
+    readonly roundDice: Dice | undefined;
+  },
 ): Family {
   const distrustsErrors = dice.chance(0.3);
-  const isDefined = roundDice?.chance(0.5);
   const declare = (saga: Saga): Saga => (isDefined ? asDefined(saga) : saga);
-  const drawn = buildStages(dice, name, keys);
+  const drawn = buildStages(dice, name, keys).map((stage) =>
+    isDefined ? withDefinedCalls(stage) : stage,
+  );
   const stages = roundDice ? drawn.map((stage) => withRounds(roundDice, stage, isDefined)) : drawn;
   const flat = declare({ name, stages, layouts: [stages], distrustsErrors });
   const nesting = { dice, name, children: new Map<string, Saga>(), declare };
@@ -167,7 +182,7 @@ function buildFamily(
 }
 
 /** Give a call in sequence `rounds`, `continueOn` or both. */
-function withRounds(dice: Dice, stage: Stage, isDefined: boolean | undefined): Stage {
+function withRounds(dice: Dice, stage: Stage, isDefined: boolean): Stage {
   if (stage.kind === "request" || stage.steps[0].child) return stage;
   const steps = stage.steps.map((step) => (isDefined ? { ...step, ...DEFINED_STEP } : step));
   const [step] = steps as [Step];
