@@ -1,4 +1,4 @@
-import { createClient, createEnvelope, defineProject, sagaBuilder } from "@sagascope/core";
+import { createClient, createEnvelope, defineProject, defineSaga } from "@sagascope/core";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import {
   cancelScheduled,
@@ -78,7 +78,7 @@ describe("publishing inside prisma.$transaction", () => {
 });
 
 it("the Sagascope client accepts a Prisma transaction as its transaction option, but not the root Prisma client", async () => {
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("pay", { invoke: async () => 1 })
     .machine();
   await registerProject(

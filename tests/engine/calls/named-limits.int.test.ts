@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { listLimits } from "../../../packages/core/src/stores/postgres/effects/list-limits.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
@@ -23,7 +23,7 @@ it("a named limit is shared by the items and compensations of several machines",
     calls += 1;
     return gate;
   };
-  const payout = sagaBuilder("payout")
+  const payout = defineSaga("payout")
     .forEach("pay", {
       items: () => [1, 2, 3],
       concurrency: 3,
@@ -32,7 +32,7 @@ it("a named limit is shared by the items and compensations of several machines",
       timeoutMs: 170_000,
     })
     .machine();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", { invoke: async () => null, compensate: call, compensateLimit: bank })
     .step("ship", { invoke: () => Promise.reject(refusal) })
     .machine();
@@ -63,7 +63,7 @@ it("a named limit is shared by the items and compensations of several machines",
 
 it("a step's key function receives the item", async () => {
   const started: string[] = [];
-  const payout = sagaBuilder<{ payees: { bank: string }[] }>("payout")
+  const payout = defineSaga<{ payees: { bank: string }[] }>("payout")
     .forEach("pay", {
       items: ({ context }) => context.input.payees,
       concurrency: 3,
@@ -85,8 +85,6 @@ it.each([
   [{ concurrency: 0 }, "at least 1"],
 ])("the limit %o is refused", (limit, message) => {
   const invoke = async () => null;
-  const order = sagaBuilder("order")
-    .step("a", { invoke, limit: bank })
-    .step("b", { invoke, limit });
+  const order = defineSaga("order").step("a", { invoke, limit: bank }).step("b", { invoke, limit });
   expect(() => defineProject({ name: "shop", machines: [order.machine()] })).toThrow(message);
 });

@@ -7,11 +7,11 @@ import { readLedger } from "../../../packages/core/src/stores/memory/lanes/read-
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { createProviders, refusal, startOrder } from "../sagas/forward-shop.ts";
 
-type Declare = (name: string) => SagaBuilder;
+type Builder = "sagaBuilder" | "defineSaga";
 
 /** Reserve and charge, and then stop because the sleep's function throws. */
 async function stopAfterCharge(
-  declare: Declare,
+  builder: Builder,
   thrown: Error,
   isPivot: boolean,
   redactKeys: string[] = [],
@@ -21,7 +21,7 @@ async function stopAfterCharge(
   const charge = shop.undoable("charge");
   const invoke: typeof charge.invoke = (args) =>
     code.isRefused ? Promise.reject(refusal) : charge.invoke(args);
-  const saga: SagaBuilder = declare("order");
+  const saga: SagaBuilder = builder === "defineSaga" ? defineSaga("order") : sagaBuilder("order");
   saga.step("reserve", shop.undoable("reserve"));
   saga.step("charge", isPivot ? { invoke, pivot: true } : charge);
   saga.sleep("cool", {
@@ -36,13 +36,13 @@ async function stopAfterCharge(
   return { ...order, shop, code, cause };
 }
 
-describe.each<[string, Declare, Error]>([
-  ["a bug, with sagaBuilder", sagaBuilder, new TypeError("no date")],
-  ["a bug", defineSaga, new TypeError("no date")],
-  ["an error that looks like a refusal", defineSaga, refusal],
-])("a call that succeeded, before a transition threw %s", (_, declare, thrown) => {
+describe.each<[string, Builder, Error]>([
+  ["a bug, with sagaBuilder", "sagaBuilder", new TypeError("no date")],
+  ["a bug", "defineSaga", new TypeError("no date")],
+  ["an error that looks like a refusal", "defineSaga", refusal],
+])("a call that succeeded, before a transition threw %s", (_, builder, thrown) => {
   it("is not diagnosed as failed, and takes effect once after a resume", async () => {
-    const { cause, code, operate, after, shop } = await stopAfterCharge(declare, thrown, false);
+    const { cause, code, operate, after, shop } = await stopAfterCharge(builder, thrown, false);
     expect.soft(cause()?.text).toContain("charge succeeded, but the transition after it failed");
     code.isFixed = true;
     await operate({ kind: "resume" });
@@ -51,9 +51,9 @@ describe.each<[string, Declare, Error]>([
   });
 
   it("is not left in effect silently if the saga is undone", async () => {
-    const { operate, replay, after, shop } = await stopAfterCharge(declare, thrown, false);
+    const { operate, replay, after, shop } = await stopAfterCharge(builder, thrown, false);
     await operate({ kind: "compensate" });
-    if (declare === defineSaga) {
+    if (builder === "defineSaga") {
       // The charge is not sent again, and its refund has no result to work with.
       expect(await after()).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
       await replay();
@@ -63,7 +63,7 @@ describe.each<[string, Declare, Error]>([
   });
 
   it("stays in the ledger if the saga is terminated", async () => {
-    const { operate, engine } = await stopAfterCharge(declare, thrown, false);
+    const { operate, engine } = await stopAfterCharge(builder, thrown, false);
     await operate({ kind: "cancel" });
     const [read] = engine.database.instances.rows().map((row) => readLedger(engine.database, row));
     expect(read?.ledger.map(({ step, state }) => `${step} ${state}`)).toEqual([
@@ -73,7 +73,7 @@ describe.each<[string, Declare, Error]>([
   });
 
   it("still counts as a successful pivot if its retry is refused", async () => {
-    const { cause, code, operate, after, shop } = await stopAfterCharge(declare, thrown, true);
+    const { cause, code, operate, after, shop } = await stopAfterCharge(builder, thrown, true);
     code.isRefused = true;
     await operate({ kind: "resume" });
     expect(await after()).toMatchObject({ state: "steps.charge" });
@@ -82,13 +82,13 @@ describe.each<[string, Declare, Error]>([
   });
 
   it("stores its error's fields masked", async () => {
-    const { engine } = await stopAfterCharge(declare, thrown, false, ["event"]);
+    const { engine } = await stopAfterCharge(builder, thrown, false, ["event"]);
     const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
     expect(error).toMatchObject({ isAfterSuccess: true, fields: { event: "***" } });
   });
 
   it("is recognised without the flag, as 0.6 stores its error", async () => {
-    const { engine } = await stopAfterCharge(declare, thrown, false);
+    const { engine } = await stopAfterCharge(builder, thrown, false);
     const [error] = engine.database.letters.rows().flatMap(({ errors }) => errors);
     expect(isAfterSuccess({ fields: error?.fields ?? {} })).toBe(true);
   });
@@ -96,7 +96,7 @@ describe.each<[string, Declare, Error]>([
   it.each([[[]], [["event"]]])(
     "cannot be abandoned if it is the pivot, with the keys %j redacted",
     async (keys) => {
-      const { cause, operate, after, shop } = await stopAfterCharge(declare, thrown, true, keys);
+      const { cause, operate, after, shop } = await stopAfterCharge(builder, thrown, true, keys);
       expect.soft(cause()?.actions.map(({ kind }) => kind)).toEqual(["resume", "skip"]);
       expect.soft(cause()?.text).not.toContain("abandon");
       await operate({ kind: "compensate", abandonPivot: true, answer: "no-effect" });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { setup } from "xstate";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createProviders, outage, refusal, startOrder } from "../sagas/forward-shop.ts";
@@ -31,14 +32,14 @@ describe.each(["step", "item", "tolerated item"] as const)(
       const [shop, bug] = [createProviders(), createBug()];
       const at = <Value>(name: typeof place, value: Value) =>
         name === place ? bug.returning(value) : () => value;
-      const parcel = sagaBuilder("parcel")
+      const parcel = defineSaga("parcel")
         .sleep("wait", { when: at("when", true), until: at("until", new Date(0)) })
         .step("ship", {
           ...shop.undoable("ship"),
           limit: { perKey: { key: at("key", "a"), concurrency: 1 } },
         })
         .machine();
-      const charged = sagaBuilder("order").step("charge", shop.undoable("charge"));
+      const charged = defineSaga("order").step("charge", shop.undoable("charge"));
       const child = { invoke: parcel, input: at("input", {}) };
       const tolerate = shape === "item" ? undefined : { count: 1 };
       const order =
@@ -79,7 +80,7 @@ describe.each(["step", "item", "tolerated item"] as const)(
 
 describe("a failed step of a parallel group", () => {
   function parcelOf(shop: ReturnType<typeof createProviders>) {
-    return sagaBuilder("parcel")
+    return defineSaga("parcel")
       .step("reserve", shop.undoable("reserve"))
       .waitFor("picked", { event: "PICKED" })
       .machine();
@@ -91,11 +92,11 @@ describe("a failed step of a parallel group", () => {
       const shop = createProviders();
       shop.errors.set("charge", refusal);
       const parcel = parcelOf(shop);
-      const payment = sagaBuilder("payment")
+      const payment = defineSaga("payment")
         .sleep("wait", { durationMs: 1_000 })
         .step("charge", shop.undoable("charge"))
         .machine();
-      const order = sagaBuilder("order")
+      const order = defineSaga("order")
         .parallel("both", {
           send: { invoke: parcel, input, pauseOn },
           pay: { invoke: payment, input },
@@ -130,7 +131,7 @@ describe("a failed step of a parallel group", () => {
 
 it("an XState machine cancels a saga that a resume has invoked again", async () => {
   const [shop, bug] = [createProviders(), createBug()];
-  const renewal = sagaBuilder("renewal")
+  const renewal = defineSaga("renewal")
     .step("charge", { ...shop.undoable("charge"), when: bug.returning(true) })
     .waitFor("licence", { event: "EXTENDED" })
     .machine();

@@ -4,7 +4,7 @@ import { decodeEnvelope } from "../../../packages/core/src/envelope/decode-envel
 import { silentLogger } from "../../../packages/core/src/kernel/logger.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { createOnceRunner } from "../../../packages/core/src/runtime/single-runs/run-once.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import {
   CONTRACT_EFFECT_LEASE_MS,
   CONTRACT_LEASE_MS,
@@ -30,8 +30,8 @@ const loyalty = {
   logic: { services: { credit: invoke, debit: () => Promise.reject(new Error("no points")) } },
   services: { debit: { attemptsMax: 1 } },
 };
-const payout = sagaBuilder("payout").step("pay", { invoke }).machine();
-const claim = sagaBuilder("claim")
+const payout = defineSaga("payout").step("pay", { invoke }).machine();
+const claim = defineSaga("claim")
   .waitFor("approval", { event: "APPROVED" })
   .forEach("pay", { items: () => [1], invoke: payout, input: () => null })
   .machine();

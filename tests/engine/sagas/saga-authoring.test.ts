@@ -2,6 +2,7 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createProviders, HOUR_MS, lostAnswer, outage, startOrder } from "./forward-shop.ts";
@@ -15,11 +16,11 @@ describe("a saga's defaults", () => {
   const compensateRetry = new RetryPolicy({ maxAttempts: 7 });
   const ofCall = { retry, timeoutMs: 1_000 };
   const ofUndo = { compensateRetry, compensateTimeoutMs: 2_000 };
-  const child = sagaBuilder("child").step("a", { invoke }).machine();
+  const child = defineSaga("child").step("a", { invoke }).machine();
 
   it("declare the same saga as options on each call that sets none", () => {
     const declare = (defaults: object, call: object, undo: object) =>
-      sagaBuilder("order", { defaults })
+      defineSaga("order", { defaults })
         .step("a", { invoke, compensate: invoke, ...call, ...undo })
         .step("own", { invoke, ...call, timeoutMs: 5 })
         .parallel("p", { b: { invoke, compensate: "undoB", ...call, ...undo } })
@@ -40,13 +41,13 @@ describe("a saga's defaults", () => {
     [{ retry: 3 }, "defaults.retry must be a RetryPolicy"],
     [{ timeoutMs: 0 }, "defaults.timeoutMs must be a positive integer"],
   ])("are refused as %j", (defaults, message) => {
-    expect(() => sagaBuilder("order", { defaults: defaults as never })).toThrow(message);
+    expect(() => defineSaga("order", { defaults: defaults as never })).toThrow(message);
   });
 });
 
 describe("an unknown option is refused with the nearest name", () => {
   const saga = (options: object = {}, step: object = {}) =>
-    sagaBuilder("order", options)
+    defineSaga("order", options)
       .step("a", { invoke, ...step })
       .machine();
   const withMachine = (settings: object) => warningsOf({ ...saga(), ...settings });
@@ -57,13 +58,13 @@ describe("an unknown option is refused with the nearest name", () => {
   it.each<[string, () => unknown]>([
     ["compensate", () => saga({}, { compensat: invoke })],
     ["compensate", () => saga({}, { compensation: invoke })],
-    ["timeoutMs", () => sagaBuilder("order").parallel("all", { a: { invoke, ...timeout } })],
-    ["timeoutMs", () => sagaBuilder("order").waitFor("answer", { event: "YES", ...timeout })],
+    ["timeoutMs", () => defineSaga("order").parallel("all", { a: { invoke, ...timeout } })],
+    ["timeoutMs", () => defineSaga("order").waitFor("answer", { event: "YES", ...timeout })],
     ["readOnly", () => saga({}, { readonly: true })],
     ["maxAttempts", () => new RetryPolicy({ attempts: 3 } as object)],
     ["defaults.retry", () => saga({ retry: new RetryPolicy() })],
     ["unrecognizedErrors", () => saga({ unrecognisedErrors: "unknown" })],
-    ["version", () => sagaBuilder("order").branch("other", { versoin: "2" } as object)],
+    ["version", () => defineSaga("order").branch("other", { versoin: "2" } as object)],
     ["previous", () => withMachine({ previus: [] })],
     ["attemptsMax", () => withMachine({ services: { a: { attempts: 3 } } })],
     ["services", () => withMachine({ previous: [{ ...saga({ version: "0" }), service: {} }] })],
@@ -82,7 +83,7 @@ describe("an unknown option is refused with the nearest name", () => {
 });
 
 describe("a builder that several sagas share", () => {
-  const prefix = () => sagaBuilder("sale").step("hold", { invoke });
+  const prefix = () => defineSaga("sale").step("hold", { invoke });
 
   it("gives each branch only its own steps", () => {
     const shared = prefix();
@@ -96,7 +97,7 @@ describe("a builder that several sagas share", () => {
       ["hold", "transfer"],
     ]);
     expect(byTransfer.build()).toEqual(
-      sagaBuilder("byTransfer", { version: "2" })
+      defineSaga("byTransfer", { version: "2" })
         .step("hold", { invoke })
         .step("transfer", { invoke })
         .build(),
@@ -113,7 +114,7 @@ describe("a builder that several sagas share", () => {
   });
 });
 
-it("a saga compensates as soon as a step's last attempt has failed", async () => {
+it("a sagaBuilder saga compensates as soon as a step's last attempt has failed", async () => {
   const shop = createProviders();
   shop.errors.set("book", outage);
   const retry = new RetryPolicy({ maxAttempts: 2, baseMs: HOUR_MS, jitter: "none" });
@@ -139,7 +140,7 @@ it("a readOnly step or item that loses its response is not unknown", async () =>
 });
 
 it("the error of a rejected wait has the rejection's data", async () => {
-  const order = sagaBuilder("order").waitFor("approval", { event: "YES", rejectEvent: "NO" });
+  const order = defineSaga("order").waitFor("approval", { event: "YES", rejectEvent: "NO" });
   const { engine } = await startOrder([order.machine()]);
   await engine.client.send("order", "o-1", { type: "NO", why: "too expensive" });
   await expect(engine.client.result("order", "o-1")).rejects.toMatchObject({
@@ -148,7 +149,7 @@ it("the error of a rejected wait has the rejection's data", async () => {
 });
 
 it("a project can keep the default routes beside its own", () => {
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .request("pay", { service: "bank", command: "pay", success: "paid", timeoutMs: 9 })
     .machine();
   const routes = [{ topic: "in", type: "ordered", machine: "order", event: "sagascope.start" }];
@@ -160,7 +161,7 @@ it("a project can keep the default routes beside its own", () => {
 });
 
 it("parallel steps keep their types without annotations", () => {
-  const { steps } = sagaBuilder<{ seats: number }>("show")
+  const { steps } = defineSaga<{ seats: number }>("show")
     .parallel("both", {
       hold: {
         invoke: async ({ context }) => ({ held: context.input.seats }),

@@ -3,8 +3,8 @@ import { assign, createMachine } from "xstate";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
@@ -20,12 +20,12 @@ async function startOrder({
   const bench = sagaBench((clock) => {
     const call = (name: string) => async () => {
       await clock.sleep(1_000);
-      if (failing.includes(name)) throw new Error(`${name} failed`);
+      if (failing.includes(name))
+        throw Object.assign(new Error(`${name} is overloaded`), { status: 429 });
       log.push(name);
     };
     const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 10_000, jitter: "none" });
-    return sagaBuilder<unknown, { type: "PAID"; id: string } | { type: "DECLINED" }>("order", {
-      unrecognizedErrors: "assume-no-effect",
+    return defineSaga<unknown, { type: "PAID"; id: string } | { type: "DECLINED" }>("order", {
       startEvent,
     })
       .step("reserve", { invoke: call("reserve"), compensate: call("release"), retry })
@@ -114,7 +114,7 @@ describe("cancelling a saga", () => {
     async (_, waits, status, compensations, reasons) => {
       const log: string[] = [];
       const bench = sagaBench((clock) =>
-        sagaBuilder("order")
+        defineSaga("order")
           .step("reserve", { invoke: async () => 1, compensate: async () => log.push("release") })
           .step("notify", { invoke: () => clock.sleep(1_000) })
           .waitFor("payment", { event: "PAID", when: () => waits })
@@ -134,7 +134,7 @@ describe("cancelling a saga", () => {
   );
 
   it("can be triggered by an event that is routed to sagascope.cancel", async () => {
-    const saga = sagaBuilder("order").waitFor("payment", { event: "PAID" }).machine();
+    const saga = defineSaga("order").waitFor("payment", { event: "PAID" }).machine();
     const route = {
       topic: "shop",
       type: "order.withdrawn",

@@ -6,7 +6,7 @@ import { readEnvelope } from "../../../packages/core/src/envelope/read-envelope.
 import { checkDeploy } from "../../../packages/core/src/operations/deploy/check-deploy.ts";
 import { chartVersionOf } from "../../../packages/core/src/projects/chart-version.ts";
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaModelOf } from "../../../packages/core/src/sagas/saga-model.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { verifyProject } from "../../../packages/core/src/verify/verify-project.ts";
@@ -18,7 +18,7 @@ const ignore = async (): Promise<void> => undefined;
 
 /** A saga with every kind of step. */
 function orderOf(stepEvents: boolean, shop = createProviders()) {
-  return sagaBuilder("order", { stepEvents })
+  return defineSaga("order", { stepEvents })
     .request("book", { service: "carrier", command: "book", success: "booked", timeoutMs: 1_000 })
     .step("charge", shop.undoable("charge"))
     .step("wrap", { ...shop.undoable("wrap"), when: never })
@@ -152,8 +152,8 @@ it.each([
   },
 );
 
-it.each(["false", 0, null])("sagaBuilder refuses stepEvents: %j", (stepEvents) => {
-  expect(() => sagaBuilder("order", { stepEvents: stepEvents as never })).toThrow(
+it.each(["false", 0, null])("defineSaga refuses stepEvents: %j", (stepEvents) => {
+  expect(() => defineSaga("order", { stepEvents: stepEvents as never })).toThrow(
     `stepEvents must be true or false, got ${JSON.stringify(stepEvents)}`,
   );
 });

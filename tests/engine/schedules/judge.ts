@@ -14,7 +14,7 @@ import type { DueSchedules, PlanLetters } from "../../../packages/core/src/ports
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { Schedule } from "../../../packages/core/src/projects/schedule.ts";
 import { createOnceRunner } from "../../../packages/core/src/runtime/single-runs/run-once.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import type {
   ScheduleState,
   SkipReason,
@@ -38,7 +38,7 @@ const STEPS = 30;
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 /** Each machine's run waits for `DONE`. */
 const MACHINES = ["billing", "invoicing"].map((name) =>
-  sagaBuilder(name)
+  defineSaga(name)
     .step("book", { invoke: async () => null, compensate: async () => null })
     .waitFor("end", { event: "DONE" })
     .machine(),

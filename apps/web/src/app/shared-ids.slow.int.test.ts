@@ -1,9 +1,9 @@
 import {
   createEnvelope,
   defineProject,
+  defineSaga,
   fromXState,
   NonRetryableError,
-  sagaBuilder,
 } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg, publishEvents } from "@sagascope/core/postgres";
@@ -20,7 +20,7 @@ import { listTimeline } from "@/server/reads/subjects/list-timeline.ts";
 import { openTestDatabase, type WebTestDatabase } from "@/server/testing/open-test-database.ts";
 
 const SUBJECT = "order-1042";
-const credit = sagaBuilder("credit", { startEvent: "START" })
+const credit = defineSaga("credit", { startEvent: "START" })
   .step("score", { invoke: async () => ({}) })
   .machine();
 const parcel = createMachine({

@@ -7,8 +7,8 @@ import { execPath } from "node:process";
 import { expect, it, onTestFinished } from "vitest";
 
 const CLI = path.join(import.meta.dirname, "../../bin/sagascope.mjs");
-const projectOf = (name: string) => `import { defineProject, sagaBuilder } from "${name}";
-  const pay = sagaBuilder("pay").step("read", { invoke: async () => 1, readOnly: true }).machine();
+const projectOf = (name: string) => `import { defineProject, defineSaga } from "${name}";
+  const pay = defineSaga("pay").step("read", { invoke: async () => 1, readOnly: true }).machine();
   export default defineProject({ name: "shop", machines: [pay] });`;
 const installed = (name: string, version: string, folder = ".") => ({
   [`${folder}/node_modules/${name}/package.json`]: JSON.stringify({ name, version }),

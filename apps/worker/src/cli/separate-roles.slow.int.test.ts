@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { createClient, defineProject, sagaBuilder, silentLogger } from "@sagascope/core";
+import { createClient, defineProject, defineSaga, silentLogger } from "@sagascope/core";
 import { endAbandonedSessions } from "@sagascope/core/internal";
 import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
@@ -26,7 +26,7 @@ const NOT_OWNED = `
   SELECT relname AS name FROM pg_class WHERE relnamespace = 'sagascope'::regnamespace AND relowner <> $1::text::regrole
   UNION ALL SELECT proname FROM pg_proc WHERE pronamespace = 'sagascope'::regnamespace AND proowner <> $1::text::regrole`;
 
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("pack", { invoke: async () => 1 })
   .machine();
 const project = defineProject({ name: "shop", machines: [order] });

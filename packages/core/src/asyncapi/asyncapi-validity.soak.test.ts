@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { consumedEventsOf } from "../charts/consumed-events.ts";
 import { parseChart } from "../charts/parse-chart.ts";
 import type { JsonObject } from "../kernel/json.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { RANDOM_EVENTS, randomCharts } from "../testing/fixtures/inputs/random-chart.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { asyncapiDocument } from "./asyncapi-document.ts";
@@ -125,7 +125,7 @@ it.each(ASYNCAPI_VERSIONS)(
   async (version) => {
     const request = { service: "bank", command: "charge", success: "charged", failure: "declined" };
     const chart = parseChart(
-      sagaBuilder("order")
+      defineSaga("order")
         .request("pay", { ...request, timeoutMs: 1_000 })
         .build(),
     );

@@ -3,7 +3,7 @@ import { assign, createMachine, fromCallback, fromPromise, sendTo, setup } from 
 import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { MonitoredEngine } from "../runtime/engine.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { createClient } from "../stores/create-client.ts";
 import {
   createTestDatabase,
@@ -55,7 +55,7 @@ const echo = createMachine({
 
 const LIMIT = 3;
 const gate = { running: 0, most: 0, waiting: [] as (() => void)[] };
-const limited = sagaBuilder("limited")
+const limited = defineSaga("limited")
   .step("call", {
     async invoke() {
       gate.most = Math.max(gate.most, ++gate.running);

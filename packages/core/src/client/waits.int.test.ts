@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { createClient } from "../stores/create-client.ts";
 import {
   createTestDatabase,
@@ -9,8 +10,8 @@ import {
 import { eventually, startTestEngine } from "../testing/fixtures/postgres/test-engine.ts";
 import type { Client } from "./client.ts";
 
-const order = sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
-  .step("charge", { invoke: () => Promise.reject(new Error("declined")) })
+const order = defineSaga("order")
+  .step("charge", { invoke: () => Promise.reject(new NonRetryableError("declined")) })
   .machine();
 
 const END_LEDGER_READ = `

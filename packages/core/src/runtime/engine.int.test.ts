@@ -1,7 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { assign } from "xstate";
+import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { defineProject } from "../projects/define-project.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { findInstance } from "../stores/postgres/instances/find-instance.ts";
 import { listHistory } from "../stores/postgres/instances/list-history.ts";
 import { awaitCommand } from "../stores/postgres/operations/find-command.ts";
@@ -27,7 +28,7 @@ const record = (name: string, answer: () => string) => async (call: { subject: s
   return answer();
 };
 
-const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+const saga = defineSaga("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserveStock", compensate: "releaseStock", timeoutMs: 5_000 })
   .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
   .step("ship", { invoke: "ship" });
@@ -51,7 +52,7 @@ const project = defineProject({
           reserveStock: record("reserve", () => "hold-1"),
           chargeCard: record("charge", () => "tx-1"),
           ship: record("ship", () => {
-            if (shop.shipFails) throw new Error("no courier");
+            if (shop.shipFails) throw new NonRetryableError("no courier");
             return "parcel";
           }),
           refundCard: record("refund", () => "ok"),

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { defineProject, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga } from "@sagascope/core";
 import { checkApiToken, searchAudit } from "@sagascope/core/internal";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
@@ -75,7 +75,7 @@ beforeAll(async () => {
   database = await openTestDatabase();
   vi.stubEnv("DATABASE_URL", database.url);
   vi.stubEnv("BETTER_AUTH_SECRET", "a secret of a test that is long enough");
-  const saga = (id: string) => sagaBuilder(id).waitFor("approval", { event: "APPROVE" }).machine();
+  const saga = (id: string) => defineSaga(id).waitFor("approval", { event: "APPROVE" }).machine();
   const machines = [saga("credit"), saga("parcel")];
   ({ stop } = await startTestEngine(
     database,

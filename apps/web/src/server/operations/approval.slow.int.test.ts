@@ -1,4 +1,4 @@
-import { defineProject, type Engine, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga, type Engine, NonRetryableError } from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
@@ -211,13 +211,12 @@ it("a bulk job needs approval even when started by the CLI with direct database 
 
 it("a bulk restart of failed sagas runs only after approval, and only with the approved size of its trial batch (canary)", async () => {
   let calls = 0;
-  const saga = sagaBuilder("booking", {
-    unrecognizedErrors: "assume-no-effect",
+  const saga = defineSaga("booking", {
     startEvent: "BOOK",
   })
     .step("book", {
       async invoke() {
-        if (++calls === 1) throw new Error("sold out");
+        if (++calls === 1) throw new NonRetryableError("sold out");
       },
     })
     .machine();

@@ -1,10 +1,10 @@
-import { defineProject, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../testing/open-test-database.ts";
 import { actorAs, callerAs } from "../trpc/testing/caller-as.ts";
 
-const booking = sagaBuilder("booking", { startEvent: "booked" })
+const booking = defineSaga("booking", { startEvent: "booked" })
   .step("reserve", { invoke: async () => null })
   .machine();
 const door = {

@@ -1,10 +1,10 @@
 import {
   assign,
   defineProject,
+  defineSaga,
   fromXState,
   NonRetryableError,
   type Project,
-  sagaBuilder,
 } from "@sagascope/core";
 import { enqueueActions, setup } from "xstate";
 
@@ -60,7 +60,7 @@ const batch = setup({}).createMachine({
 });
 
 const saga = (id: string) =>
-  sagaBuilder(id)
+  defineSaga(id)
     .step("prepare", { invoke: async () => id, pivot: true })
     .step("print", {
       async invoke() {

@@ -1,9 +1,9 @@
-import { defineProject, NonRetryableError, type Project, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga, NonRetryableError, type Project } from "@sagascope/core";
 
 /** A saga whose first step has this name, and whose compensation always fails. */
 export function projectWith(step: string, version: string): Project {
   const refuse = (): Promise<never> => Promise.reject(new NonRetryableError("the bank is closed"));
-  const order = sagaBuilder("order", { version })
+  const order = defineSaga("order", { version })
     .step(step, { invoke: async () => 1, compensate: refuse })
     .step("ship", { invoke: refuse })
     .machine();

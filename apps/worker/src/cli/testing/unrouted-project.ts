@@ -1,5 +1,5 @@
-import { defineProject, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga } from "@sagascope/core";
 
-const order = sagaBuilder("order").waitFor("delivery", { event: "DELIVERED" }).machine();
+const order = defineSaga("order").waitFor("delivery", { event: "DELIVERED" }).machine();
 
 export default defineProject({ name: "unrouted", machines: [order], routes: [] });

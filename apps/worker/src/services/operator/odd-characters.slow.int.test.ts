@@ -1,8 +1,8 @@
 import {
   createClient,
   defineProject,
+  defineSaga,
   NonRetryableError,
-  sagaBuilder,
   silentLogger,
 } from "@sagascope/core";
 import { findCommand } from "@sagascope/core/internal";
@@ -18,7 +18,7 @@ const SHOWN = "A-17\uFFFD\uFFFD \uFFFD \\u0000 \\\uFFFD 😀";
 const ADA = { actor: "ada", reason: "back in stock" };
 
 let isSoldOut = true;
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("scan", { invoke: async () => ({ text: ODD }), compensate: async () => {} })
   .step("ship", {
     async invoke() {
@@ -26,7 +26,7 @@ const order = sagaBuilder("order")
     },
   })
   .machine();
-const parcel = sagaBuilder("parcel")
+const parcel = defineSaga("parcel")
   .step("label", {
     invoke: ({ signal }) => new Promise((end) => signal.addEventListener("abort", end)),
   })

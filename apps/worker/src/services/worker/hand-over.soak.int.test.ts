@@ -3,8 +3,9 @@ import { inspect } from "node:util";
 import {
   createClient,
   defineProject,
+  defineSaga,
   fromXState,
-  sagaBuilder,
+  NonRetryableError,
   silentLogger,
 } from "@sagascope/core";
 import { HAND_OVER } from "@sagascope/core/internal";
@@ -19,13 +20,11 @@ const request = new AsyncLocalStorage<string>();
 async function setUp() {
   const database = await createTestDatabase();
   const charges: { subject: string; request: string | undefined }[] = [];
-  const order = sagaBuilder<{ isDeclined?: boolean; note?: string }>("order", {
-    unrecognizedErrors: "assume-no-effect",
-  })
+  const order = defineSaga<{ isDeclined?: boolean; note?: string }>("order")
     .step("charge", {
       invoke: async ({ subject, context }) => {
         charges.push({ subject, request: request.getStore() });
-        if (context.input.isDeclined) throw new Error("declined");
+        if (context.input.isDeclined) throw new NonRetryableError("declined");
         return { cents: 100, note: context.input.note ?? null };
       },
     })

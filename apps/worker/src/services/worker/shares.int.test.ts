@@ -2,10 +2,11 @@ import {
   createClient,
   createEnvelope,
   defineProject,
+  defineSaga,
+  NonRetryableError,
   PendingError,
   type Project,
   readEnvelope,
-  sagaBuilder,
   silentLogger,
 } from "@sagascope/core";
 import { actOnSchedule, listLimits, listSchedules } from "@sagascope/core/internal";
@@ -30,7 +31,7 @@ const rowsOf = async ({ pool }: Database, text: string) => (await pool.query(tex
 
 describe("two shares", () => {
   const reports: string[] = [];
-  const payment = sagaBuilder<{ isDeclined?: boolean }>("payment")
+  const payment = defineSaga<{ isDeclined?: boolean }>("payment")
     .request("charge", {
       service: "bank",
       command: "bank.charge",
@@ -40,22 +41,20 @@ describe("two shares", () => {
       compensate: { command: "bank.refund", success: "bank.refunded" },
     })
     .machine();
-  const order = sagaBuilder<{ isOutOfStock?: boolean }>("order", {
-    unrecognizedErrors: "assume-no-effect",
-  })
+  const order = defineSaga<{ isOutOfStock?: boolean }>("order")
     .step("pay", { invoke: payment, input: () => ({}) })
     .step("ship", {
       limit: { concurrency: 5 },
       async invoke({ context }) {
-        if (context.input.isOutOfStock) throw new Error("out of stock");
+        if (context.input.isOutOfStock) throw new NonRetryableError("out of stock");
       },
     })
     .machine();
-  const report = sagaBuilder("report")
+  const report = defineSaga("report")
     .step("write", { invoke: async ({ subject }) => void reports.push(subject) })
     .machine();
   const paid = new Set<string>();
-  const debit = sagaBuilder("debit")
+  const debit = defineSaga("debit")
     .step("charge", {
       pendingMs: 86_400_000,
       invoke: ({ subject }): Promise<string> => Promise.reject(new PendingError({ subject })),
@@ -266,7 +265,7 @@ it("a list names its entry that has not been migrated", async () => {
 it("a database takes a share only if it owns all of its instances, and no worker runs without one", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", { invoke: async () => null })
     .machine();
   const project = defineProject({ name: "shop", machines: [order] });
@@ -300,7 +299,7 @@ it("a database takes a share only if it owns all of its instances, and no worker
 
 it("a client works before the migration that adds shares", async () => {
   const database = await createTestDatabase();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", { invoke: async () => null })
     .machine();
   await (await start(defineProject({ name: "shop", machines: [order] }), database)).stop();
@@ -314,7 +313,7 @@ it("a first start that fails does not keep its share", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());
   const machines = [
-    sagaBuilder("order")
+    defineSaga("order")
       .step("pack", { invoke: async () => null })
       .machine(),
   ];

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { listVersionsInUse } from "../../stores/postgres/projects/list-versions-in-use.ts";
 import { withSampledInstances } from "../../stores/postgres/projects/sample-instances.ts";
@@ -17,7 +17,7 @@ const plain = z.object({ amount: z.number() });
 const scaled = (factor: number) =>
   z.object({ amount: z.number().transform((euros) => euros * factor) });
 const saga = (name: string, input?: z.ZodType) =>
-  sagaBuilder(name, { input }).waitFor("approval", { event: "APPROVE" }).machine();
+  defineSaga(name, { input }).waitFor("approval", { event: "APPROVE" }).machine();
 const projectOf = (bare?: z.ZodType, cents: z.ZodType | null = scaled(100)) =>
   defineProject({
     name: "shop",

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import {
   type CuttingProxy,
   startCuttingProxy,
@@ -21,7 +22,7 @@ import type { Engine } from "../engine.ts";
 const HOUR_MS = 3_600_000;
 
 const calls: string[] = [];
-const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+const saga = defineSaga("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" });
@@ -41,7 +42,7 @@ const project = defineProject({
             name,
             async ({ subject }: { readonly subject: string }) => {
               calls.push(`${name} ${subject}`);
-              if (name === "ship") throw new Error("no courier");
+              if (name === "ship") throw new NonRetryableError("no courier");
               return name;
             },
           ]),

@@ -3,12 +3,13 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { rabbitMqBroker } from "../../brokers/rabbitmq/rabbitmq-broker.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
+import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { preparePreview } from "../../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../operations/preview/preview-history.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import { toBroker } from "../../projects/intake.ts";
 import type { ProjectOptions } from "../../projects/project-defaults.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { requestCommand } from "../../stores/postgres/operations/request-command.ts";
 import { postgresPreviewSource } from "../../stores/postgres/preview/postgres-preview-source.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
@@ -36,7 +37,7 @@ afterAll(() => database.drop());
 
 /** A project whose saga charges, and then sleeps until its renewal. It publishes on a topic of its own. */
 async function startBilling(name: string, parts: Omit<ProjectOptions, "name"> = {}) {
-  const saga = sagaBuilder(name, { startEvent: "START" })
+  const saga = defineSaga(name, { startEvent: "START" })
     .request("charge", {
       service: "payments",
       command: "charge",
@@ -193,8 +194,7 @@ it("the diagnosis of a waiting request step reports no delivery problem if a fee
 });
 
 it("a request step passes the id from a late success reply to its compensation, and accepts a late reply to the compensation", async () => {
-  const saga = sagaBuilder<object, { type: "charged"; chargeId: string }>("late", {
-    unrecognizedErrors: "assume-no-effect",
+  const saga = defineSaga<object, { type: "charged"; chargeId: string }>("late", {
     startEvent: "START",
   })
     .request("charge", {
@@ -208,7 +208,10 @@ it("a request step passes the id from a late success reply to its compensation, 
         data: ({ context }) => ({ chargeId: context.results.charge?.chargeId }),
       },
     })
-    .forEach("ship", { items: () => [1], invoke: () => Promise.reject(new Error("out of stock")) })
+    .forEach("ship", {
+      items: () => [1],
+      invoke: () => Promise.reject(new NonRetryableError("out of stock")),
+    })
     .machine();
   const commands: Envelope[] = [];
   const relay = async ({ envelope }: { envelope: string }) =>

@@ -9,7 +9,7 @@ import { createFeedRunner, type FeedRunner } from "../../feeds/feed-runner.ts";
 import { silentLogger } from "../../kernel/logger.ts";
 import type { HandOver } from "../../ports/hand-over.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { clientOn } from "../../stores/postgres/client/postgres-client.ts";
 import { postgresClientStore } from "../../stores/postgres/client/postgres-client-store.ts";
 import { type EnginePools, openEnginePools } from "../../stores/postgres/engine-pools.ts";
@@ -33,7 +33,7 @@ import { createOnceRunner, type OnceRunner } from "../single-runs/run-once.ts";
 
 const SUBJECTS = 100;
 
-const saga = sagaBuilder("fulfil", { startEvent: "START" })
+const saga = defineSaga("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" });

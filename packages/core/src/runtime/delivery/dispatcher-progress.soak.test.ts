@@ -8,7 +8,7 @@ import { every, type PeriodicTask } from "../../kernel/every.ts";
 import { silentLogger as logger } from "../../kernel/logger.ts";
 import { sleep } from "../../kernel/wait.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { createMemoryDatabase } from "../../stores/memory/memory-database.ts";
 import { memoryEngineStores } from "../../stores/memory/memory-engine-stores.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
@@ -30,7 +30,7 @@ async function setUp(seed: number, { suspectShare = 0.15, relayMs = 0 } = {}) {
   const random = seededRandom(seed);
   const pause = () => sleep(Math.floor(random() ** 3 * 40));
   const seen = { started: 0, commands: 0, relayed: new Set<string>(), failedAtMs: -PAUSE_MS };
-  const saga = sagaBuilder("order", { startEvent: "START" })
+  const saga = defineSaga("order", { startEvent: "START" })
     .step("reserve", { invoke: pause, timeoutMs: FOREVER_MS })
     .sleep("wait", { durationMs: 30 })
     .step("charge", { invoke: pause, timeoutMs: FOREVER_MS });

@@ -4,7 +4,7 @@ import { generateSealKey, parseSealKeys } from "../../kernel/seal/seal-key-ring.
 import type { LetterRequest } from "../../operations/commands/command-request.ts";
 import type { ReplayReport } from "../../operations/letters/replay-report.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { resealLetters } from "../../stores/postgres/dead-letters/reseal-letters.ts";
 import { findShownLetter } from "../../stores/postgres/dead-letters/show-letter.ts";
 import { unsealLetter } from "../../stores/postgres/dead-letters/unseal-letter.ts";
@@ -363,7 +363,7 @@ describe("an imported message", () => {
 
 it("a saga keeps its correlation id after the edited replay of an event that had none", async (context) => {
   const { project: name, replay, letters } = operator(context);
-  const claim = sagaBuilder("claim")
+  const claim = defineSaga("claim")
     .waitFor("approval", { event: "APPROVED" })
     .step("pay", { invoke: async () => 1 })
     .machine();

@@ -1,4 +1,4 @@
-import { defineProject, RetryPolicy, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga, RetryPolicy } from "@sagascope/core";
 import { countOverdue } from "@sagascope/core/internal";
 import { fromPgPool, fromPrismaClient, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -15,7 +15,7 @@ afterAll(() => database.drop());
 /** Register a two-step saga. @returns its chart id */
 async function register(maxAttempts: number): Promise<number> {
   const retry = new RetryPolicy({ maxAttempts, baseMs: 1_000, factor: 1, jitter: "none" });
-  const saga = sagaBuilder("fulfil", { startEvent: "START" })
+  const saga = defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000, retry })
     .step("ship", { invoke: "ship", timeoutMs: 8_000 });
   const service = async () => null;

@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { listSchedules, PAUSED_DUE_AT } from "@sagascope/core/internal";
 import { DISPLAY_STATUSES, type DisplayStatus } from "@sagascope/core/internal/status";
 import { fromPgPool } from "@sagascope/core/postgres";
@@ -49,7 +49,7 @@ const CHARTS = {
   plain: { id: "plain", ...PLAIN },
   wild: { id: "wild", ...PLAIN, on: { "*": ".end" } },
   removed: { id: "removed", ...PLAIN },
-  saga: sagaBuilder("saga").step("charge", { invoke: "charge", compensate: "refund" }).build(),
+  saga: defineSaga("saga").step("charge", { invoke: "charge", compensate: "refund" }).build(),
 };
 
 let database: WebTestDatabase;

@@ -5,7 +5,7 @@ import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import type { Erasure, ErasureTarget } from "../../../operations/erasure/erasure.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import type { MonitoredEngine } from "../../../runtime/engine.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { tablesMentioning } from "../../../testing/fixtures/postgres/tables-mentioning.ts";
 import {
   createTestDatabase,
@@ -24,25 +24,25 @@ import { fromPgPool, type SqlPool } from "../sql.ts";
 import { planErasure } from "./plan-erasure.ts";
 import { runErasure } from "./run-erasure.ts";
 
-const shipment = sagaBuilder<JsonObject>("shipment")
+const shipment = defineSaga<JsonObject>("shipment")
   .step("label", { invoke: async () => ({}) })
   .machine();
 const shipping = (id: string) =>
-  sagaBuilder<JsonObject>(id)
+  defineSaga<JsonObject>(id)
     .step("ship", { invoke: shipment, input: ({ context }) => context.input })
     .machine();
-const invoice = sagaBuilder<JsonObject>("invoice")
+const invoice = defineSaga<JsonObject>("invoice")
   .step("print", { invoke: async () => ({}) })
   .machine();
 
 const refuse = async (): Promise<never> => {
   throw new NonRetryableError("refused");
 };
-const payout = sagaBuilder<JsonObject>("payout")
+const payout = defineSaga<JsonObject>("payout")
   .step("transfer", { invoke: async () => ({}) })
   .step("book", { invoke: refuse })
   .machine();
-const booking = sagaBuilder<JsonObject>("booking")
+const booking = defineSaga<JsonObject>("booking")
   .step("charge", { invoke: async () => ({}), compensate: refuse })
   .step("book", { invoke: refuse })
   .machine();

@@ -4,7 +4,7 @@ import { silentLogger } from "../../../kernel/logger.ts";
 import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import { defineProject } from "../../../projects/define-project.ts";
 import type { SagaBuilder } from "../../../sagas/builder-types.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { tablesMentioning } from "../../../testing/fixtures/postgres/tables-mentioning.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { eventually, startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
@@ -68,7 +68,7 @@ async function openShop({ upgraded = false, isWhole = false } = {}) {
             state.wrong.push(`${subject} undo ${step}`);
         },
       }),
-    sagaBuilder("order"),
+    defineSaga("order"),
   ).machine();
   const machines = [{ ...saga, searchable: ["results.s4.buyer"] }];
   const project = defineProject({ name: "shop", machines });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import {
   createTestDatabase,
   type TestDatabase,
@@ -25,7 +25,7 @@ beforeEach(() =>
 afterAll(() => database.drop());
 
 const machines = [
-  sagaBuilder("billing")
+  defineSaga("billing")
     .step("bill", { invoke: async () => null })
     .machine(),
 ];

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import type { Client } from "../../../client/client.ts";
 import { createEnvelope } from "../../../envelope/create-envelope.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import {
   createTestDatabase,
   type TestDatabase,
@@ -163,7 +163,7 @@ let client: Client;
 
 beforeAll(async () => {
   database = await createTestDatabase();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("pay", { invoke: async () => 1 })
     .machine();
   await registerProject(
