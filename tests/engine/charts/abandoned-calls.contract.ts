@@ -52,7 +52,7 @@ async function openBooking(
     new Proxy(store, {
       get(target, name) {
         const method: unknown = Reflect.get(target, name);
-        if (typeof method !== "function") return method;
+        if (typeof method !== "function" || name === "firstKeyTag") return method;
         return async (...args: unknown[]) => {
           busy += 1;
           try {

@@ -102,6 +102,9 @@ export function createMortality(): Mortality {
 }
 
 function everyCall(store: object, wrap: (call: StoreCall) => StoreCall): object {
-  const calls = Object.entries(store).map(([name, call]) => [name, wrap(call as StoreCall)]);
-  return Object.fromEntries(calls);
+  // `firstKeyTag` is synchronous, and sends nothing to the store.
+  const calls = Object.entries(store)
+    .filter(([name]) => name !== "firstKeyTag")
+    .map(([name, call]) => [name, wrap(call as StoreCall)]);
+  return { ...store, ...Object.fromEntries(calls) };
 }

@@ -74,7 +74,12 @@ function setUp(seed: number, suspectShare = 0) {
       const engine = createEngine({
         project,
         charts,
-        stores: { ...stores, lanes: slow(lanes), effects: slow(effects), commands: slow(commands) },
+        stores: {
+          ...stores,
+          lanes: { ...slow(lanes), firstKeyTag: lanes.firstKeyTag },
+          effects: slow(effects),
+          commands: slow(commands),
+        },
         keys: undefined,
         logger: silentLogger,
         host: "h",
