@@ -10,12 +10,17 @@ import { isOutage } from "../errors.ts";
 import { shardOfSubject } from "../shard-of-subject.ts";
 import { createTopicCache } from "../topic-cache.ts";
 import { perShard } from "../topic-layout.ts";
-import { jetStreamConnection, natsName } from "./nats-connection.ts";
-import { domainOf } from "./nats-domain.ts";
+import { jetStreamConnection, type NatsParts, natsName } from "./nats-connection.ts";
+import { domainOf, serverDomainOf } from "./nats-domain.ts";
 import { isDenied, isStreamMissing, NAME } from "./nats-errors.ts";
 import { natsExisting } from "./nats-existing.ts";
 import { createNatsSource } from "./nats-source.ts";
-import { checkNatsTopic, makeNatsTopic, requireFreeSubjects } from "./nats-topic.ts";
+import {
+  checkNatsTopic,
+  makeNatsTopic,
+  refuseDefaultPrefix,
+  requireFreeSubjects,
+} from "./nats-topic.ts";
 import { moveStrayMessages } from "./stray-messages.ts";
 
 /** NATS JetStream, from server 2.9 on. */
@@ -29,7 +34,7 @@ export interface NatsOptions extends BrokerOptions {
   readonly domain?: string;
   /** Additional client options: `token`, `authenticator`, `tls` with certificates. */
   readonly connection?: Partial<NodeConnectionOptions>;
-  /** Prefix for the names of streams and subjects; default `sagascope`. */
+  /** Prefix for the names of streams and subjects; default `sagascope`. Required to create a topic in a JetStream domain. */
   readonly prefix?: string;
   /** The number of NATS subjects per topic; default 16. Must be the same for all clients of the topic. */
   readonly shards?: number;
@@ -81,6 +86,11 @@ function natsDriver(options: Settings): BrokerDriver {
   const streamOf = (topic: string) => `${prefix}_${natsName(topic)}`;
   const consumers = perShard(shards, (shard) => `shard-${shard}`);
   const subjectOf = (topic: string, shard: number) => `${prefix}.${topic}.${shard}`;
+  const checkPrefix = async ({ connection, manager }: NatsParts, topic: string): Promise<void> => {
+    const inDomain = domain ?? serverDomainOf(connection);
+    if (inDomain !== undefined && options.prefix === undefined)
+      await refuseDefaultPrefix(await manager(), streamOf(topic), inDomain);
+  };
 
   const topics = createTopicCache((topic, isRepair) =>
     use(async (parts) => {
@@ -94,7 +104,10 @@ function natsDriver(options: Settings): BrokerDriver {
         subjectPrefix: `${prefix}.${topic}`,
         replicas: options.replicas ?? 1,
       };
-      if (options.createsTopics !== false) return makeNatsTopic(manager, wanted, isRepair);
+      if (options.createsTopics !== false) {
+        if (!isRepair) await checkPrefix(parts, topic);
+        return makeNatsTopic(manager, wanted, isRepair);
+      }
       // Report only a configuration mismatch: a publisher may use a stream with another name or in another account,
       // which cannot be inspected.
       await checkNatsTopic(manager, wanted).catch((error: unknown) => {
@@ -160,6 +173,7 @@ function natsDriver(options: Settings): BrokerDriver {
     ),
     async checkTopic(topic) {
       if (options.createsTopics === false) return; // with `createsTopics: false`, the topic may use a stream of any name
+      await use((parts) => checkPrefix(parts, topic));
       const wanted = { topic, stream: streamOf(topic), subjectPrefix: `${prefix}.${topic}` };
       await nats.manage(`topic '${topic}'`, (manager) => requireFreeSubjects(manager, wanted));
     },

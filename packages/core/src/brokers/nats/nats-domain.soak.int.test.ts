@@ -62,7 +62,9 @@ describe.skipIf(isMissing)(
 
     it.each([1, 8])("keeps a topic with prefetch %i in the named domain", async (prefetch) => {
       const topic = `orders${prefetch}`;
-      const producer = closedAfterTest(natsBroker({ url, domain: "hub", prefetch }));
+      const producer = closedAfterTest(
+        natsBroker({ url, domain: "hub", prefix: "sagascope", prefetch }),
+      );
       for (const n of [0, 1, 2]) await producer.publish(topic, envelopeOf("a", n));
       const consumer = closedAfterTest(brokerOfUrl(`${url}?domain=hub`));
       await consumer.ping?.();
@@ -70,6 +72,18 @@ describe.skipIf(isMissing)(
       expect((await hub.streams.info(`sagascope_${topic}`)).state.last_seq).toBe(3);
       await expect(leaf.streams.info(`sagascope_${topic}`)).rejects.toThrow("not found");
     });
+
+    it.each([{ domain: "hub" }, {}])(
+      "creates no topic under the default prefix, which another domain may use too: %o",
+      async (options) => {
+        const broker = closedAfterTest(natsBroker({ url, ...options }));
+        const refusal = /^prefix .*domain '(hub|leaf)'/;
+        await expect(broker.publish("shared", envelopeOf("a", 0))).rejects.toThrow(refusal);
+        await expect(broker.checkTopic?.("shared")).rejects.toThrow(refusal);
+        for (const { streams } of [hub, leaf])
+          await expect(streams.info("sagascope_shared")).rejects.toThrow("not found");
+      },
+    );
 
     it("reads and writes an existing stream of that domain", async () => {
       await hub.streams.add({ name: "INVOICES", subjects: ["invoices"] });

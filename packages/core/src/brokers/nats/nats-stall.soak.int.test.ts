@@ -24,7 +24,8 @@ import { type NatsOptions, natsBroker } from "./nats-broker.ts";
 const isMissing = !(await hasProgram("nats-server"));
 const CONFIG = `authorization { users: [
   { user: all, password: dummy },
-  { user: blind, password: dummy, permissions: { publish: { deny: "$JS.API.STREAM.MSG.GET.>" } } }
+  { user: blind, password: dummy, permissions: { publish: { deny: "$JS.API.STREAM.MSG.GET.>" } } },
+  { user: unlisted, password: dummy, permissions: { publish: { deny: ["$JS.API.CONSUMER.LIST.>", "$JS.API.CONSUMER.INFO.>"] } } }
 ] }`;
 
 describe.skipIf(isMissing)(
@@ -176,6 +177,16 @@ describe.skipIf(isMissing)(
       await deleteDelivered("ORDERS", "g", 1);
       const subscription = open().broker.input?.({ stream: "ORDERS" }, "g").subscribe();
       expect(subscription && (await receive(subscription, 2))).toEqual([2, 3]);
+    });
+
+    it("is not reset by a client that may neither list nor inspect it", async () => {
+      await open({ prefetch: 8 }).broker.createTopics(["batched"]);
+      await expect(open({}, "unlisted").broker.createTopics(["batched"])).rejects.toMatchObject({
+        code: "BROKER_DENIED",
+        message: expect.stringContaining("CONSUMER.INFO"),
+      });
+      const { config } = await manager.consumers.info("sagascope_batched", "shard-0");
+      expect(config.max_ack_pending).toBe(8);
     });
 
     it("reports a stall that it may not examine, until the shard delivers again", async () => {

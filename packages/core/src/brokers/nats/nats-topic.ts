@@ -45,7 +45,7 @@ export async function makeNatsTopic(
   for (let shard = shards - 1; shard >= 0; shard -= 1) {
     // Look up an unlisted consumer, because adding it again would overwrite its settings on NATS 2.9.
     const known = existing.get(shard) ?? (await findShard(manager, stream, shard));
-    if (known === undefined || known === "denied") {
+    if (known === undefined) {
       const [sibling] = [...existing.values(), ...found];
       await manager.consumers
         .add(stream, {
@@ -53,9 +53,7 @@ export async function makeNatsTopic(
           filter_subject: `${subjectPrefix}.${shard}`,
           ack_policy: "explicit",
           deliver_policy: "all",
-          ...prefetchSettings(
-            wanted.prefetch ?? (known === "denied" ? 1 : sibling && prefetchOf(sibling)),
-          ),
+          ...prefetchSettings(wanted.prefetch ?? (sibling && prefetchOf(sibling))),
           ack_wait,
           max_deliver: -1,
         })
@@ -78,11 +76,28 @@ function findShard(
   { consumers }: JetStreamManager,
   stream: string,
   shard: number,
-): Promise<ConsumerInfo | "denied" | undefined> {
+): Promise<ConsumerInfo | undefined> {
   return consumers.info(stream, `shard-${shard}`).catch((error: unknown) => {
-    if (isDenied(error)) return "denied" as const;
     if (!isNotFound(error)) throw error;
     return undefined;
+  });
+}
+
+/**
+ * Messages and acks cross leaf nodes, so topics of the same name in two domains would store and acknowledge each other's
+ * messages. Other domains cannot be listed, so only a chosen prefix can rule that out.
+ *
+ * @throws {InvalidConfigError} if the topic's stream does not exist yet
+ */
+export async function refuseDefaultPrefix(
+  { streams }: JetStreamManager,
+  stream: string,
+  domain: string,
+): Promise<void> {
+  await streams.info(stream).catch((error: unknown) => {
+    if (!isNotFound(error)) return;
+    const problem = `must be set to create the stream '${stream}' in the JetStream domain '${domain}': use one that no other domain uses, or "sagascope" to keep this domain's existing topics`;
+    throw new InvalidConfigError("prefix", problem);
   });
 }
 
