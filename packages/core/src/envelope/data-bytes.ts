@@ -1,6 +1,7 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { isJsonObject } from "../kernel/json.ts";
+import { parseExact } from "../kernel/json-text.ts";
 import { decodeUtf8, notJsonProblem, parseJson } from "../kernel/parse-json.ts";
 import { charsetOf, isJsonType, isTextType } from "./content-type.ts";
 import { dataTextOf } from "./data-text.ts";
@@ -83,7 +84,8 @@ export function dataToBytes(envelope: Envelope): Uint8Array {
 
 function parseData(bytes: Uint8Array): JsonValue {
   try {
-    return parseJson(bytes, { maxBytes: bytes.byteLength });
+    const text = decodeUtf8(bytes);
+    return parseExact(text, parseJson(text, { maxBytes: bytes.byteLength }));
   } catch (error) {
     if (!(error instanceof InvalidJsonError)) throw error;
     throw new EnvelopeCorruptError("data", notJsonProblem(error), { cause: error });

@@ -250,11 +250,13 @@ describe("decodeEnvelope", () => {
     expect(decodeEnvelope(wire({})).subject).toBeUndefined();
   });
 
-  it("rejects numbers in data that overflow a double, and rounds integers beyond 2^53", () => {
+  it("rejects numbers in data that overflow a double, and keeps the digits of integers beyond 2^53", () => {
     const withData = (data: string) => decodeEnvelope(`${wire({}).slice(0, -1)},"data":${data}}`);
 
     expect(() => withData('{"n":1e999}')).toThrow(EnvelopeCorruptError);
-    expect(withData('{"n":9007199254740993}').data).toEqual({ n: 9007199254740992 });
+    expect(withData('{"n":9007199254740993}').data).toEqual({ n: "9007199254740993" });
+    const data_base64 = Buffer.from('{"n":9007199254740993}').toString("base64");
+    expect(decodeEnvelope(wire({ data_base64 })).data).toEqual({ n: "9007199254740993" });
   });
 
   it("decodes data_base64 as JSON or text, or leaves it encoded, depending on the content type", () => {

@@ -1,6 +1,13 @@
 import { InvalidJsonError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
-import { checkByteLimit, notJsonProblem, parseJson, utf8Bytes } from "../kernel/parse-json.ts";
+import { parseUnrounded } from "../kernel/json-text.ts";
+import {
+  checkByteLimit,
+  decodeUtf8,
+  notJsonProblem,
+  parseJson,
+  utf8Bytes,
+} from "../kernel/parse-json.ts";
 import { isBytes } from "../kernel/realm.ts";
 import type { EnvelopeChecks } from "./build-envelope.ts";
 import type { Envelope } from "./envelope.ts";
@@ -17,13 +24,15 @@ export interface DecodeOptions extends EnvelopeChecks {
 /**
  * Decode an envelope from untrusted text, validating its size, then its JSON, then its shape.
  *
- * A number in `data` beyond 2^53 is read as the nearest double; `readEnvelope` keeps its digits.
+ * An integer that a double would round becomes a string of its digits. Use `readEnvelope` to encode it as a number again.
  *
  * @throws {EnvelopeTooLargeError} if the text is larger than `maxBytes`, before it is parsed
  * @throws {EnvelopeCorruptError} if it is neither text nor UTF-8 bytes, not JSON, too deep, or not an envelope
  */
 export function decodeEnvelope(input: string | Uint8Array, options: DecodeOptions = {}): Envelope {
-  return parseEnvelope(decodeJson(input, options.maxBytes), options);
+  const parsed = decodeJson(input, options.maxBytes);
+  const text = typeof input === "string" ? input : decodeUtf8(input);
+  return parseEnvelope(parseUnrounded(text, parsed), options);
 }
 
 /**

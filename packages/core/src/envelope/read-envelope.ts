@@ -86,7 +86,7 @@ export function readData(bytes: Uint8Array, datacontenttype: unknown): ReceivedD
     const data = dataFromBytes(bytes, type);
     if (data === undefined || !isJsonType(type)) return { data, datacontenttype };
     const text = decodeUtf8(bytes);
-    return { data: parseExact(text, data), datacontenttype, dataText: () => text };
+    return { data, datacontenttype, dataText: () => text };
   } catch (error) {
     if (datacontenttype || !(error instanceof EnvelopeCorruptError)) throw error;
     return readData(bytes, BYTES_TYPE);

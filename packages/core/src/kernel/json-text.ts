@@ -36,6 +36,13 @@ export function parseExact(text: string, parsed: JsonValue = readJson(text)): Js
   return reparse(text, parsed, (number) => (isUnsafe(number) ? `"${number}"` : undefined));
 }
 
+/** Like {@link parseExact}, but a number stays one if `JSON.stringify` would write the same digits again. */
+export function parseUnrounded(text: string, parsed: JsonValue): JsonValue {
+  if (!hasLongNumber(text)) return parsed;
+  const isRounded = (number: string) => isUnsafe(number) && String(Number(number)) !== number;
+  return reparse(text, parsed, (number) => (isRounded(number) ? `"${number}"` : undefined));
+}
+
 /**
  * Parse JSON for display and editing. A number that would lose digits becomes `{ "$sagascope.number": "<digits>" }`, which
  * survives any JSON transport and which {@link stringifyTagged} writes as a number again.
