@@ -299,6 +299,29 @@ describe("a forEach step", () => {
     expect(errors).not.toMatch(/hunter-22|open-sesame/);
   });
 
+  it.each([101, 3_000])(
+    "masks a secret from a collection of %i entries in an item's error message",
+    async (length) => {
+      const saga = defineSaga<{ accounts: { password: string }[] }>("payroll")
+        .forEach("pay", {
+          items: () => [7],
+          invoke({ item, context }) {
+            const password = context.input.accounts[item]?.password ?? "";
+            throw new NonRetryableError(`${password} or ${encodeURIComponent(password)} is wrong`);
+          },
+        })
+        .machine();
+      const engine = createMemoryEngine(defineProject({ name: "hr", machines: [saga] }));
+      const accounts = Array.from({ length }, (_, n) => ({ password: `hunter ${n}!` }));
+      await engine.client.start(saga, "may", { accounts });
+      await engine.advance(0);
+
+      const errors = JSON.stringify((await engine.inspect.effects()).map((call) => call.errors));
+      expect(errors).toContain("*** or *** is wrong");
+      expect(errors).not.toContain("hunter");
+    },
+  );
+
   it.each([true, false])(
     "compensates every item no matter during which store call the worker crashes (interrupted call takes effect: %s)",
     async (isCarriedOut) => {

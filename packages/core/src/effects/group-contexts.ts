@@ -1,20 +1,12 @@
 import { estimateBytes } from "../kernel/estimate-bytes.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { JsonObject } from "../kernel/json.ts";
+import { sharedData } from "../kernel/redaction/known-secrets.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
 
 const GROUPS_MAX = 200;
-const MASKED_ENTRIES_MAX = 100;
 
-/** The instance context that a `forEach` passes to the calls of its items. */
-export interface GroupContext {
-  /** The whole context, frozen because all items share it. */
-  readonly whole: JsonObject;
-  /**
-   * The context without its large collections. An item's errors are masked using the secrets found in this reduced
-   * context and in the item itself.
-   */
-  readonly forMasking: JsonObject;
-}
+/** Returns the instance context that a `forEach` passes to its items, frozen because they all share it. */
+type GroupContext = () => JsonObject;
 
 interface Entry {
   readonly context: Promise<GroupContext>;
@@ -46,7 +38,7 @@ export function createGroupContexts(
       const entry = entries.get(groupId);
       if (entry !== undefined) entry.bytes = estimateBytes(whole);
       evict();
-      return { whole, forMasking: withoutLargeParts(whole) as JsonObject };
+      return sharedData(whole);
     } catch (error) {
       entries.delete(groupId);
       throw error;
@@ -61,12 +53,4 @@ export function createGroupContexts(
     },
     delete: (groupId: string): void => void entries.delete(groupId),
   };
-}
-
-function withoutLargeParts(value: JsonValue): JsonValue {
-  if (typeof value !== "object" || value === null) return value;
-  const entries = Object.entries(value);
-  if (entries.length > MASKED_ENTRIES_MAX) return null;
-  if (Array.isArray(value)) return value.map(withoutLargeParts);
-  return Object.fromEntries(entries.map(([key, part]) => [key, withoutLargeParts(part)]));
 }

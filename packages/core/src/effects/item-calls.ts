@@ -72,13 +72,11 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
   };
 
   const prepareItem = async (effect: EffectRecord, item: ItemOfGroup, control: CallControl) => {
-    const { whole, forMasking } = await whenAvailable(control.signal, () =>
-      contexts.get(item.groupId),
-    );
+    const context = await whenAvailable(control.signal, () => contexts.get(item.groupId));
     const hasStopped = endsWithoutAttempt(effect) || (await isStopped(effect, control));
-    const forEach = { ...item, isStopped: hasStopped, context: () => whole };
+    const forEach = { ...item, isStopped: hasStopped, context };
     if (control.reason !== undefined) return undefined;
-    const prepared = { ...effect, call: { ...effect.call, context: forMasking, forEach } };
+    const prepared = { ...effect, call: { ...effect.call, forEach } };
     if (!forEach.isStopped || repeatsAttempt(effect) || isEnding(effect)) return prepared;
     deps.onResult(prepared, { kind: "failed", error: new ItemStoppedError() });
     return undefined;

@@ -48,9 +48,14 @@ export async function runLookup(
       ? await whenAvailable(control.signal, () => findPausedCall(deps, effect, id))
       : undefined;
   // Both results enter one lane, so the saga has taken its step when the operator's command ends.
-  if (outcome && paused)
-    deps.onResult({ ...paused, call: { ...paused.call, context: effect.call.context } }, outcome);
-  else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome, true);
+  if (outcome && paused) {
+    const forEach = paused.call.forEach && {
+      ...paused.call.forEach,
+      context: effect.call.forEach?.context,
+    };
+    const call = { ...paused.call, context: effect.call.context, ...(forEach && { forEach }) };
+    deps.onResult({ ...paused, call }, outcome);
+  } else if (outcome && hasReturned(outcome)) await recordLateAnswer(deps, asked, outcome, true);
   if (outcome && question.pending) await wakeFollowUp(deps, asked);
   return { kind: "answered", output: { found } };
 }

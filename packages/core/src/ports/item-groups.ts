@@ -24,8 +24,8 @@ export interface ItemOfGroup {
   /** Whether the group had stopped when this attempt began. Not stored. */
   readonly isStopped?: boolean;
   /**
-   * Returns the group's context. Not stored. It is a function so that masking an error does not search the whole
-   * context for secrets.
+   * Returns the group's context. Not stored. It comes from `sharedData`, so that masking the items' errors searches it
+   * only once.
    */
   readonly context?: () => JsonObject;
 }

@@ -20,6 +20,23 @@ export const isErrorKey: (key: string) => boolean = memoizeByName((key) =>
   wordsOf(key).some((word) => ERROR_WORD.test(word)),
 );
 
+type KeyTest = (key: string, value?: unknown, holder?: Holder) => boolean;
+/** Returns the secrets that a text quotes. */
+type SecretFinder = (text: string) => readonly string[];
+
+/** For each value of {@link sharedData}, its finder under each test; undefined if it is too large to search. */
+const SHARED = new WeakMap<object, WeakMap<KeyTest, SecretFinder | undefined>>();
+
+/**
+ * Wrap immutable data that many errors may quote, such as the context of a `forEach`. Its secrets are collected for the
+ * first error only, because searching it for each would take quadratic time.
+ */
+export function sharedData<Data>(data: Data): () => Data {
+  const read = (): Data => data;
+  SHARED.set(read, new WeakMap());
+  return read;
+}
+
 /** An object that is still to be searched, with the key that holds it. */
 interface Pending {
   readonly part: object;
@@ -31,16 +48,19 @@ interface Pending {
  * Collect the strings and numbers under secret keys anywhere in a context, so that they can be masked in error
  * messages. Never throws: unreadable objects are skipped.
  *
+ * @param text - of the secrets in {@link sharedData}, only those that this text quotes are collected
  * @returns undefined if the context has too many objects to search
  */
 export function collectSecrets(
   context: unknown,
-  isSecretKey: (key: string, value?: unknown, holder?: Holder) => boolean,
+  isSecretKey: KeyTest,
+  text = "",
 ): ReadonlySet<string> | undefined {
   const secrets = new Set<string>();
   /** Whether each object was met under a secret key. A shared one is searched again once it is. */
   const seen = new Map<object, boolean>();
   const pending: Pending[] = [];
+  const finders: (SecretFinder | undefined)[] = [];
   const visit = (part: unknown, isSecret: boolean, key: string | undefined): void => {
     if (typeof part === "object" && part !== null) {
       const wasSecret = seen.get(part);
@@ -51,6 +71,11 @@ export function collectSecrets(
       if (String(part).length >= SECRET_LENGTH_MIN) secrets.add(String(part));
     } else if (typeof part === "string") {
       visit(documentIn(part), false, key);
+    } else if (typeof part === "function") {
+      const known = SHARED.get(part);
+      if (known === undefined) return;
+      if (!known.has(isSecretKey)) known.set(isSecretKey, finderOf(part(), isSecretKey));
+      finders.push(known.get(isSecretKey));
     }
   };
   visit(context, false, undefined);
@@ -72,8 +97,28 @@ export function collectSecrets(
       );
     }
   }
+  for (const find of finders) {
+    if (find === undefined) return undefined;
+    for (const secret of find(text)) secrets.add(secret);
+  }
   secrets.delete(MASK);
   return secrets;
+}
+
+function finderOf(data: unknown, isSecretKey: KeyTest): SecretFinder | undefined {
+  const secrets = collectSecrets(data, isSecretKey);
+  if (secrets === undefined) return undefined;
+  const spellings = new Set([...secrets].flatMap(spellingsOf));
+  const lengths = [...new Set([...spellings].map(({ length }) => length))];
+  return (text) => {
+    if (spellings.size <= text.length) return [...spellings].filter((one) => text.includes(one));
+    // Look up the text's substrings instead, so that the cost does not grow with the number of secrets.
+    return lengths.flatMap((length) =>
+      Array.from({ length: text.length - length + 1 }, (_, at) =>
+        text.slice(at, at + length),
+      ).filter((part) => spellings.has(part)),
+    );
+  };
 }
 
 /**

@@ -100,7 +100,7 @@ export function createMachineRedactor(
     },
     redactText: (text) => mask(text, "message"),
     redactErrorText: (message, context) =>
-      mask(maskKnownSecrets(message, collectSecrets(context, isQuoted)), "message"),
+      mask(maskKnownSecrets(message, collectSecrets(context, isQuoted, message)), "message"),
   };
 }
 
