@@ -128,6 +128,23 @@ export function replayJobStoreContract(options: EngineContractOptions): void {
       await expect(jobs.freeze({ ids: tooMany })).rejects.toMatchObject({ code: "REPLAY_REFUSED" });
     });
 
+    it("select unknown outcomes, whose replay undoes a step, only by name and never with calls to retry", async () => {
+      await write("l-1", "o-1", { source: "effect", reason: "paused" });
+      await write("l-2", "o-2", { source: "effect", reason: "unknown_outcome" });
+      const { jobs } = bench().under;
+
+      for (const filter of [{}, { ids: ["l-1", "l-2"] }]) {
+        const { reasons, leftOut } = await jobs.freeze(filter);
+        expect([reasons, leftOut]).toEqual([{ paused: 1 }, { unknown_outcome: 1 }]);
+      }
+      expect(await jobs.freeze({ subject: "o-2" })).toMatchObject({ letters: 0 });
+      for (const filter of [{ reason: "unknown_outcome" }, { ids: ["l-2"] }]) {
+        const { reasons, leftOut } = await jobs.freeze(filter);
+        expect([reasons, leftOut]).toEqual([{ unknown_outcome: 1 }, {}]);
+      }
+      expect(await jobs.freeze({}, "resolve")).toMatchObject({ letters: 2 });
+    });
+
     it("select even non-replayable dead letters for a bulk resolve, and resolve them without a replay", async () => {
       await writeAll("o-1", "o-2", "o-1");
       await write("l-4", "o-4", { source: "state" });

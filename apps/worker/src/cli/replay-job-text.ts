@@ -1,5 +1,5 @@
 import type { LetterSelection, ReplayItemView, ReplayJobView } from "@sagascope/core/internal";
-import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
+import { LEFT_OUT_TEXTS, REASON_TEXTS } from "@sagascope/core/internal/reasons";
 import { actionName, actionWords, plural, replayActionOf } from "@sagascope/core/internal/words";
 import { outcomeName, terminationFields } from "./report-text.ts";
 import { fieldsText, tableText, timeText } from "./table-text.ts";
@@ -8,7 +8,6 @@ type Field = readonly [name: string, value: string];
 type JobMode = Pick<ReplayJobView, "kind" | "dryRun">;
 
 export function selectionText(selection: LetterSelection & { readonly answer?: string }): string {
-  const left = countsText(selection.leftOut);
   return fieldsText([
     ["selection", selection.id],
     ["dead letters", `${selection.letters}, across ${plural(selection.subjects, "subject")}`],
@@ -19,9 +18,9 @@ export function selectionText(selection: LetterSelection & { readonly answer?: s
     ...(selection.evidence ? [["evidence", countsText(selection.evidence)] as const] : []),
     ["as of", timeText(new Date(selection.cutOffAt))],
     ["hash", selection.hash],
-    ...(left === ""
-      ? []
-      : [["left out", `${left}: from chart states; resume their instances instead`] as const]),
+    ...Object.entries(selection.leftOut).map(
+      ([kind, count]) => ["left out", `${count} ${LEFT_OUT_TEXTS[kind] ?? kind}`] as const,
+    ),
     ...Object.entries(REASON_TEXTS).flatMap(([reason, { replay }]) => {
       const count = selection.reasons?.[reason];
       return count === undefined || replay === null || selection.purpose !== "replay"

@@ -219,3 +219,10 @@ export {
 export { foldId, parseFold } from "./folded-causes.ts";
 export { isLookupOutcome, LOOKUP_TEXTS } from "./lookups.ts";
 export { isLateReport, LATE_COMPENSATION } from "./saga-errors.ts";
+
+/** Why a bulk replay leaves dead letters out, by the keys of `LetterSelection.leftOut`. Each text follows a count. */
+export const LEFT_OUT_TEXTS: Readonly<Record<string, string>> = {
+  state: "captured from chart states: resume their instances instead",
+  unknown_outcome:
+    "with an unknown outcome: a replay would run their compensations, so select them separately, by the reason unknown_outcome",
+};

@@ -71,7 +71,10 @@ export interface LetterSelection {
   readonly cutOffAt: Date;
   /** Hex SHA-256 of the ids, one per line, in capture order. */
   readonly hash: string;
-  /** Counts, by source, of matching dead letters that cannot be replayed in bulk. */
+  /**
+   * Counts of the matching dead letters that a replay leaves out. A chart `state` has nothing to replay. Replaying an
+   * `unknown_outcome` undoes its step, so those are selected only by reason, cause, evidence or id, and never with others.
+   */
   readonly leftOut: Readonly<Record<string, number>>;
   /** Counts of the selected dead letters by reason; absent if the selection was too large to scan. */
   readonly reasons?: Readonly<Record<string, number>>;

@@ -1,4 +1,4 @@
-import { REASON_TEXTS } from "@sagascope/core/internal/reasons";
+import { LEFT_OUT_TEXTS, REASON_TEXTS } from "@sagascope/core/internal/reasons";
 import { type OperatorAction, STANDINGS } from "@sagascope/core/internal/words";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { countFinishedItems, DRY_RUN_ITEMS_MIN, TYPED_ABOVE } from "@/lib/job-start.ts";
@@ -25,10 +25,6 @@ export function ofInstances(selection: Worded & Pick<Selection, "id" | "hash">):
 
 /** The most dead letters archived at once. Limited because each dead letter gets its own audit entry. */
 const ARCHIVED_MAX = 10_000;
-
-const SOURCES: Readonly<Record<string, string>> = {
-  state: "captured from chart states: resume their instances instead",
-};
 
 /** Warns about the dry run's limits if the selection contains, or may contain, dead letters of relays or feeds. */
 export function relayDeliveryWarning(selection: {
@@ -65,10 +61,10 @@ export function resolveWarning({ reasons }: Pick<Selection, "reasons">): string 
   return warnings.length === 0 ? undefined : warnings.join(" ");
 }
 
-/** Describes the matching dead letters that a bulk replay skips, one line per source. */
+/** Describes the matching dead letters that a bulk replay leaves out. */
 export function describeLeftOut(leftOut: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(leftOut).map(
-    ([source, count]) => `${formatCount(count)} ${SOURCES[source] ?? `of source ${source}`}`,
+    ([source, count]) => `${formatCount(count)} ${LEFT_OUT_TEXTS[source] ?? `of source ${source}`}`,
   );
 }
 

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { describeLeftOut } from "@/components/jobs/bulk-format.ts";
 import {
   describeInstanceJobFilter,
   describeJobAction,
@@ -7,7 +8,7 @@ import {
 } from "@/components/jobs/instance-job-format.ts";
 import { describeReplayJobFilter, type Job } from "@/components/jobs/job-format.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
-import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { formatPlural } from "@/lib/format-number.ts";
 import { Card, CardHeader, KeyValues } from "@/ui/card.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { Time } from "@/ui/time.tsx";
@@ -30,9 +31,7 @@ export function JobFacts({ job }: { readonly job: Job }) {
       : {
           selected: `${formatPlural(job.letters, "dead letter")} of ${formatPlural(job.subjects, "subject")}`,
           filter: wrapped(describeReplayJobFilter(job.filter)),
-          excluded: Object.entries(job.leftOut)
-            .map(([source, count]) => `${formatCount(count)} of ${source}s`)
-            .join(", "),
+          excluded: wrapped(describeLeftOut(job.leftOut).join("; ")),
           "canary wait":
             job.replay && (job.canaryWaitMs ? formatDuration(job.canaryWaitMs) : "off"),
           project: job.project,

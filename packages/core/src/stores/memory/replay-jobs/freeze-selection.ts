@@ -13,12 +13,6 @@ import type { LetterRow, SelectionItem } from "../rows.ts";
 import { evidenceOf } from "./find-new-evidence.ts";
 
 /**
- * Whether dead letters from this source can be replayed. A chart state's dead letter has no envelope, so its instance
- * must be resumed instead.
- */
-const isReplayable = (source: string) => source !== "state";
-
-/**
  * Freeze and summarize the dead letters that match a filter. The default purpose is a replay.
  *
  * @throws {ReplayRefusedError} if the filter is invalid
@@ -33,13 +27,20 @@ export function freezeSelection(
 ): LetterSelection {
   const { project, filter, purpose = "replay" } = request;
   requireFilter(filter);
-  const isReplay = purpose === "replay";
   const found = db.letters
     .rows()
     .filter((row) => row.project === project && isFor(purpose, row))
     .filter((row) => isMeant(filter, row))
     .sort((one, other) => one.capturedAtMs - other.capturedAtMs || (one.id < other.id ? -1 : 1));
-  const selected = found.filter(({ source }) => !isReplay || isReplayable(source));
+  const undoes =
+    (filter.reason ?? filter.cause ?? filter.ids) !== undefined &&
+    found.every(({ source, reason }) => source === "state" || reason === "unknown_outcome");
+  const leftOutAs = ({ source, reason }: LetterRow): string | undefined => {
+    if (purpose !== "replay") return undefined;
+    if (source === "state") return source;
+    return reason === "unknown_outcome" && !undoes ? reason : undefined;
+  };
+  const selected = found.filter((row) => leftOutAs(row) === undefined);
   const items = itemsOf(db, selected);
   const hash = createHash("sha256").update(items.map(({ letterId }) => letterId).join("\n"));
   const selection = {
@@ -50,11 +51,8 @@ export function freezeSelection(
     subjects: new Set(items.map(({ subject }) => subject)).size,
     cutOffAt: db.clock.now(),
     hash: hash.digest("hex"),
-    leftOut: countsOf(
-      found.filter(({ source }) => isReplay && !isReplayable(source)),
-      "source",
-    ),
-    reasons: countsOf(selected, "reason"),
+    leftOut: countsOf(found.flatMap((row) => leftOutAs(row) ?? [])),
+    reasons: countsOf(selected.map(({ reason }) => reason)),
   };
   db.transaction(() => db.selections.put(selection.id, { ...selection, items }));
   return selection;
@@ -87,12 +85,9 @@ function itemsOf(db: MemoryDatabase, letters: readonly LetterRow[]): readonly Se
   });
 }
 
-function countsOf(
-  letters: readonly LetterRow[],
-  field: "source" | "reason",
-): Readonly<Record<string, number>> {
+function countsOf(values: readonly string[]): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
-  for (const { [field]: value } of letters) counts[value] = (counts[value] ?? 0) + 1;
+  for (const value of values) counts[value] = (counts[value] ?? 0) + 1;
   return counts;
 }
 

@@ -17,7 +17,8 @@ import { wouldSucceedIn } from "./would-succeed.ts";
 /**
  * Writes the selection in one statement, so that its count, hash and ids come from one snapshot. `captured_at` is also
  * compared with the cut-off. A dead letter that was captured before this statement but commits later is not included.
- * Imported messages without a subject are unrelated to each other, so each gets its own lane.
+ * Imported messages without a subject are unrelated to each other, so each gets its own lane. See `LetterSelection.leftOut`
+ * for `undoes`; a filter also names unknown outcomes through an earlier job on them.
  */
 const FREEZE = `
   WITH found AS MATERIALIZED (
@@ -38,19 +39,27 @@ const FREEZE = `
         SELECT i.letter_id FROM sagascope.replay_item i
         WHERE i.job_no = (SELECT no FROM sagascope.replay_job WHERE id = $16)
           AND (i.state IN ('failed', 'held') OR i.failed_again_at IS NOT NULL)))
+  ), undoes AS MATERIALIZED (
+    SELECT NOT EXISTS (SELECT FROM found WHERE source <> 'state' AND reason <> 'unknown_outcome')
+      AND (num_nonnulls($5, $6, $11, $17) > 0 OR EXISTS (
+        SELECT FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
+        WHERE j.id IN ($15, $16) AND s.action -> 'evidence' IS NOT NULL)) AS undoes
+  ), judged AS (
+    SELECT found.*, CASE WHEN $13 <> 'replay' THEN NULL WHEN source = 'state' THEN source
+                         WHEN reason = 'unknown_outcome' AND NOT undoes THEN reason END AS left_out
+    FROM found, undoes
   ), ranked AS MATERIALIZED (
     SELECT id, reason, evidence, row_number() OVER (ORDER BY captured_at, id)::int AS ordinal,
            dense_rank() OVER (ORDER BY subject, alone)::int AS lane,
            row_number() OVER (PARTITION BY subject, alone ORDER BY captured_at, id)::int AS turn
-    FROM found WHERE source <> 'state' OR $13 <> 'replay'
+    FROM judged WHERE left_out IS NULL
   ), made AS (
     INSERT INTO sagascope.letter_selection
       (id, project, filter, created_by, purpose, excluded_ids, cut_off_at, letters, subjects, hash, left_out)
     SELECT $1, $2, $3::json, $12, $13, $14, statement_timestamp(), count(*), coalesce(max(lane), 0),
            encode(sha256(convert_to(coalesce(string_agg(id, E'\\n' ORDER BY ordinal), ''), 'UTF8')), 'hex'),
-           (SELECT coalesce(json_object_agg(source, n), '{}') FROM
-             (SELECT source, count(*) AS n FROM found
-              WHERE source = 'state' AND $13 = 'replay' GROUP BY source) left_out)
+           (SELECT coalesce(json_object_agg(left_out, n), '{}') FROM
+             (SELECT left_out, count(*) AS n FROM judged WHERE left_out IS NOT NULL GROUP BY 1) counted)
     FROM ranked
     RETURNING no, id, project, purpose, letters, subjects, cut_off_at, hash, left_out
   ), items AS (
