@@ -11,6 +11,7 @@ import {
   LOSSES_MAX,
   loggingLosses,
   toStoredJson,
+  toStoredResult,
 } from "../../../packages/core/src/kernel/lost-values.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
@@ -122,5 +123,73 @@ describe("a value that JSON does not keep", () => {
     for (let at = 0; at <= LOSSES_MAX; at += 1) log({}, String(at), "Money");
     for (const place of ["1", "0"]) log({}, place, "Money");
     expect(warn).toHaveBeenCalledTimes(LOSSES_MAX + 2);
+  });
+});
+
+describe("a result's getters", () => {
+  class Price {
+    readonly euros = 20;
+    get cents(): number {
+      return this.euros * 100;
+    }
+    get parts(): readonly object[] {
+      return [{ due: new Date(0) }];
+    }
+    get receipt(): string {
+      throw new Error("not loaded");
+    }
+  }
+  const stored = (value: object) => {
+    const warned: string[] = [];
+    const log = (_owner: object, _place: string, name: string) => warned.push(name);
+    return [loggingLosses(log, {}, () => toStoredResult(value)), warned];
+  };
+  const price = { euros: 20, cents: 2_000, parts: [{ due: "1970-01-01T00:00:00.000Z" }] };
+
+  it("are read by a later step, without a warning", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    const charged: unknown[] = [];
+    const { after } = await startOrder([
+      sagaBuilder("order")
+        .step("price", { invoke: async () => new (class extends Price {})() })
+        .step("charge", { invoke: async ({ context }) => charged.push(context.results.price) })
+        .machine(),
+    ]);
+    expect(await after()).toMatchObject({ state: "completed" });
+    expect([charged, warn.mock.calls]).toEqual([[price], []]);
+  });
+
+  it("are left out if they lead to other objects, and not run if a library added them", () => {
+    class Entity extends Price {
+      get negated(): Entity {
+        return new Entity();
+      }
+      get owner(): Promise<never> {
+        return Promise.reject(new Error("no connection"));
+      }
+    }
+    const load = vi.fn();
+    Object.defineProperty(Entity.prototype, "lines", { get: () => load() });
+    expect(stored(new Entity())).toEqual([price, ["Entity"]]);
+    expect(load).not.toHaveBeenCalled();
+  });
+
+  it("make the result unstorable if they return private data", () => {
+    const pins = new WeakMap<object, string>();
+    class Card {
+      readonly last4 = "1111";
+      get pin(): string | undefined {
+        return pins.get(this);
+      }
+    }
+    class Total extends Money {
+      get amount(): number {
+        return this.cents();
+      }
+    }
+    const card = new Card();
+    pins.set(card, "secret");
+    expect(() => stored(card)).toThrow(/'pin' of Card .* toJSON/);
+    expect(() => stored({ total: new Total() })).toThrow("'amount' of Total");
   });
 });

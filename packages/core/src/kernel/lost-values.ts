@@ -1,5 +1,6 @@
-// Warns of class instances whose data JSON does not keep. Only a call's result that would lose all of its data is refused.
+// Warns of class instances whose data JSON does not keep. A call's result also keeps its getters' data, or is refused.
 
+import { readMember } from "./class-facts.ts";
 import { InvalidJsonError } from "./errors.ts";
 import { type JsonValue, MAX_JSON_DEPTH } from "./json.ts";
 import { isDate, isPlainPrototype, isStream } from "./realm.ts";
@@ -99,9 +100,10 @@ function refuseInvalidDate(instance: object): undefined {
 }
 
 /**
- * {@link toTypedJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`.
+ * {@link toTypedJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`, and of another
+ * instance, its fields and its getters' data.
  *
- * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private
+ * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private or has a getter for private data
  */
 export function toStoredResult(result: unknown): JsonValue {
   return copySafely(result, RESULT_DEPTH_MAX, storedPartOf) ?? null;
@@ -116,9 +118,45 @@ function storedPartOf(instance: object): object | undefined {
   const isAllPrivate =
     (tag !== undefined || hidesData(Object.getPrototypeOf(instance))) &&
     Object.values(instance).every((field) => typeof field === "function");
-  if (!isAllPrivate) return warnIfLossy(instance, "result");
+  if (!isAllPrivate) return withGetters(instance);
   const name = instance.constructor?.name || tag;
   throw new InvalidJsonError("value", `an instance of ${name} has no public fields`);
+}
+
+/** An instance's fields, and the values of its getters that are plain data. Undefined if it has only fields. */
+function withGetters(instance: object): object | undefined {
+  const prototype: object | null = Object.getPrototypeOf(instance);
+  if (!hidesData(prototype)) return undefined;
+  const { hasOther, getters } = hiddenDataOf(prototype);
+  const fields: Record<string, unknown> = { ...instance };
+  // A getter that also works on this copy reveals nothing that the class keeps private.
+  const publicCopy: object = Object.setPrototypeOf({ ...fields }, prototype);
+  let isLossy = hasOther;
+  for (const key of getters) {
+    const value = Object.hasOwn(fields, key) ? undefined : readMember(instance, key);
+    if (value === undefined) continue;
+    const data = plainDataOf(value);
+    if (data === undefined) isLossy = true;
+    else if (readMember(publicCopy, key) !== undefined) fields[key] = data;
+    else {
+      const problem = `the getter '${key}' of ${instance.constructor?.name} returns private data: give the class a toJSON method, or return plain data`;
+      throw new InvalidJsonError("value", problem);
+    }
+  }
+  if (isLossy) warnIfLossy(instance, "result");
+  return fields;
+}
+
+/** Undefined for a value that JSON cannot hold, or would not keep whole. Following its getters might never end. */
+function plainDataOf(value: unknown): JsonValue | undefined {
+  try {
+    return copySafely(value, RESULT_DEPTH_MAX, (part) => {
+      if (hidesData(Object.getPrototypeOf(part)) || Symbol.toStringTag in part || isDate(part))
+        throw new InvalidJsonError("value", "the value is not plain data");
+    });
+  } catch {
+    return undefined;
+  }
 }
 
 /** Warn if an object has data besides its own properties. Only its class is inspected, so no getter runs. */
@@ -129,23 +167,42 @@ export function warnIfLossy(value: object, place: string): undefined {
     log(owner, place, String(prototype?.constructor?.name || "anonymous"));
 }
 
-const verdicts = new WeakMap<object, boolean>();
+/** What a class and its ancestors have besides their instances' own properties. */
+interface HiddenData {
+  /** The getters in the class's source. One that a library has added may load a relation from a database. */
+  readonly getters: readonly string[];
+  /** Whether it has private fields or other getters. */
+  readonly hasOther: boolean;
+}
+
+const NOTHING_HIDDEN: HiddenData = { getters: [], hasOther: false };
+const verdicts = new WeakMap<object, HiddenData>();
 
 function hidesData(prototype: object | null): boolean {
-  if (prototype === null) return false;
+  const { getters, hasOther } = hiddenDataOf(prototype);
+  return hasOther || getters.length > 0;
+}
+
+function hiddenDataOf(prototype: object | null): HiddenData {
+  if (prototype === null) return NOTHING_HIDDEN;
   const verdict =
     verdicts.get(prototype) ??
-    (!isPlainPrototype(prototype) &&
-      (declaresHiddenData(prototype) || hidesData(Object.getPrototypeOf(prototype))));
+    (isPlainPrototype(prototype) ? NOTHING_HIDDEN : inspectClass(prototype));
   verdicts.set(prototype, verdict);
   return verdict;
 }
 
-function declaresHiddenData(prototype: object): boolean {
-  return Object.entries(Object.getOwnPropertyDescriptors(prototype)).some(
-    ([key, { get, value }]) =>
-      key === "constructor" && typeof value === "function"
-        ? PRIVATE_STATE.test(Function.prototype.toString.call(value))
-        : get !== undefined,
-  );
+function inspectClass(prototype: object): HiddenData {
+  const inherited = hiddenDataOf(Object.getPrototypeOf(prototype));
+  const getters = new Set(inherited.getters);
+  let { hasOther } = inherited;
+  for (const [key, { get, value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
+    const code: unknown = key === "constructor" ? value : get;
+    if (typeof code !== "function") continue;
+    const source = Function.prototype.toString.call(code);
+    if (code === value) hasOther ||= PRIVATE_STATE.test(source);
+    else if (/^get\s+[^\s(]/.test(source)) getters.add(key);
+    else hasOther = true;
+  }
+  return { getters: [...getters], hasOther };
 }
