@@ -1,5 +1,5 @@
-import { readFile, stat } from "node:fs/promises";
-import { dirname, isAbsolute, resolve } from "node:path";
+import { readFile, realpath, stat } from "node:fs/promises";
+import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
 import { decodeFileText, NOT_UTF8 } from "../kernel/file-text.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { decoded, followPointer, partOf } from "../schemas/resolve-schema.ts";
@@ -26,8 +26,12 @@ interface Place {
   readonly path: Path;
 }
 
+/** Which files a document may include. `folder` is for one that others have written and that is then shown to all viewers. */
+type Reach = "folder" | "anywhere";
+
 interface Bundling {
   readonly root: Source;
+  readonly reach: Reach;
   readonly sources: Map<string, Source>;
   /** Parts of other files and where they were copied to, outermost first. */
   readonly copies: (Place & { readonly to: Path })[];
@@ -51,7 +55,7 @@ const REFERENCE_ONLY =
   /^#(?:\/components)?\/(?:operations\/[^/]+(?:\/reply)?\/(?:channel|messages\/\d+)|channels\/[^/]+\/servers\/\d+)$/;
 
 /** Read a document. Relative references are followed only if its `file` is given; URLs and absolute paths never are. */
-export async function bundleDocument(text: string, file?: string): Promise<Bundle> {
+export async function bundleDocument(text: string, reach: Reach, file?: string): Promise<Bundle> {
   const root = {
     file: file === undefined ? "" : resolve(/* turbopackIgnore: true */ file),
     text,
@@ -60,6 +64,7 @@ export async function bundleDocument(text: string, file?: string): Promise<Bundl
   const sources = new Map([[root.file, root]]);
   const state: Bundling = {
     root,
+    reach,
     sources,
     copies: [],
     links: [],
@@ -172,6 +177,7 @@ async function open(name: string, from: Source, state: Bundling): Promise<Source
   if (state.sources.has(file)) return state.sources.get(file);
   const found = await stat(/* turbopackIgnore: true */ file).catch(() => undefined);
   if (!found?.isFile()) return undefined;
+  if (state.reach === "folder") await requireInFolder(file, dirname(state.root.file));
   state.bytes += found.size;
   if (state.bytes > DOCUMENT_BYTES_MAX) {
     throw new InvalidDocumentError("", `is larger than ${DOCUMENT_BYTES_MAX} bytes with ${file}`);
@@ -185,4 +191,14 @@ async function open(name: string, from: Source, state: Bundling): Promise<Source
   } catch (cause) {
     throw new InvalidDocumentError("", `refers to ${file}: ${(cause as Error).message}`, { cause });
   }
+}
+
+async function requireInFolder(file: string, folder: string): Promise<void> {
+  const real = await realpath(/* turbopackIgnore: true */ file);
+  const path = relative(await realpath(/* turbopackIgnore: true */ folder), real);
+  if (!isAbsolute(path) && !path.split(sep).some((name) => name.startsWith("."))) return;
+  throw new InvalidDocumentError(
+    "",
+    `refers to ${real}, which is hidden or outside the document's folder: if every viewer may read that file, copy it into the folder and change the reference`,
+  );
 }

@@ -34,7 +34,7 @@ const validateInThread: Validate = (document) => inThread("validate", JSON.strin
  * Read and validate the AsyncAPI document of an external service; 2.x is converted to 3.0.0. Nothing is fetched from the network:
  * unresolved references and unsupported schema formats are replaced with a note.
  *
- * @param file - where the text came from; with it, references to local files are followed
+ * @param file - where the text came from; with it, references to files in its folder are followed
  * @throws {InvalidDocumentError} naming the field and its line
  * @throws {MissingExtraError} if `@asyncapi/parser`, or for 2.x `@asyncapi/converter`, is not installed
  */
@@ -43,7 +43,7 @@ export async function readForeignDocument(
   validate: Validate = validateInThread,
   file?: string,
 ): Promise<ForeignDocument> {
-  const bundle = await bundleDocument(text, file);
+  const bundle = await bundleDocument(text, "folder", file);
   const source = bundle.document;
   const versions: readonly unknown[] = ASYNCAPI_VERSIONS;
   if (!versions.includes(source.asyncapi) && !isVersionTwo(source)) {
@@ -66,7 +66,7 @@ export async function readComparableDocument(
   text: string,
   file?: string,
 ): Promise<ForeignDocument> {
-  const bundle = await bundleDocument(text, file);
+  const bundle = await bundleDocument(text, "anywhere", file);
   const source = bundle.document;
   const document = await toVersionThree(source, bundle, validateInThread);
   // As fields of the document, these are compared like any other field that has no rule.

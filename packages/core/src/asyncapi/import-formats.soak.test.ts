@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -172,6 +172,24 @@ components:
     await expect(readSplit("server: {$ref: '#/server'}")).rejects.toThrow("refers to itself");
     await expect(readSplit("a: 1")).rejects.toThrow("'parts.yaml#/server', which does not exist");
   });
+
+  it.each(["../keys.json", ".sagascope/keys.json", "link.json"])(
+    "compares but does not import %s, which is hidden or outside the document's folder",
+    async (ref) => {
+      const root = mkdtempSync(path.join(tmpdir(), ".sagascope-asyncapi-"));
+      onTestFinished(() => rmSync(root, { recursive: true }));
+      const at = (name: string) => path.join(root, "partner", name);
+      for (const folder of [".sagascope", "parts"]) mkdirSync(at(folder), { recursive: true });
+      for (const name of ["../keys.json", ".sagascope/keys.json", "parts/keys.json"])
+        writeFileSync(at(name), '{"key": 1}');
+      symlinkSync(at("../keys.json"), at("link.json"));
+      const text = (name: string) => `${head()}x-a: {$ref: ${name}}`;
+      const read = (name: string) => readForeignDocument(text(name), undefined, at("main.yaml"));
+      await expect(read(ref)).rejects.toThrow(/keys.json.* copy it/);
+      expect((await read("parts/keys.json")).files).toHaveLength(1);
+      expect((await readComparableDocument(text(ref), at("main.yaml"))).files).toHaveLength(1);
+    },
+  );
 
   it("lists references to a missing file as not fetched", async () => {
     expect((await readSplit()).notFetched).toHaveLength(3);
