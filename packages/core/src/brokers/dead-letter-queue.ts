@@ -200,7 +200,7 @@ export interface Redelivery {
    */
   readonly consumers?: number;
   readonly warnings: readonly string[];
-  /** Why the consumer may discard the message. A replay then needs force. */
+  /** Why the consumer may discard or misread the message. A replay then needs force. */
   readonly risk?: string | undefined;
   /** The other consumers that would get the message, named as in a failure's `properties.consumer`. Unless they have failed too, the replay needs force. */
   readonly alsoReaches?: readonly string[];

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { encodeEnvelope } from "../../../../envelope/encode-envelope.ts";
+import type { RawMessage } from "../../../../envelope/messages/raw-message.ts";
 import { type Logger, silentLogger } from "../../../../kernel/logger.ts";
 import { outboxBroker } from "../../../../outbox/outbox-broker.ts";
 import { createOutboxQueue } from "../../../../outbox/queue/outbox-queue.ts";
@@ -23,6 +24,7 @@ import { defineOutboxTable, type OutboxTableOptions } from "./outbox-table.ts";
 import { outboxTableSql } from "./outbox-table-sql.ts";
 import { postgresOutbox } from "./postgres-outbox.ts";
 import { publishMessages } from "./publish-messages.ts";
+import { requeueDeadLetters } from "./settle-dead-letters.ts";
 
 let database: TestDatabase;
 let tables = 0;
@@ -123,6 +125,26 @@ describe.each([
     expect(await relay.isHealthy()).toBe(true);
     const reader = await outboxDeadLetters(sql, table)("import").open();
     expect(await reader.read(new AbortController().signal)).toHaveLength(letters.length);
+  });
+
+  it("do not replay or requeue a NULL payload as an empty one", async () => {
+    const { table, sql, add, storage } = await looseTable(options, hasLetterTable);
+    await add("a", "payload = NULL");
+    const publish = vi.fn();
+    const relay = createOutboxRelay({ storage, publish, logger: silentLogger });
+    await relay.drain();
+    const queue = outboxDeadLetters(sql, table)("import");
+    const [failed] = await (await queue.open()).read(new AbortController().signal);
+    const riskOf = async (change: object) =>
+      (await queue.planReplay({ ...failed?.message, ...change } as RawMessage, "t", "marker")).risk;
+    expect(await riskOf({})).toContain("its payload was NULL");
+    expect(await riskOf({ body: Buffer.from("1") })).toBeUndefined();
+
+    const id = String(failed?.message.properties.id);
+    expect(await requeueDeadLetters(sql, table, [id], { by: "id" })).toBe(1);
+    await relay.drain();
+    expect(publish).not.toHaveBeenCalled();
+    expect(await storage.stats()).toMatchObject({ pending: 0, dead: 1 });
   });
 });
 

@@ -7,7 +7,7 @@ import { claimInOrder } from "./claim-in-order.ts";
 import { FIND_BY_INDEX } from "./find-by-index.ts";
 import type { MessageOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
-import { ROW_BYTES_MAX } from "./row-values.ts";
+import { NULL_PAYLOAD, ROW_BYTES_MAX } from "./row-values.ts";
 import { runTogether } from "./run-together.ts";
 
 /** The first scan covers the claim's limit times this factor. Later scans are wider if many messages were blocked. */
@@ -153,6 +153,6 @@ function toRows({ rows }: ScanJson, token: string): readonly ClaimedRow[] {
 function defectOf({ topic, payload, bytes }: RowJson): string | undefined {
   if (bytes > ROW_BYTES_MAX)
     return `its payload and headers have ${bytes} bytes, the limit is ${ROW_BYTES_MAX}`;
-  if (payload === null) return "its payload is NULL";
+  if (payload === null) return NULL_PAYLOAD;
   return topic === null ? "its topic is NULL" : undefined;
 }

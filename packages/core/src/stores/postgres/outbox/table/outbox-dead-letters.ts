@@ -17,12 +17,20 @@ import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { publishMessages } from "./publish-messages.ts";
 import { requireOutboxColumns } from "./require-outbox-table.ts";
-import { fittingRows, payloadOrEmpty, ROW_BYTES_MAX, rowBytes } from "./row-values.ts";
+import {
+  fittingRows,
+  payloadOrEmpty,
+  payloadOrNull,
+  ROW_BYTES_MAX,
+  rowBytes,
+} from "./row-values.ts";
 import { resolveLetterRows } from "./settle-dead-letters.ts";
 
 const KIND = "outbox";
 const BATCH_MAX = 50;
 const POLL_MS = 1_000;
+const EMPTY_PAYLOAD_RISK =
+  "its payload was NULL, and a replay would send an empty one, not a tombstone: set the row's payload, or resolve the dead letter";
 
 /**
  * The dead letters of an outbox table, as a dead-letter source. Importing marks a row as resolved. A replay deletes the
@@ -32,13 +40,13 @@ const POLL_MS = 1_000;
  */
 export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): DeadLetterAdapter {
   const statements = statementsOf(outbox);
-  const findBody = async (id: string): Promise<Uint8Array | undefined> => {
-    const [row] = await sql.query<Pick<Row, "payload">>(
+  const findBody = async (id: string): Promise<{ sourceBody?: Buffer; wasNull?: boolean }> => {
+    const [row] = await sql.query<Pick<Row, "payload"> & { readonly wasNull: boolean }>(
       "find outbox dead letter",
       statements.find,
       [id],
     );
-    return row && Buffer.from(row.payload, "base64");
+    return row ? { sourceBody: Buffer.from(row.payload, "base64"), wasNull: row.wasNull } : {};
   };
   return () => ({
     kind: KIND,
@@ -64,13 +72,14 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
       };
       const headers = Object.fromEntries(message.rawHeaders) as Record<string, string>;
       let written: readonly string[] = [];
-      const sourceBody = await findBody(id);
+      const { sourceBody, wasNull } = await findBody(id);
       return {
         sourceBody,
         destination: `topic '${topic}' of table ${outbox.name}`,
         warnings: sourceBody
           ? []
           : ["its row is no longer in the table, so it may have been requeued already"],
+        risk: wasNull && sourceBody?.equals(message.body) ? EMPTY_PAYLOAD_RISK : undefined,
         message,
         send: () =>
           sql.transaction("replay outbox dead letter", async (tx) => {
@@ -89,7 +98,7 @@ export function outboxDeadLetters(sql: TransactionalSql, outbox: OutboxTable): D
     async planPutBack(stored, marker) {
       const id = String(stored.properties.id);
       const missing = new BrokerAddressMissingError(KIND, `dead row ${id} of ${outbox.name}`);
-      const sourceBody = await findBody(id);
+      const { sourceBody } = await findBody(id);
       if (sourceBody === undefined) throw missing;
       return {
         destination: `the dead letters of table ${outbox.name}`,
@@ -129,7 +138,8 @@ function statementsOf(outbox: OutboxTable) {
              extract(epoch FROM o.${c.createdAt})::text AS "createdAt"
       FROM (${fittingRows(next, "o.pos")}) k JOIN ${from} o ON o.${c.id} = k.id ORDER BY k.pos`,
     find: `
-      SELECT encode(${payload.read(payloadOrEmpty(outbox))}, 'base64') AS payload FROM ${from} o WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
+      SELECT encode(${payload.read(payloadOrEmpty(outbox))}, 'base64') AS payload, ${payloadOrNull(outbox)} IS NULL AS "wasNull"
+      FROM ${from} o WHERE ${c.id} = $1::text::${idType} AND ${isDead}`,
     pending: `SELECT 1 AS found FROM ${table} WHERE ${c.id} = $1::text::${idType} AND ${c.status} = 'pending'`,
     remove: `DELETE FROM ${from} ${one}`,
     reopen: `

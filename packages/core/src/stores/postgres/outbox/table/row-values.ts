@@ -30,6 +30,16 @@ export function payloadOrEmpty({ columns: c, payloadType }: OutboxTable): string
   return `coalesce(o.${c.payload}, ${payloadType.startsWith("json") ? "'null'" : "''"})`;
 }
 
+/** The defect of a row without a payload. */
+export const NULL_PAYLOAD = "its payload is NULL";
+
+/** The payload of dead letter `o`; NULL again if {@link payloadOrEmpty} has replaced it, and it is unchanged since. */
+export function payloadOrNull(outbox: OutboxTable): string {
+  const { columns: c, payload } = outbox;
+  return `CASE WHEN (o.${c.lastError} LIKE '%${NULL_PAYLOAD}' AND ${payload.read(`o.${c.payload}`)} IN ('', 'null')) IS NOT TRUE
+    THEN o.${c.payload} END`;
+}
+
 /** The message id in a row's headers; NULL if they hold none. */
 export function idInHeaders(headers: string): string {
   return `(to_jsonb(${headers}) ->> '${ID_HEADER}')`;

@@ -5,7 +5,7 @@ import { findLetterRows } from "./find-letter-rows.ts";
 import { letterOrder } from "./message-order.ts";
 import type { OutboxTable } from "./outbox-table.ts";
 import { hasGeneratedIds } from "./publish-messages.ts";
-import { headersWithId } from "./row-values.ts";
+import { headersWithId, payloadOrNull } from "./row-values.ts";
 
 /**
  * Requeue dead letters with a fresh set of attempts, behind the pending messages of their key. Each keeps its message id.
@@ -83,7 +83,8 @@ function requeueStatement(outbox: OutboxTable): string {
   const isDead = deadLetterTable === undefined ? ` AND ${c.status} = 'dead'` : "";
   return `
     WITH gone AS (
-      DELETE FROM ${from} WHERE ${c.id} = ANY ($1::${idType}[])${isDead} RETURNING ${c.id}, ${c.createdAt}, ${c.headers}, ${kept.join(", ")}
+      DELETE FROM ${from} o WHERE ${c.id} = ANY ($1::${idType}[])${isDead}
+      RETURNING ${c.id}, ${c.createdAt}, ${c.headers}, ${c.topic}, ${c.key}, ${payloadOrNull(outbox)} AS ${c.payload}
     )
     INSERT INTO ${table} (${idColumn}${kept.join(", ")}, ${c.headers})
     SELECT ${idValue}${kept.join(", ")}, ${headersWithId(c.headers, c.id)}
