@@ -28,6 +28,7 @@ import type {
   PastAction,
   PastLetter,
   RevisionRecord,
+  RouteRecord,
   TimerRecord,
 } from "./records.ts";
 import type { MemberKey, ShardFence, StepCommit } from "./step-commit.ts";
@@ -359,6 +360,8 @@ export interface CommandStore {
    * a commit based on both reads conflicts.
    */
   findWork(key: InstanceKey): Promise<InstanceWork>;
+  /** The routes that other projects have registered for a topic. */
+  listOtherRoutes(topic: string): Promise<readonly RouteRecord[]>;
   /** The instance as it was after a step, if that history is still retained. */
   findRevision(key: InstanceKey, revision: number): Promise<RevisionRecord | undefined>;
   /** For each ref, the last service call made up to a revision, and whether it had ended by then. */

@@ -402,3 +402,15 @@ export interface FamilyMember extends MemberKey {
 export interface ReadMember extends MemberKey, Pick<FamilyMember, "instance"> {
   readonly version: string | undefined;
 }
+
+/** A registered route. */
+export interface RouteRecord {
+  readonly topic: string;
+  readonly type: string;
+  readonly machineId: string;
+  /** The chart's name for the event, unless that is the type's default. */
+  readonly event: string | null | undefined;
+  /** The route's own `keyFrom`, and its topic's. */
+  readonly keyFrom?: string | null | undefined;
+  readonly topicKeyFrom?: string | null | undefined;
+}

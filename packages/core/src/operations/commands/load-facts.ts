@@ -17,6 +17,9 @@ import { keyOfOwner, type Member, type RepairFacts } from "./repair-facts.ts";
 
 type Members = readonly FamilyMember[];
 
+/** The `callKey` of a restart's consumer. No call has this key, so only its instance is read. */
+const CONSUMER = "";
+
 /**
  * Read a command's facts, with one read for each level of its family.
  *
@@ -38,14 +41,15 @@ export async function loadFacts(
       : familyOfLetter(deps, letter, kind);
   const [own] = await readMembers(deps, key ? [key] : []);
   const consumers =
-    kind === "restart" && own?.instance ? consumersOfRestart(deps, own.instance) : [];
+    kind === "restart" && own?.instance ? await consumersOfRestart(deps, own.instance) : [];
   const stored = [
     ...(await readAncestors(deps, own?.instance ? parentKeyOf(own.instance) : parent)),
     ...(await withDescendants(deps, own ? [own] : [])),
-    // No call has this key, so only their instances are read.
     ...(await readMembers(
       deps,
-      consumers.flatMap((one) => keyOfConsumer(one) ?? []).map((one) => ({ ...one, callKey: "" })),
+      consumers
+        .flatMap((one) => keyOfConsumer(one) ?? [])
+        .map((one) => ({ ...one, callKey: CONSUMER })),
     )),
   ];
   const byKey = new Map<string, Member>();
@@ -61,7 +65,7 @@ export async function loadFacts(
   const lateReport = await loadLateReport(deps, command, letter, planned);
   const newEvidence = jobId === undefined ? undefined : (ofJob ?? newEvidenceOf(lateReport));
   const members = stored.flatMap((one) => member(one) ?? []);
-  return { letter, newEvidence, lateReport, members, member };
+  return { letter, newEvidence, lateReport, consumers, members, member };
 }
 
 /**
@@ -110,9 +114,12 @@ async function readMembers(
 ): Promise<Members> {
   if (keys.length === 0) return [];
   const members = await deps.lanes.findMembers(keys);
-  await deps.prepareCharts([
-    ...new Set(members.flatMap(({ instance }) => instance?.chartId ?? [])),
-  ]);
+  // A consumer may belong to another project, whose charts the catalog would report as missing.
+  const own = members.filter(
+    ({ machineId, callKey }) =>
+      callKey !== CONSUMER || deps.env.machines.current(machineId).kind === "found",
+  );
+  await deps.prepareCharts([...new Set(own.flatMap(({ instance }) => instance?.chartId ?? []))]);
   return members;
 }
 
@@ -123,15 +130,21 @@ async function withLedger(
 ): Promise<Member> {
   const { machineId, instance, callKey } = stored;
   const lookup = versionOf(env.machines, { machineId, chartId: instance?.chartId });
+  const record =
+    lookup.kind === "missing" && instance && (await charts.findChart(instance.chartId));
+  const chart =
+    lookup.kind === "found"
+      ? lookup.runtime.compiled.chart
+      : record
+        ? parseChart(record.chart)
+        : undefined;
   if (!instance || !stored.past || callKey !== undefined)
-    return { ...stored, lookup, read: undefined };
+    return { ...stored, lookup, chart, read: undefined };
   const children = childrenOf([stored]).flatMap((key) => {
     const { instance: child, read } = member(key) ?? {};
     return child && read ? { ...key, phase: child.phase, ledger: read.ledger } : [];
   });
   const past = { ...stored.past, children: new Map(children.map((one) => [one.subject, one])) };
-  const record = lookup.kind === "missing" && (await charts.findChart(instance.chartId));
-  const saga =
-    lookup.kind === "found" ? lookup.runtime.saga : record && sagaModelOf(parseChart(record.chart));
-  return { ...stored, lookup, past, read: saga ? sagaLedgerOf(saga, instance, past) : undefined };
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : chart && sagaModelOf(chart);
+  return { ...stored, lookup, chart, past, read: saga && sagaLedgerOf(saga, instance, past) };
 }

@@ -1,13 +1,17 @@
+import type { Chart } from "../../charts/chart.ts";
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
+import type { Consumer } from "../failures/restart-consumers.ts";
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */
 export interface Member extends FamilyMember {
   /** Its compiled chart version, or the reason why this worker cannot run it. */
   readonly lookup: MachineLookup;
+  /** Its chart, which is known even if this worker cannot run it. */
+  readonly chart: Chart | undefined;
   /** Undefined unless it is a saga. Needs none of the saga's code. */
   readonly read: SagaLedger | undefined;
 }
@@ -20,6 +24,8 @@ export interface RepairFacts {
   readonly newEvidence?: LetterEvidence | undefined;
   /** For a resolution that is not bound to a dry run: the dead letter's latest late report. */
   readonly lateReport?: LateReport | undefined;
+  /** For a restart: the machines that have routes for the saga's events. */
+  readonly consumers: readonly Consumer[];
   /** The ancestors from the root down, the command's own instance, its descendants, and the consumers of a restart. */
   readonly members: readonly Member[];
   member(key: InstanceKey | undefined): Member | undefined;

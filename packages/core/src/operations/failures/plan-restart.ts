@@ -46,7 +46,7 @@ export function planRestart(situation: Restart, deps: Planning): InstancePlan {
       : lookup.runtime.saga === undefined
         ? [finding("Saga", "refusal", NOT_A_SAGA)]
         : [
-            ...restartFindings(situation, lookup.runtime, past, consumerFindings(deps, instance)),
+            ...restartFindings(situation, lookup.runtime, past, consumerFindings(facts)),
             ...childVersionFindings(facts, past),
             ...checkKeys(facts, keys, { by: "restart" }),
             ...olderVersionFindings(situation, lookup.runtime),

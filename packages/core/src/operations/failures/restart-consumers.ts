@@ -11,10 +11,11 @@ import { outboundTopicOf } from "../../projects/define-project.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
+import type { RepairFacts } from "../commands/repair-facts.ts";
 import { awaitedEvents, declaresType } from "../diagnosis/awaited-events.ts";
 import type { RouteFacts } from "../diagnosis/subject-facts.ts";
 import { type Finding, finding } from "../findings.ts";
-import type { Planning } from "../operation-dependencies.ts";
+import type { OperationDependencies } from "../operation-dependencies.ts";
 
 /** The event types that a saga publishes when a step fails, is compensated, or cannot be compensated. */
 const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
@@ -90,32 +91,30 @@ export function keyOfConsumer({ machineId, subject }: Consumer): InstanceKey | u
   return subject === undefined ? undefined : { machineId, subject };
 }
 
-/** The consumers in the saga's own project. */
-export function consumersOfRestart(
-  { routes, project, env }: Pick<Planning, "routes" | "project" | "env">,
+/** The consumers in every project of the database. */
+export async function consumersOfRestart(
+  { routes, project, env, commands }: OperationDependencies,
   saga: InstanceRecord,
-): readonly Consumer[] {
+): Promise<readonly Consumer[]> {
   const lookup = env.machines.version(saga.machineId, saga.chartId);
   if (lookup.kind === "missing") return [];
+  const topic = outboundTopicOf(lookup.runtime.definition);
+  const topicKeyFrom = project?.topics.find(({ name }) => name === topic)?.keyFrom;
+  const own = routes.map((route) => ({ ...route, machineId: route.machine, topicKeyFrom }));
   return consumersOf(
     { ...saga, chart: lookup.runtime.compiled.chart },
-    outboundTopicOf(lookup.runtime.definition),
-    routes.map(({ topic, type, machine, event, keyFrom }) => ({
-      topic,
-      type,
-      machineId: machine,
-      event: event ?? defaultEventName(type),
-      keyFrom,
-      topicKeyFrom: project?.topics.find(({ name }) => name === topic)?.keyFrom,
+    topic,
+    [...own, ...(await commands.listOtherRoutes(topic))].map((route) => ({
+      ...route,
+      event: route.event ?? defaultEventName(route.type),
     })),
   );
 }
 
-export function consumerFindings(deps: Planning, saga: InstanceRecord): readonly Finding[] {
-  return consumersOfRestart(deps, saga).map((consumer) => {
-    const { instance, lookup } = deps.facts.member(keyOfConsumer(consumer)) ?? {};
-    const known = lookup?.kind === "found" && { chart: lookup.runtime.compiled.chart };
-    return parentFinding(consumer, instance && { ...instance, ...known });
+export function consumerFindings({ consumers, member }: RepairFacts): readonly Finding[] {
+  return consumers.map((consumer) => {
+    const { instance, chart } = member(keyOfConsumer(consumer)) ?? {};
+    return parentFinding(consumer, instance && { ...instance, ...(chart && { chart }) });
   });
 }
 

@@ -2,6 +2,7 @@ import type { JsonValue } from "../../../kernel/json.ts";
 import { instanceTarget } from "../../../operations/commands/command-request.ts";
 import type { CommandStore, InstanceKey } from "../../../ports/engine-store.ts";
 import type { CommandRecord, PastAction, RevisionRecord } from "../../../ports/records.ts";
+import { ANY_TYPE } from "../../../projects/subscriptions.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
 import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
@@ -64,6 +65,16 @@ export function memoryCommandStore(
     },
 
     findWork: async (key) => findWork(db, project, key),
+    listOtherRoutes: async (topic) =>
+      db.subscriptions
+        .rows()
+        .filter((row) => row.topic === topic && row.project !== project)
+        .filter(({ kind, type }) => kind === "queue" && type !== ANY_TYPE)
+        .map((row) => ({
+          ...row,
+          machineId: row.sink,
+          topicKeyFrom: db.topics.get(topic)?.keyFrom,
+        })),
     findRevision: async ({ machineId, subject }, revision) => {
       const row = db.history.get(keyOf(machineId, subject, revision));
       return row === undefined ? undefined : toRevision(row);

@@ -22,6 +22,11 @@ const FIND_EFFECT = `SELECT ${EFFECT_COLUMNS} FROM sagascope.effect e WHERE id =
 const FIND_SELECTION_TIME = `
   SELECT s.created_at AS at FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no WHERE j.id = $1`;
 
+const LIST_OTHER_ROUTES = `
+  SELECT s.topic, s.type, s.sink AS "machineId", s.event, s.key_from AS "keyFrom", t.key_from AS "topicKeyFrom"
+  FROM sagascope.subscription s LEFT JOIN sagascope.topic t ON t.name = s.topic
+  WHERE s.topic = $1 AND s.project <> $2 AND s.kind = 'queue' AND s.type <> '*' ORDER BY s.type, s.sink`;
+
 /** A command that waits for its call has no `claimed_until`. */
 const RELEASE_COMMAND = `
   UPDATE sagascope.operator_command SET status = 'waiting', claimed_by = NULL, claimed_until = NULL
@@ -59,6 +64,8 @@ export function postgresCommandStore(
     },
 
     findWork: (key) => findWork(sql, owner.project, key),
+    listOtherRoutes: (topic) =>
+      sql.query("list routes of other projects", LIST_OTHER_ROUTES, [topic, owner.project]),
     findRevision: (key, revision) => findRevision(sql, key, revision),
     findCalls: (key, refs, upToRevision) => findCalls(sql, key, refs, upToRevision),
     findNewEvidence: (jobId, letterId) => findNewEvidence(sql, jobId, letterId),

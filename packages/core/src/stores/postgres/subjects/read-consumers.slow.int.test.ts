@@ -14,13 +14,18 @@ it.each([
   [{ route: "/data/input/orderId" }, true],
   [{ topic: "/data/input/orderId" }, true],
   [{ route: "/data/results/charge/orderId" }, false],
+  [{ route: "/data/input/orderId", isSplit: true }, true],
+  [{ topic: "/data/input/orderId", isSplit: true }, true],
 ])("offers a restart only if its dry run finds the parent waiting: %o", async (keys, isKnown) => {
   const database = await createTestDatabase();
-  const engine = await startTestEngine(database, keyedPayment(keys).project);
+  const { project, split } = keyedPayment(keys);
+  const engines: Awaited<ReturnType<typeof startTestEngine>>[] = [];
+  for (const one of "isSplit" in keys ? split() : [project])
+    engines.push(await startTestEngine(database, one));
   const client = createClient({ databaseUrl: database.url });
   onTestFinished(async () => {
     await client.close();
-    await engine.stop();
+    for (const engine of engines) await engine.stop();
     await database.drop();
   });
   const sql = fromPgPool(database.pool);
