@@ -3,6 +3,7 @@ import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { indexStates, type StateIndex } from "../charts/state-index.ts";
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { activeTreeCalls, activeTreeTimers } from "./actors/active-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { leafPaths, type StateNodeFacts } from "./configuration.ts";
@@ -45,7 +46,7 @@ const NO_EVENT = { type: "operator" };
  */
 export function activeWorkOf(machine: CompiledMachine, snapshot: JsonValue): ActiveWork {
   const stored = snapshot as JsonObject;
-  const context = JSON.parse(JSON.stringify(stored.context ?? {})) as JsonObject;
+  const context = readJson(JSON.stringify(stored.context ?? {})) as JsonObject;
   try {
     const resolved = machine.internals.interpreter.resolveState({
       value: stored.value as never,

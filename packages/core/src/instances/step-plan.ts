@@ -5,6 +5,7 @@ import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import { cloneJson, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { findMaskedParts, withoutParts } from "../kernel/omit-masked.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { isCachedResult } from "../kernel/result-texts.ts";
 import { shareJson } from "../kernel/share-json.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
@@ -137,7 +138,7 @@ function effectsOf(
  * strings and skip serialization.
  */
 export function copyContext(context: JsonObject): JsonObject {
-  return Object.isFrozen(context) ? cloneJson(context) : JSON.parse(JSON.stringify(context));
+  return Object.isFrozen(context) ? cloneJson(context) : readJson(JSON.stringify(context));
 }
 
 /** Tracks the context during a replay. Logic that is not marked pure works on copies. */

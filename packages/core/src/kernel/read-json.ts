@@ -14,9 +14,9 @@ const CONFUSES_NAMES: boolean = ["\\", "\n"]
  *
  * @throws {SyntaxError} if the text is not JSON
  */
-export function readJson(text: string): JsonValue {
+export function readJson<Value = JsonValue>(text: string): Value {
   const parsed: JsonValue = JSON.parse(text);
-  return CONFUSES_NAMES && text.includes("\\") ? rereadNames(text, parsed) : parsed;
+  return (CONFUSES_NAMES && text.includes("\\") ? rereadNames(text, parsed) : parsed) as Value;
 }
 
 /** Parse a valid text again without its names, if one has an escape sequence. This does not recurse, because the depth is not yet checked. */

@@ -4,6 +4,7 @@
 import { cloneJson, type JsonObject, type JsonValue, setProperty } from "./json.ts";
 import { addLazyMember, lazyObject, type MemberSource } from "./lazy-members.ts";
 import { RESULT_DEPTH_MAX } from "./lost-values.ts";
+import { readJson } from "./read-json.ts";
 import { cachedTexts } from "./result-texts.ts";
 import { isPlain, toJsonValue } from "./to-json-value.ts";
 
@@ -79,7 +80,7 @@ class ParsedMembers implements MemberSource {
   read(key: string): JsonValue | undefined {
     if (this.#parsed === undefined) {
       this.#held.use.copiesLeft = COPIES_AFTER_READ;
-      this.#parsed = JSON.parse(this.#held.text) as JsonObject;
+      this.#parsed = readJson(this.#held.text) as JsonObject;
       if (!this.#isMutable) freezeDeeply(this.#parsed);
     }
     return this.#parsed[key];

@@ -2,6 +2,7 @@
 
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import type { Found, KeyNote } from "../ports/key-notes.ts";
 import { type Answer, answerOfResolution } from "../ports/ledger-entry.ts";
@@ -131,7 +132,7 @@ function statementOfNote(note: KeyNote): readonly KeyStatement[] {
   if (note.kind === "accepted") return [{ kind: "accepted" }];
   if (note.kind !== "lookup") return [];
   const { found, result, at } = note;
-  const stored = result !== undefined && { hasResult: true, output: JSON.parse(result) };
+  const stored = result !== undefined && { hasResult: true, output: readJson(result) };
   return [{ kind: "lookup", found, atMs: Date.parse(at), ...stored }];
 }
 

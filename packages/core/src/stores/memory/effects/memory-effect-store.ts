@@ -1,5 +1,6 @@
 import type { JsonObject } from "../../../kernel/json.ts";
 import { valueAt } from "../../../kernel/json-pointer.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import { isWithdrawn, LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { KeyNote } from "../../../ports/key-notes.ts";
@@ -129,7 +130,7 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         .sort((first, second) => second.revision - first.revision)
         .slice(0, call.earlierAttempts ?? 0)
         .find(({ progress }) => progress !== undefined)?.progress;
-      return saved === undefined ? undefined : JSON.parse(saved);
+      return saved === undefined ? undefined : readJson(saved);
     },
 
     findOutside: async (ids, shards) =>

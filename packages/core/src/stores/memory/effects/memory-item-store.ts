@@ -1,3 +1,4 @@
+import { readJson } from "../../../kernel/read-json.ts";
 import type { ItemStore } from "../../../ports/item-groups.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -12,7 +13,7 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
 
     async findGroupContext(groupId) {
       const row = db.effects.get(groupId);
-      return row && (JSON.parse(row.call) as EffectCall).context;
+      return row && (readJson(row.call) as EffectCall).context;
     },
 
     listItems: async ({ machineId, subject }, ref) =>
@@ -34,7 +35,7 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
             late,
             items,
           }) => {
-            const { input, forEach } = JSON.parse(call) as Required<EffectCall>;
+            const { input, forEach } = readJson(call) as Required<EffectCall>;
             return {
               revision,
               idempotencyKey,
@@ -43,7 +44,7 @@ export function memoryItemStore(db: MemoryDatabase): ItemStore {
               index: forEach.index,
               item: input,
               status,
-              output: JSON.parse(output),
+              output: readJson(output),
               errors,
               deaths,
               late,

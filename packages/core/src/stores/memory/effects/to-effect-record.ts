@@ -1,3 +1,4 @@
+import { readJson } from "../../../kernel/read-json.ts";
 import type { PendingState } from "../../../ports/pending-calls.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
@@ -20,8 +21,8 @@ export function toEffectRecord(db: MemoryDatabase, row: EffectRow): EffectRecord
     kind: row.kind,
     src: row.src,
     call: {
-      ...(JSON.parse(row.call) as EffectCall),
-      ...(row.progress === undefined ? {} : { progress: JSON.parse(row.progress) }),
+      ...(readJson(row.call) as EffectCall),
+      ...(row.progress === undefined ? {} : { progress: readJson(row.progress) }),
     },
     idempotencyKey: row.idempotencyKey,
     causeEventId: row.causeEventId,

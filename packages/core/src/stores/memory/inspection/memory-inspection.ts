@@ -1,4 +1,5 @@
 import type { JsonValue } from "../../../kernel/json.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type {
   AuditState,
   CommandState,
@@ -69,7 +70,7 @@ function toWaitingDelivery(row: DeliveryRow): WaitingDelivery {
 }
 
 function toHistory({ atMs: _at, workerId: _worker, snapshot, ...row }: HistoryRow): HistoryWrite {
-  return { ...row, snapshot: JSON.parse(snapshot) as JsonValue };
+  return { ...row, snapshot: readJson(snapshot) as JsonValue };
 }
 
 function toEffectState(row: EffectRow): EffectState | [] {
@@ -88,7 +89,7 @@ function toEffectState(row: EffectRow): EffectState | [] {
     attempts,
     deaths,
     errors,
-    ...(output === undefined ? {} : { output: JSON.parse(output) as JsonValue }),
+    ...(output === undefined ? {} : { output: readJson(output) as JsonValue }),
     ...(late === undefined ? {} : { late }),
     ...(commandId === undefined ? {} : { commandId }),
   };

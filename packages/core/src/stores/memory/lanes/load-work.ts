@@ -1,4 +1,5 @@
 import type { JsonValue } from "../../../kernel/json.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type { InstanceKey, LoadedWork, ReceiptKey } from "../../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../../ports/records.ts";
 import { hasExpired } from "../commit/write-receipt.ts";
@@ -38,6 +39,6 @@ export function loadWork(
 /** Convert a row to the engine's record. The snapshot is a copy. */
 export function toInstanceRecord(row: InstanceRow): InstanceRecord {
   const { machineId, subject, chartId, revision, status, phase, states, correlationId } = row;
-  const snapshot = JSON.parse(row.snapshot) as JsonValue;
+  const snapshot = readJson(row.snapshot) as JsonValue;
   return { machineId, subject, chartId, revision, status, phase, states, snapshot, correlationId };
 }

@@ -1,6 +1,7 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
@@ -81,7 +82,7 @@ export function findKeyCalls(
       ...toPastCall(db, row),
       output:
         row.status === "done"
-          ? JSON.parse(row.output ?? "null")
+          ? readJson(row.output ?? "null")
           : lateOutputOf([row.late ?? null]).lateOutput,
     }));
 }

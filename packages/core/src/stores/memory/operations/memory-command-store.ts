@@ -1,4 +1,5 @@
 import type { JsonValue } from "../../../kernel/json.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import { instanceTarget } from "../../../operations/commands/command-request.ts";
 import type { CommandStore, InstanceKey } from "../../../ports/engine-store.ts";
 import type { CommandRecord, PastAction, RevisionRecord } from "../../../ports/records.ts";
@@ -147,5 +148,5 @@ function toCommandRecord(row: CommandRow): CommandRecord {
 }
 
 function toRevision({ revision, chartId, phase, states, snapshot }: HistoryRow): RevisionRecord {
-  return { revision, chartId, phase, states, snapshot: JSON.parse(snapshot) as JsonValue };
+  return { revision, chartId, phase, states, snapshot: readJson(snapshot) as JsonValue };
 }

@@ -1,4 +1,5 @@
 import type { AcceptedCall, ClientStore } from "../../../client/client-store.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import { HINT_GAP_MS } from "../../../ports/pending-calls.ts";
 import { IS_PENDING } from "../effects/effect-row.ts";
@@ -42,7 +43,7 @@ export function postgresPendingCalls(sql: Sql): Pick<ClientStore, "findAccepted"
       const rows = await sql.query<Row>("find pending calls", FIND_ACCEPTED, [machineId, subject]);
       return rows.map((row) => ({
         ...row,
-        data: row.data === null ? undefined : JSON.parse(row.data),
+        data: row.data === null ? undefined : readJson(row.data),
       }));
     },
 

@@ -1,3 +1,4 @@
+import { readJson } from "../../../kernel/read-json.ts";
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import type { Sql } from "../sql.ts";
 import type { EffectOwner } from "./lease-effects.ts";
@@ -31,7 +32,7 @@ export function postgresCallProgress(
         FIND_EARLIER,
         values,
       );
-      return row && JSON.parse(row.progress);
+      return row && readJson(row.progress);
     },
   };
 }

@@ -1,4 +1,5 @@
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type { PendingState } from "../../../ports/pending-calls.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, ReplayOrigin } from "../../../ports/step-commit.ts";
@@ -71,7 +72,7 @@ export function toEffect(row: EffectRow): EffectRecord {
     ref: row.ref,
     kind: row.kind,
     src: row.src,
-    call: row.progress === null ? row.call : { ...row.call, progress: JSON.parse(row.progress) },
+    call: row.progress === null ? row.call : { ...row.call, progress: readJson(row.progress) },
     idempotencyKey: row.idempotency_key,
     causeEventId: row.cause_event_id,
     causeDepth: row.cause_depth,

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { groupBy } from "../../../kernel/group-by.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { HistoryCorruptError } from "../../../ports/errors.ts";
 import { isReferring } from "../../../ports/referring-form.ts";
@@ -112,7 +113,7 @@ async function readReferring(
   return referring.flatMap((step) => {
     const same = byRevision.get(step.revision) ?? [];
     const row = same.find(
-      ({ text }) => same.length === 1 || isDeepStrictEqual(JSON.parse(text), step.snapshot),
+      ({ text }) => same.length === 1 || isDeepStrictEqual(readJson(text), step.snapshot),
     );
     return row === undefined ? [] : [{ step, text: row.text }];
   });
@@ -126,7 +127,7 @@ function* replay(chain: readonly ChainRow[]): Generator<ChainRow> {
   for (const row of chain) {
     if (row.revision !== revision) [previous, current] = [current, new Map()];
     revision = row.revision;
-    const text = row.isPatch ? patchedText(JSON.parse(row.text), previous) : row.text;
+    const text = row.isPatch ? patchedText(readJson(row.text), previous) : row.text;
     if (text === undefined) continue;
     current.set(row.hash, text);
     yield { ...row, text };

@@ -1,5 +1,6 @@
 import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Found, KeyNote } from "../../../ports/key-notes.ts";
 import { lateFactsOf, lateOutputOf } from "../../../ports/late-output.ts";
@@ -137,7 +138,7 @@ export async function findKeyCalls(
 function toKeyCall({ output, ...row }: KeyCallRow): KeyCall {
   return {
     ...toPastCall(row),
-    output: output === null ? lateOutputOf([row.late]).lateOutput : JSON.parse(output),
+    output: output === null ? lateOutputOf([row.late]).lateOutput : readJson(output),
   };
 }
 

@@ -1,5 +1,6 @@
 import { handledEarlyBy } from "../../../instances/actors/sent-events.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import type {
   RecordedEnvelope,
   RecordedState,
@@ -192,7 +193,7 @@ async function readStates(sql: Sql, machineId: string, rows: readonly StepRow[])
   const states = new Map<string, RecordedState>();
   const patches = new Map<string, (RecordedState & { readonly revision: number })[]>();
   for (const row of [...predecessors, ...rows]) {
-    const snapshot: JsonValue = JSON.parse(row.text);
+    const snapshot: JsonValue = readJson(row.text);
     const state = { chartId: row.chartId, states: row.states, phase: row.phase, snapshot };
     if (isWholeSnapshot(snapshot)) states.set(keyOf(row), state);
     else

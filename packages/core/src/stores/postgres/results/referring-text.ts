@@ -1,5 +1,7 @@
 // The stored form of a snapshot or call whose results are references. `sagascope.whole` restores it.
+
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
+import { readJson } from "../../../kernel/read-json.ts";
 import { UNREADABLE_STATE } from "../../../ports/referring-form.ts";
 import type { Sql } from "../sql.ts";
 
@@ -48,10 +50,9 @@ export async function parseWhole<Value>(sql: Sql, stored: readonly string[]): Pr
     );
   const found = ids.length === 0 ? [] : await read(ids.map(referenceTo).map(referringText), true);
   // The error names the saga only if the database sees its other references.
-  if (found.some(isReferringText))
-    return (await read(stored, false)).map((text) => JSON.parse(text));
+  if (found.some(isReferringText)) return (await read(stored, false)).map((text) => readJson(text));
   const outputs = new Map(ids.map((id, at) => [id, found[at]]));
   return split.map((parts) =>
-    JSON.parse(parts.map((part, at) => (at % 2 === 1 ? outputs.get(part) : part)).join("")),
+    readJson(parts.map((part, at) => (at % 2 === 1 ? outputs.get(part) : part)).join("")),
   );
 }
