@@ -150,7 +150,7 @@ function withGetters(instance: object): object | undefined {
 /** Undefined for a value that JSON cannot hold, or would not keep whole. Following its getters might never end. */
 function plainDataOf(value: unknown): JsonValue | undefined {
   try {
-    return copySafely(value, RESULT_DEPTH_MAX, (part) => {
+    return copySafely(value, RESULT_DEPTH_MAX, (part): undefined => {
       if (hidesData(Object.getPrototypeOf(part)) || Symbol.toStringTag in part || isDate(part))
         throw new InvalidJsonError("value", "the value is not plain data");
     });

@@ -112,7 +112,11 @@ async function incident(kind: keyof typeof CASES, fault: keyof typeof FAULTS = C
   const select = async () =>
     isOfInstances
       ? api().instanceJobs.preview({ machine, q, action: { kind } })
-      : api().replayJobs.preview({ q, purpose: kind === "lookup" ? kind : "replay" });
+      : api().replayJobs.preview({
+          q,
+          purpose: kind === "lookup" ? kind : "replay",
+          ...(kind === "undo" && { reason: "unknown_outcome" }),
+        });
   const start = async ({ id, hash }: { id: string; hash: string }) => {
     const jobs = isOfInstances ? api().instanceJobs : api().replayJobs;
     return stopped((await jobs.start({ selectionId: id, hash, reason, canary: 2 })).id);
