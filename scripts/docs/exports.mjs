@@ -9,7 +9,7 @@ const PATH = "(?:sagascope|@sagascope/core)(?:/[\\w/-]+)?";
 const CLAIMS = [
   [new RegExp(`\\{([^{}]*)\\} from "(${PATH})"`, "g"), /(?<=^|,)\s*(?:type )?(\w+)/g],
   [
-    new RegExp(`((?:\`\\w+[^\`]*\`(?:,|,? and|,? or)?\\s+)+)from \`(${PATH})\``, "g"),
+    new RegExp(`((?:\`\\w[^\`\\n]*\`(?:,|,? and|,? or)?\\s+)+)from \`(${PATH})\``, "g"),
     /`(\w+)[^`]*`/g,
   ],
   [new RegExp(`\\|([^|\\n]*)\\| \`(${PATH})\` \\|$`, "gm"), /`(\w+)`/g],
@@ -82,13 +82,14 @@ export function findUndocumented(entryPoints, pages) {
     ),
   );
   const all = Object.entries(entryPoints).flatMap(([path, exports]) =>
-    [...exports].map(([name, find]) => ({ path, name, find })),
+    [...exports].map(([name, find]) => ({ path, name, find, declaredName: find()[0]?.name.text })),
   );
-  const documented = new Set(all.map(({ name }) => name).filter((name) => named.has(name)));
-  for (const name of documented)
-    for (const { find } of all.filter((one) => one.name === name))
-      for (const type of find().flatMap(typesIn)) documented.add(type);
-  return all.filter(({ name }) => !documented.has(name)).map(({ path, name }) => `${path} ${name}`);
+  const documented = new Set(all.filter(({ name }) => named.has(name)));
+  for (const { find } of documented) {
+    const types = find().flatMap(typesIn);
+    for (const other of all) if (types.includes(other.declaredName)) documented.add(other);
+  }
+  return all.filter((one) => !documented.has(one)).map(({ path, name }) => `${path} ${name}`);
 }
 
 /** The names for which a page gives an import path. */

@@ -18,16 +18,21 @@ const MERGED = [
   "Awaiting",
 ];
 const FIRST_PART = /^(?:ByFlag<)?(\w+)<.* & /;
+/** Descriptions that have fewer characters than this in all are repeated, because that is easier to read than a reference. */
+const REPEATED_MIN = 100;
 /** A clause of a comment that only states a default. */
 const DEFAULT = /(?:^|[.;] )[Dd]efault(?::|s to)? ((?:`[^`]*`|\.\d|[^.`])+)\.(?= |$)/;
 
 /**
  * @param {DeclarationReflection} declaration
+ * @param {Map<string, string>} rowOwners - the table rows that the page already shows, each with its type; gains this entry's
  * @returns {{ text: string, mentions: Set<string> }} the entry without its heading, and the names of the types in it
  */
-export function entryOf(declaration) {
+export function entryOf(declaration, rowOwners) {
   const mentions = new Set();
-  const blocks = blocksOf(declaration, (type) => typeText(type, mentions));
+  const blocks = blocksOf(declaration, (type) => typeText(type, mentions)).flatMap((block) =>
+    block?.rows ? tableBlocks(block, declaration, rowOwners, mentions) : block,
+  );
   return { text: blocks.filter(Boolean).join("\n\n"), mentions };
 }
 
@@ -36,11 +41,8 @@ export function entryOf(declaration) {
 /** @param {DeclarationReflection} declaration @param {Show} show */
 function blocksOf(declaration, show) {
   const { name, comment, signatures, type } = declaration;
-  // Overloads repeat their text for the editor. It is shown once, after the last that has it.
   if (declaration.kindOf(ReflectionKind.Function))
-    return signatures
-      .flatMap((one) => signatureBlocks(`function ${name}`, one, show))
-      .filter((block, at, all) => all.lastIndexOf(block) === at);
+    return signatureBlocks(`function ${name}`, signatures, show);
   if (declaration.kindOf(ReflectionKind.Variable))
     return [codeBlock(`const ${name}: ${show(type)}`), summaryOf(comment)];
   if (type) return [codeBlock(`type ${name} = ${show(type)}`), summaryOf(comment)];
@@ -63,9 +65,7 @@ function blocksOf(declaration, show) {
     summaryOf(comment),
     ...bases.map((base) => `Extends \`${show(base)}\`.`),
     ...ofKind(ReflectionKind.Constructor).flatMap((one) =>
-      (one.signatures ?? []).flatMap((signature) =>
-        signatureBlocks(`new ${name}`, signature, show),
-      ),
+      signatureBlocks(`new ${name}`, one.signatures ?? [], show),
     ),
     propertyTable(
       ofKind(ReflectionKind.Property),
@@ -74,40 +74,50 @@ function blocksOf(declaration, show) {
     ),
     ...ofKind(ReflectionKind.Method).flatMap((method) => [
       `### \`${name}.${method.name}\``,
-      ...method.signatures.flatMap((one) =>
-        signatureBlocks(method.name + optionalMark(method), one, show),
-      ),
+      ...signatureBlocks(method.name + optionalMark(method), method.signatures, show),
     ]),
   ];
 }
 
-/** @param {string} head @param {SignatureReflection} signature @param {Show} show */
-function signatureBlocks(head, signature, show) {
-  const { comment, parameters = [], typeParameters = [], type } = signature;
-  const generics = typeParameters.filter((one) => one.comment);
-  const list = generics.length > 0 ? `<${generics.map(({ name }) => name).join(", ")}>` : "";
-  const given = parameterText(signature, show);
-  const returns = signature.kindOf(ReflectionKind.ConstructorSignature) ? "" : `: ${show(type)}`;
+/**
+ * Overloads repeat their text for the editor. Here each part is shown once, and a parameter as the last overload describes it.
+ *
+ * @param {string} head @param {SignatureReflection[]} signatures @param {Show} show
+ */
+function signatureBlocks(head, signatures, show) {
+  if (signatures.length === 0) return [];
+  const distinct = (read) => [...new Set(signatures.flatMap(read))];
+  const genericsOf = ({ typeParameters = [] }) => typeParameters.filter((one) => one.comment);
+  const lineOf = (signature) => {
+    const generics = genericsOf(signature).map(({ name }) => name);
+    const list = generics.length > 0 ? `<${generics.join(", ")}>` : "";
+    const given = parameterText(signature, show);
+    const isConstructor = signature.kindOf(ReflectionKind.ConstructorSignature);
+    return `${head}${list}(${given})${isConstructor ? "" : `: ${show(signature.type)}`}`;
+  };
   const tags = (tag, word) =>
-    (comment?.getTags(tag) ?? []).map(({ content, typeAnnotation }) =>
-      `${word} ${typeAnnotation ?? ""} ${textOf(content)}`
-        .replace(/ +(?:\{(\w+)\} +)?/, (_, error) => (error ? ` \`${error}\` ` : " "))
-        .replace(/[. ]*$/, "."),
+    distinct(({ comment }) =>
+      (comment?.getTags(tag) ?? []).map(({ content, typeAnnotation }) =>
+        `${word} ${typeAnnotation ?? ""} ${textOf(content)}`
+          .replace(/ +(?:\{(\w+)\} +)?/, (_, error) => (error ? ` \`${error}\` ` : " "))
+          .replace(/[. ]*$/, "."),
+      ),
     );
-  return [
-    codeBlock(`${head}${list}(${given})${returns}`),
-    summaryOf(comment ?? signature.parent.comment),
-    [...generics, ...parameters]
+  const described = new Map(
+    [...distinct(genericsOf), ...distinct(({ parameters = [] }) => parameters)]
       .filter((one) => one.comment)
-      .map((one) => `- \`${one.name}\`: ${summaryOf(one.comment)}`)
-      .join("\n"),
+      .map((one) => [one.name, `- \`${one.name}\`: ${summaryOf(one.comment)}`]),
+  );
+  return [
+    codeBlock(distinct(lineOf).join("\n")),
+    ...distinct(({ comment, parent }) => summaryOf(comment ?? parent.comment)),
+    [...described.values()].join("\n"),
     [...tags("@returns", "Returns"), ...tags("@throws", "Throws")].join(" "),
   ];
 }
 
 /** @param {DeclarationReflection[]} properties @param {boolean} areOptions @param {Show} show */
 function propertyTable(properties, areOptions, show) {
-  if (properties.length === 0) return "";
   const head = areOptions
     ? ["Option", "Type", "Default", "Description"]
     : ["Property", "Type", "Description"];
@@ -130,10 +140,37 @@ function propertyTable(properties, areOptions, show) {
         summary.replace(DEFAULT, ".").replace(/^\. ?/, ""),
       ];
     });
+  return { head, rows };
+}
+
+/**
+ * A table without the rows that an earlier type of the page has too, and a line that names those for each such type.
+ *
+ * @param {{ head: string[], rows: string[][] }} table
+ * @param {DeclarationReflection} declaration
+ * @param {Map<string, string>} rowOwners
+ * @param {Set<string>} mentions
+ */
+function tableBlocks({ head, rows }, declaration, rowOwners, mentions) {
+  const ownerOf = (row) => rowOwners.get(row.join());
+  const references = [...new Set(rows.flatMap((row) => ownerOf(row) ?? []))]
+    .map((owner) => ({ owner, shared: rows.filter((row) => ownerOf(row) === owner) }))
+    .filter(({ shared }) => shared.map((row) => row.at(-1)).join("").length >= REPEATED_MIN);
+  const own = rows.filter((row) => !references.some(({ shared }) => shared.includes(row)));
+  for (const { owner } of references) mentions.add(owner);
+  if (declaration.kindOf(ReflectionKind.Interface))
+    for (const row of own)
+      if (row.at(-1) && !ownerOf(row)) rowOwners.set(row.join(), declaration.name);
   const cell = (text) => text.replaceAll("|", "\\|").replaceAll(/\n+/g, " ");
-  return [head, head.map(() => "---"), ...rows]
-    .map((row) => `| ${row.map(cell).join(" | ")} |`)
-    .join("\n");
+  const lines = [head, head.map(() => "---"), ...own].map(
+    (row) => `| ${row.map(cell).join(" | ")} |`,
+  );
+  return [
+    own.length > 0 ? lines.join("\n") : "",
+    ...references.map(
+      ({ owner, shared }) => `As in \`${owner}\`: ${shared.map(([name]) => name).join(", ")}.`,
+    ),
+  ];
 }
 
 /**

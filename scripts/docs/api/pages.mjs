@@ -22,7 +22,9 @@ const PAGES = [
 Signatures leave out the type arguments that TypeScript infers.
 
 \`sagascope/client\` (HTTP only) and \`sagascope/client/postgres\` export \`createClient\` without the engine.
-\`assign\`, \`cancel\`, \`enqueueActions\` and \`raise\` are re-exported from XState. The low-level \`sagascope/core\` is documented in its type declarations.`,
+\`assign\`, \`cancel\`, \`enqueueActions\` and \`raise\` are re-exported from XState.
+
+The low-level \`sagascope/core\` is documented in its type declarations. Its functions take what \`parseChart\`, \`parseSealKeys\`, \`jsonLogger\` and \`silentLogger\` from \`sagascope/core\` provide.`,
   },
   {
     entryPoint: "sagascope/worker",
@@ -55,7 +57,7 @@ Signatures leave out the type arguments that TypeScript infers.
     file: "api/postgres.md",
     first: ["publishEvents", "publishMessages"],
     introduction:
-      "Publishing in [your transaction](../../how-to/use-the-client.md#join-a-transaction), and outbox tables. The engine's stores are documented in the type declarations.",
+      "Publishing in [your transaction](../../how-to/use-the-client.md#join-a-transaction), and outbox tables. The engine's stores, with `registerProject` and `keepRegistered`, are documented in the type declarations.",
   },
 ];
 /** Types that users pass along without looking inside. */
@@ -77,8 +79,7 @@ export async function renderApiPages(program) {
   const exportsOf = (name) =>
     project
       .getChildByName([name])
-      .children.filter((one) => !one.isDeprecated())
-      .map((one) => (one.isReference() ? one.getTargetReflectionDeep() : one));
+      .children.map((one) => (one.isReference() ? one.getTargetReflectionDeep() : one));
   /** The page that describes each type. */
   const homes = new Map();
   return PAGES.map((page, index) => {
@@ -108,8 +109,9 @@ function renderPage({ entryPoint, file, first, introduction }, declarations, hom
     const target = home === file ? "" : path.posix.relative(path.posix.dirname(file), home);
     return `[\`${name}\`](${target}#type-${name.toLowerCase()})`;
   };
+  const rowOwners = new Map();
   const sections = (declaration) => {
-    const { text, mentions } = entryOf(declaration);
+    const { text, mentions } = entryOf(declaration, rowOwners);
     const fresh = [...mentions].filter((name) => types.has(name) && !homes.has(name));
     for (const name of fresh) homes.set(name, file);
     const links = [...mentions]

@@ -130,8 +130,9 @@ export type RequestOptions<Input, Results, Name extends string, Result> = Reques
 export type SleepOptions<Input, Results> = Flat<Saga.SleepOptions<Input, Results>>;
 
 /** @interface */
-export type CompensatingCommand<Input, Results> = NonNullable<
-  Request.RequestOptions<Input, Results, never, string, never>["compensate"]
+export type CompensatingCommand<Input, Results> = Extract<
+  Request.RequestOptions<Input, Results, never, string, never>["compensate"],
+  object
 >;
 
 /**
