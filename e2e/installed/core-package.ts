@@ -16,7 +16,7 @@ export async function installCore(folder: Folder): Promise<void> {
 export function listCoreEntryPoints(folder: Folder): string[] {
   const { exports } = JSON.parse(folder.read(`node_modules/${CORE}/package.json`));
   return Object.keys(exports)
-    .filter((key) => key !== "./testing")
+    .filter((key) => key !== "./core/testing")
     .map((key) => CORE + key.slice(1));
 }
 
@@ -44,10 +44,10 @@ const projectSource = (from: string): string => `
   export default project;`;
 
 /** An application that runs the project in the test kit and then in a worker, and prints what each did. */
-const applicationSource = (from: string, kit: string, project: string): string => `
+const applicationSource = (from: string, project: string): string => `
   import { createClient, NoResultError } from "${from}/client/postgres";
   import { startWorker } from "${from}/worker";
-  import { createMemoryEngine } from "${kit}";
+  import { createMemoryEngine } from "${from}/testing";
   import { calls, order, project } from "${project}";
   async function placeOrder(client: ReturnType<typeof createClient>) {
     await client.start(order, process.argv[2], { amount: 1 });
@@ -77,11 +77,10 @@ export async function checkApplications(
   combinations: readonly Combination[],
 ): Promise<void> {
   const programs = combinations.map(({ project, worker, format }, index) => {
-    const kit = worker === CORE ? `${CORE}/memory` : "sagascope/testing";
     folder.write(`shop/project-${index}.${format}ts`, projectSource(project));
     folder.write(
       `shop/main-${index}.${format}ts`,
-      applicationSource(worker, kit, `./project-${index}.${format}js`),
+      applicationSource(worker, `./project-${index}.${format}js`),
     );
     return `shop/main-${index}.${format}js`;
   });
@@ -102,9 +101,10 @@ export async function checkApplications(
 export async function checkSharedEngine(folder: Folder): Promise<void> {
   const compare = `
     const names = process.argv.slice(1);
-    Promise.all(names.map((name) => import(name))).then((imported) => {
+    const aliases = "./node_modules/sagascope/apps/worker/bin/engine-aliases.mjs";
+    Promise.all([aliases, ...names].map((name) => import(name))).then(([{ CORE_KEYS }, ...imported]) => {
       const differing = names.filter((name, index) => {
-        const full = require(name.replace(/^@sagascope.core(?=.(client|worker))/, "sagascope").replace("@", ""));
+        const full = require("sagascope" + CORE_KEYS[name.replace("${CORE}", ".")].slice(1));
         return require(name) !== full || Object.keys(full).some((key) => imported[index][key] !== full[key]);
       });
       const secondCopy = Object.values(require.cache).filter(({ id, loaded }) => loaded && id.includes("@sagascope/core/dist/packages"));

@@ -85,7 +85,7 @@ test.describe("a project that has installed the npm package", () => {
       checkApplications(alone, databaseUrl, [{ project: CORE, worker: CORE, format: "m" }]));
 
     test("which names the package to install for an email alert", async () => {
-      const send = `require("${CORE}").createAlertSender([])({ kind: "email", host: "127.0.0.1" }).catch(({ message }) => console.log(message))`;
+      const send = `require("./node_modules/${CORE}/dist/packages/core/src/alerts/sending/create-sender.cjs").createAlertSender([])({ kind: "email", host: "127.0.0.1" }).catch(({ message }) => console.log(message))`;
       expect(await alone.run(`node -e '${send}'`)).toContain("npm install nodemailer");
     });
 

@@ -12,7 +12,9 @@ const PAGES = [
     .filter((file) => file.endsWith(".md"))
     .map((file) => `docs/${file}`),
 ].map((file) => ({ file, text: readFileSync(fromRoot(file), "utf8").replaceAll("\r\n", "\n") }));
-const TEXTS = PAGES.map(({ text }) => text);
+/** Removed, and exported only to refuse its use: see `sagas/removed-options.ts`. */
+const REFUSED = "`recommendedOptions`";
+const TEXTS = [...PAGES.map(({ text }) => text), REFUSED];
 const EXPORTS = Object.fromEntries(
   Object.entries(ENTRY_POINTS).map(([path, file]) => [path, exportsOf(file)]),
 );

@@ -9,11 +9,11 @@ import { writeEntries } from "./core-entries.mjs";
 
 const TARGETS = {
   "./client": "./dist/packages/sagascope/src/client.cjs",
-  "./testing": "./dist/packages/core/src/testing/index.mjs",
+  "./core/testing": "./dist/packages/core/src/testing/index.mjs",
 };
 const PROGRAM = `
   import { createClient } from "@sagascope/core/client";
-  import { brokerContract } from "@sagascope/core/testing";
+  import { brokerContract } from "@sagascope/core/core/testing";
   console.log(createClient, brokerContract);`;
 
 /** Install `@sagascope/core` 1.0.0, beside `sagascope` if its version is given. */
@@ -27,7 +27,7 @@ function install(fullVersion) {
   };
   const writeEngine = (name) => {
     write(name, TARGETS["./client"], `exports.createClient = "${name}";`);
-    write(name, TARGETS["./testing"], `export const brokerContract = "${name}";`);
+    write(name, TARGETS["./core/testing"], `export const brokerContract = "${name}";`);
   };
   writeEngine("@sagascope/core");
   const exports = writeEntries(path.join(folder, "node_modules/@sagascope/core"), "1.0.0", TARGETS);
@@ -39,7 +39,7 @@ function install(fullVersion) {
       version: fullVersion,
       exports: {
         "./client": TARGETS["./client"],
-        "./core/testing": TARGETS["./testing"],
+        "./core/testing": TARGETS["./core/testing"],
         "./package.json": "./package.json",
       },
     };

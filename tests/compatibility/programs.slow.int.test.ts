@@ -7,28 +7,26 @@ import { expect, it, onTestFinished } from "vitest";
 import { createTestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { createProgram } from "../../scripts/docs/program.mjs";
 import { ROOT } from "../../scripts/steps/paths.mjs";
+import { PREVIOUS_RELEASE } from "./build-release.ts";
 
-const PROGRAMS = [{ release: "0.10.0", loader: "sagascope/register" }].map((each) => ({
-  ...each,
-  file: path.join(import.meta.dirname, "programs", `${each.release}.ts`),
-}));
+const FILE = path.join(import.meta.dirname, "programs", `${PREVIOUS_RELEASE}.ts`);
 
-it("the programs written against the releases type-check", () => {
-  const program = createProgram(
-    new Map(PROGRAMS.map(({ file }) => [file, readFileSync(file, "utf8")])),
-  );
-  const errors = PROGRAMS.flatMap(({ file }) =>
-    program.getSemanticDiagnostics(program.getSourceFile(file)),
-  );
+it("the program written against the previous release type-checks", () => {
+  const program = createProgram(new Map([[FILE, readFileSync(FILE, "utf8")]]));
+  const errors = program.getSemanticDiagnostics(program.getSourceFile(FILE));
   expect(ts.formatDiagnostics(errors, ts.createCompilerHost({}))).toBe("");
 });
 
-it.each(PROGRAMS)("the program written against $release runs", async ({ loader, file }) => {
+it("the program written against the previous release runs", async () => {
   const database = await createTestDatabase({ migrated: false });
   onTestFinished(() => database.drop());
-  const { stdout } = await promisify(execFile)(process.execPath, ["--import", loader, file], {
-    cwd: ROOT,
-    env: { ...process.env, DATABASE_URL: database.url },
-  });
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ["--import", "sagascope/register", FILE],
+    {
+      cwd: ROOT,
+      env: { ...process.env, DATABASE_URL: database.url },
+    },
+  );
   expect(stdout).toBe("done\n");
 });

@@ -98,7 +98,6 @@ export type {
   Service,
   ServiceCall,
 } from "./charts/logic.ts";
-export type { TakenTransition } from "./charts/markers.ts";
 export { parseChart } from "./charts/parse-chart.ts";
 export { type PublicationSpec, publicationsOf } from "./charts/publications.ts";
 export type {
@@ -275,7 +274,7 @@ export type { LeasePhase } from "./outbox/work/lease-watch.ts";
 export { DEFAULT_ATTEMPTS_MAX } from "./planner/failures/settle-failure.ts";
 export type { EngineStores } from "./ports/engine-stores.ts";
 export type { Answer, LedgerEntry } from "./ports/ledger-entry.ts";
-export type { ChartRecord, LetterRecord } from "./ports/records.ts";
+export type { ChartRecord } from "./ports/records.ts";
 export type { ScheduledEvent, ScheduleTime } from "./ports/schedule-store.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export type { DeadLetterSourceDefinition } from "./projects/dead-letter-source.ts";
@@ -343,6 +342,7 @@ export type { SagaBuilder, SagaMachine, SagaOptions } from "./sagas/builder-type
 export { fromSaga } from "./sagas/child-saga.ts";
 export { defineSaga } from "./sagas/define-saga.ts";
 export type { ForEachOptions, ItemCall } from "./sagas/for-each.ts";
+export { recommendedOptions } from "./sagas/removed-options.ts";
 export type { RequestOptions } from "./sagas/request-types.ts";
 export { type Jitter, RetryPolicy, type RetryPolicyOptions } from "./sagas/retry-policy.ts";
 export { sagaBuilder } from "./sagas/saga-builder.ts";

@@ -80,6 +80,7 @@ export { openRabbitSampler } from "./brokers/rabbitmq/rabbitmq-sample.ts";
 export { readArrival } from "./brokers/read-arrival.ts";
 export type { Sample, Sampling } from "./brokers/sample.ts";
 export { type CompiledMachine, compileChart } from "./charts/compile-chart.ts";
+export type { TakenTransition } from "./charts/markers.ts";
 export { structureHashOf } from "./charts/structure-hash.ts";
 export type { Choreography } from "./choreography/choreography.ts";
 export { choreographyOf } from "./choreography/choreography.ts";

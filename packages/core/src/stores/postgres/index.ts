@@ -22,6 +22,7 @@ export {
 export { type EnginePools, openEnginePools } from "./engine-pools.ts";
 export { type LowestFeedCursor, lowestFeedCursor } from "./feeds/lowest-feed-cursor.ts";
 export { postgresFeedStores } from "./feeds/postgres-feed-stores.ts";
+export { type HistoryView, listHistory } from "./instances/list-history.ts";
 export { awaitCommand, type CommandView } from "./operations/find-command.ts";
 export { requestCommand } from "./operations/request-command.ts";
 export { cancelScheduled } from "./outbox/cancel-scheduled.ts";

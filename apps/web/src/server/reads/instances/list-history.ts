@@ -1,4 +1,5 @@
-import type { ContextChange, JsonValue, TakenTransition } from "@sagascope/core";
+import type { ContextChange, JsonValue } from "@sagascope/core";
+import type { TakenTransition } from "@sagascope/core/internal";
 import {
   deferredEventsOf,
   diffContext,
