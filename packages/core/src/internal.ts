@@ -138,15 +138,12 @@ export {
   type StepProgress,
 } from "./ledger/entries/saga-progress.ts";
 export {
-  DISPOSITIONS,
   type Disposition,
   dispositionOf,
   isKnownInEffect,
   isNotSent,
   leavesOf,
   remainsInEffect,
-  standingOf,
-  withLettersOfCauses,
 } from "./ledger/ledger-standing.ts";
 export { findBrokenRow } from "./operations/audit/audit-chain.ts";
 export { AUDIT_CSV_HEADING, auditCsvLine } from "./operations/audit/audit-csv.ts";

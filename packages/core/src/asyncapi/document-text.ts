@@ -1,4 +1,4 @@
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import { toJsonValue } from "../kernel/to-json-value.ts";
@@ -29,16 +29,11 @@ export function documentText(document: JsonObject, format: DocumentFormat): stri
 }
 
 /**
- * Parse an untrusted JSON or YAML document. Its size is checked before parsing, and its shape before use.
+ * Parse an untrusted JSON or YAML document. Its size is checked before parsing, and its shape before use. YAML, which can
+ * take seconds, is parsed on a worker thread.
  *
  * @throws {InvalidDocumentError} naming the invalid field, if there is one
  */
-export function parseDocumentText(text: string): JsonObject {
-  requireSize(text);
-  return toDocument(parseJson(text) ?? parseYaml(text));
-}
-
-/** Like {@link parseDocumentText}, but YAML, which can take seconds, is parsed on a worker thread. */
 export async function parseDocumentTextInThread(text: string): Promise<JsonObject> {
   requireSize(text);
   return toDocument(
@@ -76,14 +71,6 @@ function parseJson(text: string): unknown {
     return JSON.parse(text);
   } catch {
     return undefined;
-  }
-}
-
-function parseYaml(text: string): unknown {
-  try {
-    return parse(withLineFeeds(text), YAML_OPTIONS);
-  } catch (cause) {
-    return refuseSyntax(cause);
   }
 }
 

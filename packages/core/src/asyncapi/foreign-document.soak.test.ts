@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { asyncapiExamples } from "../testing/fixtures/asyncapi/asyncapi-examples.ts";
-import { documentText, parseDocumentText } from "./document-text.ts";
+import { documentText, parseDocumentTextInThread } from "./document-text.ts";
 import { InvalidDocumentError } from "./errors.ts";
 import { readForeignDocument } from "./foreign-document.ts";
 import { outlineOf } from "./outline.ts";
@@ -18,7 +18,7 @@ describe("readForeignDocument", () => {
     expect(messages.length).toBeGreaterThan(0);
     expect(notFetched.length).toBe(each.text.match(REMOTE_REFERENCE)?.length ?? 0);
     expect(JSON.stringify(document)).not.toMatch(/"\$ref":"[^#]/);
-    expect(parseDocumentText(documentText(document, "yaml"))).toEqual(document);
+    expect(await parseDocumentTextInThread(documentText(document, "yaml"))).toEqual(document);
   });
 
   it("names the invalid field of a document", async () => {

@@ -6,7 +6,7 @@ import type { JsonObject } from "../kernel/json.ts";
 import { flattened } from "../schemas/resolve-schema.ts";
 import { changeLeaf, leavesOf } from "../testing/fixtures/asyncapi/document-leaves.ts";
 import { compareDocuments, countChanges } from "./compare-documents.ts";
-import { documentText, parseDocumentText } from "./document-text.ts";
+import { documentText, parseDocumentTextInThread } from "./document-text.ts";
 import { parseAsyncapiInThread, toYamlInThread } from "./document-thread.ts";
 import { readComparableDocument, readForeignDocument } from "./foreign-document.ts";
 import { outlineOf } from "./outline.ts";
@@ -130,7 +130,7 @@ describe("importing AsyncAPI", { timeout: 120_000 }, () => {
   });
 
   it("finds a change of any leaf of a 2.x document, including what conversion drops", async () => {
-    const source = parseDocumentText(`${head("2.6.0")}servers:
+    const source = await parseDocumentTextInThread(`${head("2.6.0")}servers:
   main: {url: 'amqp://mq/v', protocol: amqp, security: [{key: []}]}
 channels:
   mail/{box}:
@@ -202,9 +202,11 @@ components:
     });
   });
 
-  it("accepts a YAML anchor that is used often, but limits the expanded size", () => {
+  it("accepts a YAML anchor that is used often, but limits the expanded size", async () => {
     const repeated = (value: string) => `a: &a {b: ${value}}\nc:\n${"- <<: *a\n".repeat(200)}`;
-    expect(parseDocumentText(repeated("1")).c).toEqual(Array(200).fill({ b: 1 }));
-    expect(() => parseDocumentText(repeated("x".repeat(100_000)))).toThrow("expands to more than");
+    expect((await parseDocumentTextInThread(repeated("1"))).c).toEqual(Array(200).fill({ b: 1 }));
+    await expect(parseDocumentTextInThread(repeated("x".repeat(100_000)))).rejects.toThrow(
+      "expands to more than",
+    );
   });
 });

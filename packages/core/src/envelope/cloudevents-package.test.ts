@@ -9,7 +9,6 @@ import type { Envelope } from "./envelope.ts";
 import { EnvelopeCorruptError } from "./errors.ts";
 import { decodeHttpEvents } from "./http/decode-http-events.ts";
 import {
-  encodeHttpBatch,
   encodeHttpBinary,
   encodeHttpStructured,
   type HttpEventMessage,
@@ -90,18 +89,12 @@ describe("interoperability with the cloudevents npm package", () => {
     },
   );
 
-  it.each([
-    ["structured", encodeHttpStructured(envelope), 1],
-    ["batched", encodeHttpBatch([envelope, envelope]), 2],
-  ] as const)(
-    "the package decodes HTTP messages that Sagascope encodes in %s mode [ENV-38]",
-    (_mode, message, count) => {
-      const read = readByPackage(message);
+  it("the package decodes HTTP messages that Sagascope encodes in structured mode [ENV-38]", () => {
+    const read = readByPackage(encodeHttpStructured(envelope));
 
-      expect(read).toHaveLength(count);
-      for (const event of read) expect(fromSdkEvent(event)).toStrictEqual(envelope);
-    },
-  );
+    expect(read).toHaveLength(1);
+    for (const event of read) expect(fromSdkEvent(event)).toStrictEqual(envelope);
+  });
 
   it("the package decodes Sagascope's binary-mode HTTP messages, but leaves the headers percent-encoded [ENV-38]", () => {
     const [event] = readByPackage(encodeHttpBinary(envelope));

@@ -8,11 +8,7 @@ import { replaceEnvelope, withAttempt } from "./create-envelope.ts";
 import { decodeEnvelope } from "./decode-envelope.ts";
 import { encodeEnvelope } from "./encode-envelope.ts";
 import { decodeHttpEvents } from "./http/decode-http-events.ts";
-import {
-  encodeHttpBatch,
-  encodeHttpBinary,
-  encodeHttpStructured,
-} from "./http/encode-http-events.ts";
+import { encodeHttpBinary, encodeHttpStructured } from "./http/encode-http-events.ts";
 import { envelopeOfMessage, messageOf } from "./messages/envelope-message.ts";
 import { readEnvelope } from "./read-envelope.ts";
 
@@ -27,7 +23,10 @@ describe("the data of a received event", () => {
         const requests = [
           encodeHttpBinary(sent),
           encodeHttpStructured(sent),
-          encodeHttpBatch([sent, sent]),
+          {
+            headers: { "content-type": "application/cloudevents-batch+json" },
+            body: Buffer.from(`[${encodeEnvelope(sent)},${encodeEnvelope(sent)}]`),
+          },
         ];
         const received = [envelopeOfMessage(message), ...requests.flatMap(decodeHttpEvents)];
         expect(received).toHaveLength(5);

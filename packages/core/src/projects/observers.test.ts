@@ -3,7 +3,7 @@ import { defineProject } from "./define-project.ts";
 import { ANY_TYPE } from "./names.ts";
 import type { ObserverDefinition, ProjectDefinition } from "./project.ts";
 import { revisionHashOf } from "./revision-hash.ts";
-import { findSender, observerOf } from "./senders.ts";
+import { findSender } from "./senders.ts";
 import { subscriptionsOf } from "./subscriptions.ts";
 
 const order = {
@@ -150,26 +150,5 @@ describe("findSender", () => {
     ["/external", "unheard", "post"],
   ])("gives an event from %s of the type %s to %s", (source, type, sender) => {
     expect(findSender({ observers, services }, { topic: "parcels", source, type })).toBe(sender);
-  });
-});
-
-describe("observerOf", () => {
-  const observers = [
-    { name: "post", topic: "parcels" },
-    { ...carrier },
-    { name: "mail", topic: "events" },
-  ];
-  const of = (topic: string, source: string, machineId?: string) =>
-    observerOf(observers, { topic, source, machineId })?.name;
-
-  it("matches by topic and source, falling back to topic alone", () => {
-    expect(of("parcels", "/carrier")).toBe("carrier");
-    expect(of("parcels", "/somebody")).toBe("post");
-    expect(of("events", "/carrier")).toBe("mail");
-    expect(of("commands", "/carrier")).toBeUndefined();
-  });
-
-  it("matches no observer for an envelope that a machine published", () => {
-    expect(of("events", "xsm/order", "order")).toBeUndefined();
   });
 });

@@ -1,7 +1,6 @@
 // Which external service sends an event. docs/reference/diagnosis.md states this rule for users.
 
 import type { Passage } from "../asyncapi/document-record.ts";
-import type { ObserverDefinition } from "./project.ts";
 
 /** The envelope fields that identify its producer. */
 export interface ObservedEnvelope {
@@ -60,19 +59,6 @@ export function expectedSenders(known: KnownServices, { topic, type }: TopicType
   return listing.length > 0
     ? [...new Set(listing.map(({ name }) => name))]
     : documentsSending(known, { topic, type });
-}
-
-/**
- * Find the observer that an envelope belongs to. One with a matching `source` takes precedence over one without a
- * `source`.
- */
-export function observerOf<Observer extends Pick<ObserverDefinition, "topic" | "source">>(
-  observers: readonly Observer[],
-  envelope: ObservedEnvelope,
-): Observer | undefined {
-  if (typeof envelope.machineId === "string") return undefined;
-  const { named, others } = observersOf(observers, envelope);
-  return named ?? others;
 }
 
 /** The observer that names an envelope's source or type, and the one that takes the rest of its topic. */

@@ -4,7 +4,7 @@ import { dataToBytes } from "../data-bytes.ts";
 import type { EncodeOptions } from "../encode-envelope.ts";
 import { encodeEnvelope } from "../encode-envelope.ts";
 import type { Envelope } from "../envelope.ts";
-import { BATCH_TYPE, STRUCTURED_TYPE } from "./decode-http-events.ts";
+import { STRUCTURED_TYPE } from "./decode-http-events.ts";
 import { encodeHeaderText } from "./header-text.ts";
 
 /** Headers and body of an HTTP request or response. Header names are lower-case. */
@@ -38,25 +38,8 @@ export function encodeHttpStructured(
   envelope: Envelope,
   options: EncodeOptions = {},
 ): HttpEventMessage {
-  return jsonMessage(STRUCTURED_TYPE, encodeEnvelope(envelope, options));
-}
-
-/**
- * Encode events in batched mode. The list may be empty.
- *
- * @throws {EnvelopeTooLargeError} if any event is larger than `maxBytes`
- */
-export function encodeHttpBatch(
-  envelopes: readonly Envelope[],
-  options: EncodeOptions = {},
-): HttpEventMessage {
-  const texts = envelopes.map((envelope) => encodeEnvelope(envelope, options));
-  return jsonMessage(BATCH_TYPE, `[${texts.join(",")}]`);
-}
-
-function jsonMessage(contentType: string, text: string): HttpEventMessage {
   return {
-    headers: { "content-type": `${contentType}; charset=utf-8` },
-    body: Buffer.from(text, "utf8"),
+    headers: { "content-type": `${STRUCTURED_TYPE}; charset=utf-8` },
+    body: Buffer.from(encodeEnvelope(envelope, options), "utf8"),
   };
 }

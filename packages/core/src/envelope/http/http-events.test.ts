@@ -2,11 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { receivedJson } from "../../testing/fixtures/inputs/json-samples.ts";
 import { createEnvelope } from "../create-envelope.ts";
+import { encodeEnvelope } from "../encode-envelope.ts";
 import type { Envelope } from "../envelope.ts";
 import { EnvelopeCorruptError } from "../errors.ts";
 import type { HttpEventRequest } from "./decode-http-events.ts";
 import { decodeHttpEvents } from "./decode-http-events.ts";
-import { encodeHttpBatch, encodeHttpBinary, encodeHttpStructured } from "./encode-http-events.ts";
+import { encodeHttpBinary, encodeHttpStructured } from "./encode-http-events.ts";
 import { HttpEventRefusedError } from "./errors.ts";
 
 const CE = { "ce-specversion": "1.0", "ce-id": "1", "ce-type": "t", "ce-source": "s" };
@@ -235,13 +236,14 @@ describe("encoding for HTTP", () => {
   });
 
   it("round-trips an envelope in binary, structured and batched mode [ENV-38]", () => {
+    const batchOf = (...all: Envelope[]): HttpEventRequest => ({
+      headers: BATCH,
+      body: Buffer.from(`[${all.map((one) => encodeEnvelope(one)).join()}]`),
+    });
     expect(decodeHttpEvents(encodeHttpBinary(envelope))).toStrictEqual([envelope]);
     expect(decodeHttpEvents(encodeHttpStructured(envelope))).toStrictEqual([envelope]);
-    expect(decodeHttpEvents(encodeHttpBatch([envelope, envelope]))).toStrictEqual([
-      envelope,
-      envelope,
-    ]);
-    expect(decodeHttpEvents(encodeHttpBatch([]))).toEqual([]);
+    expect(decodeHttpEvents(batchOf(envelope, envelope))).toStrictEqual([envelope, envelope]);
+    expect(decodeHttpEvents(batchOf())).toEqual([]);
   });
 
   it("round-trips any text and any JSON in binary mode", () => {

@@ -57,7 +57,7 @@ export const SEALED_COLUMNS: readonly SealedColumn[] = [SEALED_LETTERS, SEALED_C
 export const NOTHING_SEALED: SealedCounts = { letters: 0, channels: 0 };
 
 /** The number of a column's values by key id, without decrypting them. */
-export function countSealed(
+function countSealed(
   sql: Sql,
   { table, keyId }: SealedColumn,
 ): Promise<readonly { readonly keyId: string; readonly count: number }[]> {

@@ -150,7 +150,7 @@ const order = { subjectFrom: ${setting(idField ?? SUBJECT)}${prefix && `, subjec
   const known = namesIn(existing);
   const isMissing = (name: string) => used.has(name) && !known.includes(name);
   const imports = IMPORTS.filter((one) => isMissing(one.replace("type ", "")));
-  const from = library === "sagascope" ? "sagascope/brokers" : library;
+  const from = `${library}/brokers`;
   return [
     ...(imports.length === 0 ? [] : [`import { ${imports.join(", ")} } from ${literal(from)};`]),
     ...(connection && isMissing("connection")

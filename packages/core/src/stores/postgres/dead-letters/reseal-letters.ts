@@ -2,15 +2,8 @@ import { findOpeningKey, seal, unseal } from "../../../kernel/seal/seal.ts";
 import { fingerprintsOf, type SealKeyRing } from "../../../kernel/seal/seal-key-ring.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { appendAudit } from "../audit/append-audit.ts";
-import {
-  countSealed,
-  keyIdIn,
-  NOTHING_SEALED,
-  SEALED_COLUMNS,
-  SEALED_LETTERS,
-  type SealedColumn,
-} from "../sealed-columns.ts";
-import type { Sql, SqlPool } from "../sql.ts";
+import { keyIdIn, NOTHING_SEALED, SEALED_COLUMNS, type SealedColumn } from "../sealed-columns.ts";
+import type { SqlPool } from "../sql.ts";
 
 const BATCH = 200;
 
@@ -22,18 +15,6 @@ const nextOf = ({ table, keyId, isLost, companion = "NULL::bytea" }: SealedColum
 const resealOf = ({ table, onReseal, companion }: SealedColumn): string => `
   UPDATE sagascope.${table} t SET sealed = s.sealed${onReseal}${companion ? `, ${companion} = s.companion` : ""}
   FROM unnest($1::text[], $2::bytea[], $3::bytea[]) AS s (id, sealed, companion) WHERE t.id = s.id`;
-
-/** The number of originals sealed with one key. */
-export interface SealKeyUse {
-  readonly keyId: string;
-  readonly letters: number;
-}
-
-/** The keys that originals are sealed with. Alert channels may use others. */
-export async function listSealKeyUse(sql: Sql): Promise<readonly SealKeyUse[]> {
-  const counts = await countSealed(sql, SEALED_LETTERS);
-  return counts.map(({ keyId, count }) => ({ keyId, letters: count }));
-}
 
 /** The result of a reseal. */
 export interface Resealing {

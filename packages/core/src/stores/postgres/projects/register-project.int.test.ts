@@ -12,7 +12,6 @@ import {
 } from "../../../testing/fixtures/postgres/test-database.ts";
 import { publishEvents } from "../outbox/publish-events.ts";
 import { fromPg, fromPgPool } from "../sql.ts";
-import { findTopic } from "./find-topic.ts";
 import { readDisplayRedaction } from "./read-redaction.ts";
 import { listReceivers } from "./receivers.ts";
 import { registerProject } from "./register-project.ts";
@@ -62,7 +61,10 @@ describe("registering a project's observers", () => {
 
   it("declares each observed topic, whose events are then stored but not delivered", async () => {
     await register("shop", [{ name: "carrier", topic: "parcels" }]);
-    expect(await findTopic(fromPg(database.pool), "parcels")).toMatchObject({ project: "shop" });
+    const topics = await database.pool.query(
+      "SELECT project FROM sagascope.topic WHERE name = 'parcels'",
+    );
+    expect(topics.rows).toEqual([{ project: "shop" }]);
     const envelope = createEnvelope({ type: "parcel.scanned", source: "/c", subject: "p-1" });
     const counts = await publishEvents(fromPg(database.pool), {
       topic: "parcels",
