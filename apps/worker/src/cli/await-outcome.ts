@@ -104,7 +104,7 @@ function nameOf(kind: string, { machineId, subject }: Target): string {
   return `the ${kind === "resume" ? kind : "cancellation"} of ${machineId}/${subject}`;
 }
 
-/** For a job's item, whose command may be gone, and for a console before 0.5. */
+/** For a job's item, whose command may be gone. */
 async function judgeInstance(
   { client }: Wait,
   repair: Repair,

@@ -106,7 +106,6 @@ function errorText({
 }
 
 function stepFields(cause: DiagnosedCause | undefined): readonly Field[] {
-  // A console before 0.5 sends no problem.
   const { step, item, key } = cause?.problem ?? {};
   return [
     ...(step === undefined
@@ -139,7 +138,7 @@ function nextSteps(
   ];
 }
 
-/** For a dead letter that the diagnosis does not list, or a console before 0.5. */
+/** For a dead letter that the diagnosis does not list. */
 function commandsOfReason({
   id,
   reason,

@@ -24,8 +24,7 @@ export async function readStepNames(
 ): Promise<(chartId: number | undefined) => StepNames> {
   const { parseChart } = await import("@sagascope/core");
   const { labelsOf, sagaModelOf } = await import("@sagascope/core/internal/sagas");
-  // A console before 0.3 sends no chart ids.
-  const ids = [...new Set(instances.flatMap(({ chartId }) => chartId ?? []))];
+  const ids = [...new Set(instances.map(({ chartId }) => chartId))];
   const charts = ids.length === 0 ? [] : await client.listCharts(ids);
   const names = new Map(
     charts.map(({ id, chart }): [number | undefined, StepNames] => {

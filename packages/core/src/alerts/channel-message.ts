@@ -1,4 +1,4 @@
-// What one channel receives of a notification. It is applied before a notification is stored, so that it holds for senders of every release.
+// What one channel receives of a notification. It is applied before a notification is stored.
 import { displayRedactorOf } from "../kernel/redaction/personal-data.ts";
 import type { AlertChannel, AlertMessage, ChannelFilter } from "./alert-channel.ts";
 import { isAbove } from "./incident-facts.ts";

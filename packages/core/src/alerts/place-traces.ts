@@ -15,9 +15,6 @@ const SEEN_MS = 60_000;
 /** The severities that page, highest first. */
 const LEVELS = ["critical", "error"] as const;
 
-/** After a rollback, release 0.8 reads a trace with these fields as a row that has all causes of its place, and continues the alert. */
-const AS_FOLD = { partIds: [], isFold: true, lastAtMs: Number.MAX_SAFE_INTEGER };
-
 /** The traces of the current places, and of those that had errors until recently. */
 export function traceAll(
   places: readonly Place[],
@@ -41,7 +38,6 @@ export function traceAll(
       place: name,
       harms: place?.harms ?? [],
       levels: Object.fromEntries(levels),
-      ...AS_FOLD,
     };
   });
 }

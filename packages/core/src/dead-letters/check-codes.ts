@@ -60,7 +60,7 @@ const CHECK_CODES = {
 export type CheckName = keyof typeof CHECK_CODES;
 export type CheckCode = (typeof CHECK_CODES)[CheckName];
 
-/** A check's code. A report from an earlier release, such as during a rolling deploy, has only names. */
+/** A check's code. A report that an earlier release stored has only names. */
 export function checkCodeOf(check: {
   readonly name: string;
   readonly code?: string;

@@ -1,4 +1,4 @@
-// A filter takes the id of a fold wherever it takes a fingerprint. An older console finds nothing for it. Browser-safe.
+// A filter takes the id of a fold wherever it takes a fingerprint. Browser-safe.
 
 export const FOLD_PREFIX = "others/";
 

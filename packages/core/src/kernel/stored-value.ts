@@ -26,10 +26,7 @@ interface ObjectFacts {
   readonly sameAs?: ValuePath;
 }
 
-/**
- * The placeholder path of `object` entries, for compatibility with the previous release. For an entry of an unknown
- * kind, that release erases the value at the entry's path, but it skips a path that does not resolve.
- */
+/** The placeholder path of `object` entries, whose own path is in their facts. It is part of the stored format. */
 const NOWHERE: ValuePath = ["", ""];
 /**
  * The fields kept from an HTTP response inside an error. Its other fields hold sockets and the request's credentials.

@@ -11,7 +11,7 @@ export const WITHDRAWN_QUEUE = "withdrawn";
 
 /**
  * The queue for large calls that have had to wait, so that a worker without memory for them can still claim small ones.
- * Like {@link WITHDRAWN_QUEUE}, it belongs to no service, so workers of earlier releases claim its calls too.
+ * Like {@link WITHDRAWN_QUEUE}, it belongs to no service.
  */
 export const LARGE_QUEUE = "large";
 

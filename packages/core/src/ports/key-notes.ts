@@ -5,7 +5,7 @@ export type Found = LookupResult["found"];
 
 /**
  * Something that is known of a call's idempotency key, and that the call's errors and result do not show. Notes are only
- * appended, and workers before 0.7 leave them alone.
+ * appended.
  */
 export type KeyNote = {
   /** How many of the call's errors precede the note. */

@@ -217,7 +217,7 @@ export interface Seen {
   readonly state: string;
 }
 
-/** The conditions on a command's target. They are stored with the target, where workers before 0.6 ignore them. */
+/** The conditions on a command's target. They are stored with the target. */
 export interface TargetConditions {
   /** The command is refused if these facts have changed. */
   readonly seen?: Seen | undefined;

@@ -298,10 +298,7 @@ export interface EffectCall {
   readonly followsRestart?: true;
   /** Set if the code that planned the call has a lookup, and so sends the reference that the lookup searches for. */
   readonly hasLookup?: true;
-  /**
-   * For an operator's lookup: the call that it asks about. It is stored as an action, so that a worker of 0.5 finds no code
-   * for it, instead of calling the service.
-   */
+  /** For an operator's lookup, which is stored as an action: the call that it asks about. */
   readonly asks?: {
     readonly effectId: string;
     readonly ref: string;

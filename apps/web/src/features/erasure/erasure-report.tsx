@@ -61,7 +61,7 @@ export function ErasureReport(props: {
             {plan && plan.subjects.length > 0 && <Subjects plan={plan} />}
             <Lines label="Remains" lines={words.remains} />
             {plan && <Lines label="To erase more" lines={controlsFor(plan, words)} />}
-            <Lines label="Further searches" lines={words.next ?? []} />
+            <Lines label="Further searches" lines={words.next} />
           </div>
         </div>
         <div>
@@ -85,7 +85,7 @@ function reportText({ id, plan }: Erasure, words: Erasure["words"]): string {
     ...words.counts.map(({ label, count }) => `${label}: ${count}`),
     ...words.warnings.map((line) => `Warning: ${line}`),
     ...words.remains.map((line) => `Remains: ${line}`),
-    ...(words.next ?? []),
+    ...words.next,
   ].join("\n");
 }
 

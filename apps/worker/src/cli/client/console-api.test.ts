@@ -2,6 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { CommandFailedError, UsageError } from "../errors.ts";
+import { runHere } from "../testing/run-here.ts";
 import { withConsoleApi } from "./console-api.ts";
 import { consoleClient } from "./console-client.ts";
 import type { OperatorClient } from "./operator-client.ts";
@@ -86,18 +87,14 @@ it("the console client sends no mutation after Ctrl-C", async () => {
   expect(requests).toBe(0);
 });
 
-/** Use a console that lacks the `commandLine` procedures, and gives one answer to all others. */
-async function useOlderConsole(
+/** Use a console that gives one answer to every call. */
+async function useConsole(
   status: number,
   body: string,
   use: (client: OperatorClient) => Promise<unknown>,
   signal?: AbortSignal,
 ): Promise<unknown> {
-  const server = createServer(({ url }, response) =>
-    url?.includes("commandLine")
-      ? response.writeHead(404).end(failure("No procedure found on path", { code: "NOT_FOUND" }))
-      : response.writeHead(status).end(body),
-  );
+  const server = createServer((_, response) => response.writeHead(status).end(body));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   try {
     const { port } = server.address() as AddressInfo;
@@ -110,12 +107,21 @@ async function useOlderConsole(
   }
 }
 
-it("the console client lists the oldest dead letters of an older console, which sends the newest first", async () => {
-  const rows = [{ id: "3" }, { id: "2" }, { id: "1" }];
-  const body = JSON.stringify({ result: { data: { json: { rows } } } });
-  expect(
-    await useOlderConsole(200, body, (client) => client.listLetters({ all: false, limit: 2 })),
-  ).toEqual([{ id: "1" }, { id: "2" }]);
+it("the CLI sends nothing but its release check to a console before 0.10.0", async () => {
+  const requests: unknown[] = [];
+  const server = createServer(({ method }, response) => {
+    requests.push(method);
+    response.writeHead(404).end(failure("No procedure found on path", { code: "NOT_FOUND" }));
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => void server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const argv = ["dlq", "resolve", "l-1", "--reason", "paid", "--console", url];
+  expect(await runHere({ SAGASCOPE_TOKEN: "sgs_x" }, argv)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("the console is older than 0.10.0"),
+  });
+  expect(requests).toEqual(["GET"]);
 });
 
 it("the console client stops waiting for a worker on Ctrl-C", async () => {
@@ -130,14 +136,14 @@ it("the console client stops waiting for a worker on Ctrl-C", async () => {
   } as const;
   const body = JSON.stringify({ result: { data: { json } } });
   await expect(
-    useOlderConsole(200, body, (client) => client.act(act), AbortSignal.abort()),
+    useConsole(200, body, (client) => client.act(act), AbortSignal.abort()),
   ).rejects.toThrow("stopped waiting for a worker; this does not cancel command c-1");
 });
 
 it("the console client refuses a list that the console's maximum may have cut short", async () => {
   const body = JSON.stringify({ result: { data: { json: Array(1_000).fill({}) } } });
   const list = (limit: number) =>
-    useOlderConsole(200, body, (client) => client.listGroups({ all: false, limit }));
+    useConsole(200, body, (client) => client.listGroups({ all: false, limit }));
   expect(await list(1_000)).toHaveLength(1_000);
   await expect(list(1_001)).rejects.toThrow("at most 1000 rows");
 });
@@ -147,7 +153,7 @@ describe.each([
   ["findJob", "REPLAY_JOB_NOT_FOUND"],
 ] as const)("the console client's %s", (method, reason) => {
   const find = (status: number, body: string) =>
-    useOlderConsole(status, body, (client) => client[method]("x"));
+    useConsole(status, body, (client) => client[method]("x"));
 
   it.each(["no record has the id 'x'", "'x' is unknown"])(
     "returns undefined for a record-not-found error code, even if the message is %j",

@@ -11,10 +11,7 @@ superjson.registerCustom(oddKeys, ODD_KEYS_NAME); // must match the console's re
 
 const REQUEST_TIMEOUT_MS = 60_000;
 
-/**
- * A client typed with the procedures of this release's console. An older console may lack some procedures, or omit
- * fields.
- */
+/** A client typed with the procedures of this release's console. The previous release's may lack procedures and fields. */
 export type ConsoleApi = TRPCClient<AppRouter>;
 
 /** Whether the HTTP status means that the request was at fault, rather than the console. */
@@ -66,12 +63,21 @@ export async function unlessNotFound<Found>(call: Promise<Found>): Promise<Found
   }
 }
 
-/** A rejection handler that uses `fallback` if the console lacks the procedure. */
-export function onOlderConsole<Result>(fallback: () => Result): (error: unknown) => Result {
-  return (error) => {
-    if (isUnknownProcedure(error)) return fallback();
-    throw error;
-  };
+/**
+ * Refuse a console before 0.10.0, because it would ignore options that it does not know.
+ * Consoles do not state their release, so this calls a cheap procedure that 0.10.0 added.
+ *
+ * @throws {UsageError} if the console is too old
+ */
+export async function requireConsoleRelease(api: ConsoleApi): Promise<void> {
+  await api.subjects.describe.query({ subject: "-", machineIds: [] }).catch((error: unknown) => {
+    if (isUnknownProcedure(error))
+      throw new UsageError(
+        `the console is older than 0.10.0, so this CLI cannot use it: upgrade the console, or use the CLI of its release`,
+      );
+    // A token that may not read still has its own commands.
+    if (!isTRPCClientError<AppRouter>(error) || error.data?.code !== "FORBIDDEN") throw error;
+  });
 }
 
 function isUnknownProcedure(error: unknown): boolean {

@@ -2,18 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { InstanceReport, ReplayReport } from "@sagascope/core";
 import { readShare } from "@sagascope/core/internal/share";
 import { actionName } from "@sagascope/core/internal/words";
-import type { CommandView, LetterSummary } from "@sagascope/core/postgres";
+import type { CommandView } from "@sagascope/core/postgres";
 import { getReport, isOpen } from "../ask-worker.ts";
 import { UsageError } from "../errors.ts";
-import { type ConsoleApi, onOlderConsole, unlessNotFound } from "./console-api.ts";
-import type {
-  InstanceAct,
-  LetterAct,
-  LetterListFilter,
-  OperatorClient,
-  Reported,
-  ShownLetter,
-} from "./operator-client.ts";
+import { type ConsoleApi, unlessNotFound } from "./console-api.ts";
+import type { InstanceAct, LetterAct, OperatorClient, Reported } from "./operator-client.ts";
 import { readLetterPages, readOnePage, readPages } from "./pages.ts";
 
 const INSTANCES_MAX = 10_000;
@@ -43,8 +36,7 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
         ({ share }) => readShare(share),
         () => undefined,
       ),
-    listCharts: (ids) =>
-      commandLine.charts.query({ ids: [...ids] }).catch(onOlderConsole(() => [])),
+    listCharts: (ids) => commandLine.charts.query({ ids: [...ids] }),
     async diagnoseSubject(subject, machineId) {
       const { labelled: _labelled, ...report } = await api.subjects.diagnosis.query({
         subject,
@@ -52,15 +44,10 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
       });
       return report;
     },
-    // With an older console, it is the worker that refuses the version.
     requireVersion: (machineId, version) =>
-      commandLine.requireVersion
-        .query({ machineId, version })
-        .catch(onOlderConsole(() => undefined)),
-    async actOnInstance(act) {
-      if ("answer" in act.action && act.action.answer !== undefined) await requireAnswers(api);
-      return awaitReport(act, requestAction(api, act), api.operations.command, signal);
-    },
+      commandLine.requireVersion.query({ machineId, version }),
+    actOnInstance: (act) =>
+      awaitReport(act, requestAction(api, act), api.operations.command, signal),
     findRepairResult: async (id, on) =>
       (await (on === "letter" ? deadLetters : api.operations).command.query({ id })).repair,
     listFeeds: (project) => commandLine.feeds.query({ project }),
@@ -68,18 +55,10 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     moveFeed: (act) => commandLine.moveFeed.mutate(act),
     forgetFeed: (act) => commandLine.forgetFeed.mutate(act),
     listLetters: (filter) =>
-      readLetterPages(filter, (search, page) =>
-        commandLine.letters.query({ ...search, ...page }),
-      ).catch(onOlderConsole(() => listOnOlderConsole(api, filter))),
+      readLetterPages(filter, (search, page) => commandLine.letters.query({ ...search, ...page })),
     listSources: () => deadLetters.sources.query(),
-    findLetter: async (id) =>
-      (await commandLine.letter
-        .query({ id })
-        .catch(onOlderConsole(() => findOnOlderConsole(api, id)))) ?? undefined,
-    async act(act) {
-      if (act.answer !== undefined) await requireAnswers(api);
-      return awaitReport(act, requestLetterAct(api, act), deadLetters.command, signal);
-    },
+    findLetter: async (id) => (await commandLine.letter.query({ id })) ?? undefined,
+    act: (act) => awaitReport(act, requestLetterAct(api, act), deadLetters.command, signal),
     purge: (purge) => deadLetters.purge.mutate(purge),
     planErasure: (target) => erasure.dryRun.mutate(writable(target)),
     runErasure: (request) => erasure.run.mutate(request),
@@ -93,14 +72,12 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     findTriage: (cause) => deadLetters.care.query({ cause }),
     assign: (cause, assignee, reason) => deadLetters.assign.mutate({ cause, assignee, reason }),
     note: (cause, note, reason) => deadLetters.note.mutate({ cause, note, reason }),
-    // An older console reads only `q`.
     preview: (project, { consumer: machine, eventType: type, ...filter }, purpose) =>
       replayJobs.preview.mutate({
         project,
         purpose,
         machine,
         type,
-        q: filter.subject,
         ...writable(filter),
       }),
     withAnswer: async (selectionId, answer) =>
@@ -137,9 +114,6 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     },
     async changeJob(id, change, reason, retryFailed) {
       const job = await findJob(id);
-      // A console before 0.7 would drop the option, and resume the job without a canary.
-      if (retryFailed && job !== undefined && job.resumedAt === undefined)
-        throw new UsageError("this console is too old for --retry-failed: upgrade it");
       const jobs = job?.machineId ? instanceJobs : replayJobs;
       return jobs.change.mutate({ id, change, reason, ...(retryFailed && { retryFailed }) });
     },
@@ -160,15 +134,6 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
   };
 }
 
-/** A console before 0.5 would drop the answer, and apply the command without it. */
-async function requireAnswers({ commandLine }: ConsoleApi): Promise<void> {
-  await commandLine.answers.query().catch(
-    onOlderConsole(() => {
-      throw new UsageError("this console is too old for --answer: upgrade it");
-    }),
-  );
-}
-
 type WritableArray<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 type Writable<Input> = { [Key in keyof Input]: WritableArray<Input[Key]> };
 
@@ -178,24 +143,6 @@ type Writable<Input> = { [Key in keyof Input]: WritableArray<Input[Key]> };
  */
 function writable<Input>(input: Input): Writable<Input> {
   return input as Writable<Input>;
-}
-
-/** A console before 0.4 lists only newest first, so the oldest dead letters are on its last page. */
-async function listOnOlderConsole(
-  api: ConsoleApi,
-  filter: LetterListFilter,
-): Promise<readonly LetterSummary[]> {
-  const letters = await readLetterPages(
-    { ...filter, limit: Infinity },
-    ({ consumer: machine, ...search }, { cursor }) =>
-      api.deadLetters.list.query({ filter: { ...search, machine }, cursor, limit: 100 }),
-  );
-  return letters.slice(-filter.limit).reverse();
-}
-
-async function findOnOlderConsole(api: ConsoleApi, id: string): Promise<ShownLetter | undefined> {
-  const letter = await unlessNotFound(api.deadLetters.get.query({ id }));
-  return letter && { ...letter, originalKept: letter.sealKeyId !== null };
 }
 
 interface CommandReply<Report> {

@@ -57,7 +57,7 @@ export interface InstanceAct {
   readonly timeoutMs: number;
 }
 
-/** The fields of a dead letter that the CLI reads, which a console of any release sends. */
+/** The fields of a dead letter that the CLI reads. */
 export interface ShownLetter
   extends Pick<
     LetterView,
@@ -148,7 +148,7 @@ export interface OperatorClient {
   findShare(): Promise<Share | undefined>;
   /** Empty if the console is older than 0.5. */
   listCharts(ids: readonly number[]): Promise<readonly StoredChart[]>;
-  /** @param machineId - says which is meant, if several things have the same number; a console before 0.9 ignores it */
+  /** @param machineId - says which is meant, if several things have the same number */
   diagnoseSubject(subject: string, machineId?: string): Promise<SubjectReport>;
   /** Refuses a version that is not registered. */
   requireVersion(machineId: string, version: string): Promise<void>;

@@ -18,7 +18,7 @@ export const CLIENT_OPTIONS = {
  * Run `use` against the console given by `--console` or SAGASCOPE_CONSOLE, or else against the database. The token
  * comes only from SAGASCOPE_TOKEN, because other users of the machine can see command-line arguments.
  *
- * @throws {UsageError} if the URL is invalid, the token is missing, or there is no database
+ * @throws {UsageError} if the URL is invalid, the token is missing, the console is too old, or there is no database
  */
 export async function withClient<Result>(
   invocation: Invocation<typeof CLIENT_OPTIONS>,
@@ -38,9 +38,17 @@ export async function withClient<Result>(
   }
   if (!isHttpUrl(base)) throw new UsageError("--console must be an http:// or https:// URL");
   if (env.token === undefined) throw new UsageError("--console needs a token in SAGASCOPE_TOKEN");
-  const { withConsoleApi } = await import("./console-api.ts");
+  const { requireConsoleRelease, withConsoleApi } = await import("./console-api.ts");
   const { consoleClient } = await import("./console-client.ts");
-  return withConsoleApi(base, env.token, (api) => use(consoleClient(api, signal)), signal);
+  return withConsoleApi(
+    base,
+    env.token,
+    async (api) => {
+      await requireConsoleRelease(api);
+      return use(consoleClient(api, signal));
+    },
+    signal,
+  );
 }
 
 /** Convert core's refusals to usage errors (exit code 2). */

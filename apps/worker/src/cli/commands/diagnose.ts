@@ -1,7 +1,6 @@
 import type { Diagnosis, SubjectChoice, SubjectReport } from "@sagascope/core/internal";
 import { stringifyTagged } from "@sagascope/core/internal/json-text";
-import { withoutListeners } from "@sagascope/core/internal/sagas";
-import { mostUrgentStatus, type StatusFacts, shownStatusOf } from "@sagascope/core/internal/status";
+import { type StatusFacts, shownStatusOf } from "@sagascope/core/internal/status";
 import {
   choicesText,
   EXPIRED_STORY_TEXT,
@@ -43,8 +42,7 @@ export const diagnose = defineCommand({
       throw new NotFoundError(missingText(subject, machine, found, hint));
     }
     if (found.choices) return invocation.output.result(found, listChoices(subject, found.choices));
-    // A console before 0.9 sends no overall status.
-    const status = statusLead(found.overall ?? mostUrgentStatus(withoutListeners(found.instances)));
+    const status = statusLead(found.overall);
     const lead = `${status}${diagnosisText(found.diagnosis)}\n\n${inEffectText(found.diagnosis)}${positionsText(found, namesOf)}`;
     invocation.output.result(found, `${lead.trimEnd()}${storyText(subject, found)}`);
   },
@@ -85,20 +83,10 @@ function statusLead(status: StatusFacts | undefined): string {
   return status ? `${shownStatusOf(status)}: ` : "";
 }
 
-/** An instance's display status, or its phase if an older console sent no status. */
-export function statusText({
-  displayStatus,
-  phase,
-  ...facts
-}: Partial<StatusFacts> & { readonly phase: string }): string {
-  return displayStatus ? shownStatusOf({ ...facts, displayStatus }) : phase;
-}
-
 const LATE_LETTERS_MAX = 3;
 
 /** Format a diagnosis with its lead, followed by each cause's dead letter and the commands that would help. */
 export function diagnosisText(diagnosis: Diagnosis): string {
-  // A console before 0.5 sends no actions.
   const commands = shownCausesOf(diagnosis).flatMap(({ letterId, ...cause }) => [
     ...(letterId === undefined ? [] : [`dead letter: sagascope dlq show ${letterId}`]),
     ...ownActionsOf(cause).map(
@@ -112,7 +100,7 @@ export function diagnosisText(diagnosis: Diagnosis): string {
 }
 
 /** The lead comes first, and is printed once. In a numbered list of causes, it stays in its place. */
-function answerLines({ lead = "", summary }: Diagnosis): string[] {
+function answerLines({ lead, summary }: Diagnosis): string[] {
   if (summary.startsWith(lead) || summary.includes(`(1) ${lead}`)) return [summary];
   return [lead, summary.replace(`. ${lead}`, ".")];
 }
@@ -144,7 +132,7 @@ function positionsText(
       instance.machineId,
       instance.version,
       namesOf(instance.machineId).states(instance.states),
-      statusText(instance),
+      shownStatusOf(instance),
       timeText(instance.updatedAt),
     ]),
     "",

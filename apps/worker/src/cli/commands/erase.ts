@@ -32,9 +32,9 @@ export const eraseDryRun = defineCommand({
       subjects: positionals,
       field: options.field,
       value: options.value,
-      // An older console refuses these keys, even without a value.
-      ...(options.address !== undefined && { address: options.address }),
-      ...(options["leave-out"] && { leaveOut: options["leave-out"] }),
+      address: options.address,
+      leaveOut: options["leave-out"],
+      // A console of 0.10 refuses this key, even without a value.
       ...(options.include && { include: options.include }),
       includeMentions: options["include-mentions"],
       endRunning: options["end-running"],
@@ -80,7 +80,7 @@ export const eraseShow = defineCommand({
 
 function print({ output }: Invocation, erasure: Erasure): void {
   const { id, hash, status, plan } = erasure;
-  const { counts, warnings, remains, next = [] } = erasure.words;
+  const { counts, warnings, remains, next } = erasure.words;
   const rows = counts.map(({ label, count }) => [label, String(count)]);
   const lines = [
     plan === null

@@ -4,6 +4,7 @@ import {
   FILTER_STATUSES,
   type FilterStatus,
   retriedName,
+  shownStatusOf,
 } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
@@ -14,7 +15,7 @@ import { ledgerText } from "../ledger-text.ts";
 import { choice, rowLimit, text } from "../options.ts";
 import { readStepNames, type StepNames } from "../step-names.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
-import { diagnosisText, statusText } from "./diagnose.ts";
+import { diagnosisText } from "./diagnose.ts";
 
 const LIST_LIMIT = 50;
 const NONE_FAILED =
@@ -150,10 +151,10 @@ function toShown(
 function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): string {
   const fields = fieldsText([
     ["machine", shown.machine],
-    ["version", `${versionText(shown.version)} (chart ${shown.chartId})`],
+    ["version", `${shown.version} (chart ${shown.chartId})`],
     ["subject", shown.subject],
     ["state", names.states([shown.state].flat())],
-    ["status", statusText(shown)],
+    ["status", shownStatusOf(shown)],
     ["revision", String(shown.revision)],
     ["conversation", shown.correlationId],
     ["started", timeText(shown.startedAt)],
@@ -162,11 +163,6 @@ function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): stri
   ]);
   const ledger = shown.ledger === undefined ? "" : `\n\n${ledgerText(shown.ledger)}\n`;
   return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}${ledger}`;
-}
-
-/** The version, or a dash if an older console did not send it. */
-function versionText(version: string | undefined): string {
-  return version ?? "-";
 }
 
 function listText(
@@ -190,10 +186,10 @@ function listText(
       instance.machineId,
       instance.subject,
       names(instance.chartId).states(instance.states),
-      statusText(instance),
+      shownStatusOf(instance),
       String(instance.revision),
       timeText(instance.startedAt),
-      versionText(instance.version),
+      instance.version,
       ...(hasRetries ? retryCells(instance) : []),
     ]),
     status === "failed" ? NONE_FAILED : "no instances",

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { JobChange, LetterSelection, ReplayJobView } from "@sagascope/core/internal";
+import type { JobChange, ReplayJobView } from "@sagascope/core/internal";
 import { EVIDENCES, mixedEvidenceText } from "@sagascope/core/internal/reasons";
 import { parseDurationOption, parseInstantOption, wholeNumberOf } from "../arguments.ts";
 import { ANSWER, CONSENT_OPTIONS, REASON, readConsent } from "../ask-worker.ts";
@@ -72,13 +72,8 @@ export const replayJobPreview = defineCommand({
     };
 
     await withClient(invocation, async (client) => {
-      const preview = async (purpose?: "lookup" | "resolve"): Promise<LetterSelection> => {
-        const frozen = await client.preview(options.project, filter, purpose);
-        // A console before 0.7 neither filters by evidence nor counts it.
-        if ((answer || filter.evidence) && frozen.letters > 0 && frozen.evidence === undefined)
-          throw new UsageError("this console is too old for --answer and --evidence: upgrade it");
-        return frozen;
-      };
+      const preview = (purpose?: "lookup" | "resolve") =>
+        client.preview(options.project, filter, purpose);
       if (answer) {
         const frozen = await preview("resolve");
         const mixed = mixedEvidenceText(frozen.evidence);

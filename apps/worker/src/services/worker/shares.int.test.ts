@@ -297,18 +297,6 @@ it("a database takes a share only if it owns all of its instances, and no worker
   expect(await rowsOf(database, "SELECT name FROM sagascope.share")).toEqual([{ name: "1/2" }]);
 });
 
-it("a client works before the migration that adds shares", async () => {
-  const database = await createTestDatabase();
-  const order = defineSaga("order")
-    .step("charge", { invoke: async () => null })
-    .machine();
-  await (await start(defineProject({ name: "shop", machines: [order] }), database)).stop();
-  await rowsOf(database, "DROP TABLE sagascope.share");
-  const client = createClient({ databaseUrl: database.url });
-  onTestFinished(() => client.close().then(() => database.drop()));
-  expect(await client.start(order, "o-1", {})).toEqual({ alreadyKnown: false });
-});
-
 it("a first start that fails does not keep its share", async () => {
   const database = await createTestDatabase();
   onTestFinished(() => database.drop());

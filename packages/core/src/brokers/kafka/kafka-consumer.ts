@@ -146,7 +146,7 @@ export async function openConsumer(
         return await ask<readonly KafkaMessage[]>((answer) => consumer.consume(max, answer));
       } catch (error) {
         if (!isEager || !hasCode(error, CODES.inconsistentGroupProtocol)) return explain(error);
-        // Workers of 0.6 hold the group with another assignor, and read all of it. librdkafka joins once they have left.
+        // Members without shares hold the group with another assignor, and read all of it. librdkafka joins once they have left.
         events.onAdmitted();
         return [];
       }

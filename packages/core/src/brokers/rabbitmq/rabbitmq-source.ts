@@ -34,7 +34,7 @@ const CONSUMER_CHECK_INTERVAL_MS = 250;
  * A quorum queue redelivers in the order of return (`return_all` and `take_next_msg` in `rabbit_fifo.erl`). A closing
  * channel returns its messages in order, and a successor with the same prefetch is assigned all of them in one step, so
  * order survives any number of takeovers. A successor with a lower prefetch gets only some, and would return them
- * behind the rest. A consumer cannot see the others' prefetch, so the default stays at 1, as in every release.
+ * behind the rest. A consumer cannot see the others' prefetch, so the default stays at 1.
  *
  * An intake consumes only while it has its reader lease. That orders a queue without a single active consumer, and tells a
  * standby that it is one, which AMQP does not.

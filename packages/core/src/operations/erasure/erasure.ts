@@ -138,8 +138,8 @@ export interface ErasureWords {
   readonly remains: readonly string[];
   /** The first lines of `remains` as data: what can be named, by reason. Absent from the answers of consoles before 0.11.0. */
   readonly kept?: readonly { readonly label: string; readonly keys: readonly string[] }[];
-  /** What was searched for, and what to do next. Absent from the answers of consoles before 0.10.0. */
-  readonly next?: readonly string[];
+  /** What was searched for, and what to do next. */
+  readonly next: readonly string[];
 }
 
 /** An erasure, from its dry run to its completion. */

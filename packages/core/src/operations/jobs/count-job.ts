@@ -80,7 +80,7 @@ export function withEnded(
   return {
     ...job,
     outcomes,
-    // As if they had been skipped at their turn, so that a worker of any release gives their places in the canary to others.
+    // As if they had been skipped at their turn, so that a worker gives their places in the canary to others.
     handedOut: job.handedOut - (ended.length - own.length),
     counts: {
       ...job.counts,

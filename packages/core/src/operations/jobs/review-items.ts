@@ -72,7 +72,7 @@ export function withMoves(
   return { ...job, counts, outcomes: Object.fromEntries([...outcomes].filter(([, n]) => n > 0)) };
 }
 
-/** Restart a canary that has not passed. Workers of every release measure its progress by `handedOut`. */
+/** Restart a canary that has not passed. Workers measure its progress by `handedOut`. */
 export function withNewCanary(job: ReplayJobRecord): ReplayJobRecord {
   return job.canaryPassed ? job : { ...job, handedOut: untriedCountOf(job) + job.counts.open };
 }

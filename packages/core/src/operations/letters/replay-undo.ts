@@ -17,7 +17,7 @@ export interface ReplayUndo {
 }
 
 /**
- * Name the key that `decideStep` asks for. A new one is named as in earlier releases, so that a worker of any of them finds it.
+ * Name the key that `decideStep` asks for. The names must not change, because providers hold the keys of stored calls.
  *
  * @param snapshot - of the saga
  * @param ref - of the compensation

@@ -11,7 +11,7 @@ export interface StartView extends Omit<MachineStart, "schema"> {
 }
 
 /**
- * The ways to start a machine. Workers of earlier releases do not store them; in that case the only way returned is
+ * The ways to start a machine. For a machine that an earlier release registered without them, the only way returned is
  * `client.start` with any input.
  *
  * @throws {UnknownMachineError}

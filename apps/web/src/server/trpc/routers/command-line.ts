@@ -64,7 +64,7 @@ export const commandLineRouter = router({
     .input(z.object({ machineId: name, version: filterText }))
     .query(({ ctx, input }) => requireVersion(fromPg(ctx.pool), input.machineId, input.version)),
 
-  /** The answers that a resolution or a skip accepts. An older console ignores an answer, and lacks this procedure. */
+  /** The answers that a resolution or a skip accepts. The CLI of 0.10 calls this before it sends one. */
   answers: readProcedure().query(() => ANSWERS),
 
   /** A page of dead letters, oldest first. */

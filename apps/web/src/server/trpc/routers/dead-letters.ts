@@ -262,10 +262,7 @@ export const deadLettersRouter = router({
       }),
     ),
 
-  /**
-   * Edit the original, and discard earlier edits. It is not an option of `editAndReplay`, because an older console would
-   * ignore the option.
-   */
+  /** Edit the original, and discard earlier edits. */
   editOriginalAndReplay: protectedProcedure("replayEdited")
     .input(editInput)
     .mutation(({ ctx, input: { id: letterId, edit, ...request } }) =>
@@ -283,10 +280,7 @@ export const deadLettersRouter = router({
     .input(idInput)
     .query(({ ctx, input }) => getLetterSchema(ctx, input.id)),
 
-  /**
-   * Report what `resolve` would do. It is not an option of `resolve`, because an older console would ignore the option
-   * and close the dead letter.
-   */
+  /** Report what `resolve` would do. */
   dryRunResolve: protectedProcedure("resolve")
     .input(commandInput.extend({ answer: optionalAnswer }))
     .mutation(({ ctx, input: { id: letterId, ...request } }) =>

@@ -115,10 +115,7 @@ export const replayJobsRouter = router({
     .input(z.object({ id }))
     .query(({ ctx, input }) => summarizeDryRun(fromPg(ctx.pool), input.id)),
 
-  /**
-   * Copy a selection that was frozen for a resolution, with the answer that `resolve` then records. It is not an option
-   * of `resolve`, because an older console would ignore the option and close the dead letters.
-   */
+  /** Copy a selection that was frozen for a resolution, with the answer that `resolve` then records. */
   withAnswer: protectedProcedure("resolve")
     .input(z.object({ selectionId: id, answer: optionalAnswer }))
     .mutation(async ({ ctx, input }) => ({

@@ -29,10 +29,7 @@ export const searchRouter = router({
         ),
     ),
 
-  /**
-   * The search that a sibling console calls on behalf of its user. A separate procedure rather than an option of `all`,
-   * because an older console would ignore the option and return results without the user's limits.
-   */
+  /** The search that a sibling console calls on behalf of its user, within that user's limits. */
   forUser: protectedProcedure("view")
     .input(siblingUserSchema.extend({ text }))
     .query(async ({ ctx, input }) => {

@@ -20,9 +20,7 @@ export type TokenScope = (typeof TOKEN_SCOPES)[number];
 
 const TOKEN_PREFIX = "sgs_";
 const TOKEN_BYTES = 32;
-/**
- * Prefix for the hash of a limited token, so that an older release that cannot enforce limits does not find the token.
- */
+/** The prefix with which a limited token's hash is stored. */
 const LIMITED = "limited:";
 
 const INSERT_TOKEN = `

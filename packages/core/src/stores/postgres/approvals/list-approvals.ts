@@ -53,7 +53,7 @@ export interface ApprovalView {
   readonly expiresAt: Date;
   readonly project: string | null;
   readonly count: number | null;
-  /** The subjects of the first dead letters or instances. Absent for an erasure, and from a console before 0.8. */
+  /** The subjects of the first dead letters or instances. Absent for an erasure. */
   readonly members?: readonly string[];
   readonly filter: JsonObject | null;
   readonly machineId: string | null;

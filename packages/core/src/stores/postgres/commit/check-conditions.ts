@@ -16,7 +16,7 @@ const LOCK_FAMILIES = `
   FROM (SELECT DISTINCT hashtext(root) AS family FROM unnest($1::text[]) AS root ORDER BY 1) sorted`;
 
 /**
- * Late results, findings and the workers of earlier releases take no family's lock. They must not write these rows between
+ * Late results and findings take no family's lock. They must not write these rows between
  * the check and the commit.
  */
 const LOCK_RECORDS = `

@@ -1,7 +1,7 @@
 import type { EffectStore } from "../../../ports/engine-store.ts";
 import type { Sql } from "../sql.ts";
 
-/** A write that is repeated after a lost response adds no second refusal or note. Workers of 0.6 read only `found`. */
+/** A write that is repeated after a lost response adds no second refusal or note. */
 const RECORD_NOTE = `
   UPDATE sagascope.effect
   SET found = CASE WHEN found = 'applied' THEN found ELSE coalesce($2, found) END,

@@ -43,7 +43,7 @@ const untilExpiry = (perMs: string): string => `(
 
 /**
  * Deletes a service's expired permits and counts its usage. The leased calls in `effect_ids` are counted too, because
- * running callbacks no longer hold a permit, and workers of earlier releases take none.
+ * running callbacks no longer hold a permit.
  */
 const EXPIRE_AND_COUNT = `
   WITH expired AS (

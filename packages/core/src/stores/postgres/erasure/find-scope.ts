@@ -332,7 +332,7 @@ export function hashesOf(
   scope: ErasureScope,
 ): Record<"current" | "earlier", string> {
   const { subjects, reused, narrowed, keys, kept } = scope;
-  // Empty subjects separate the lists. Releases before 0.10.0 never hash two in a row.
+  // Empty subjects separate the lists. The form must stay that of stored dry runs.
   const whole = reused.length === 0 ? subjects : [...subjects, "", ...reused];
   const parts = [...whole, "", "", ...narrowed, "", ...keys, "", ...kept];
   const { value, address, include, includeMentions } = target;

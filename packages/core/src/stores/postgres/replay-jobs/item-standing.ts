@@ -1,4 +1,4 @@
-// SQL for what has become of an item's dead letter or instance. It reads only rows that every release writes.
+// SQL for what has become of an item's dead letter or instance.
 
 import { isBulkAction, type JobKind } from "../../../ports/replay-jobs.ts";
 import { escapedJson } from "../escaped-json.ts";

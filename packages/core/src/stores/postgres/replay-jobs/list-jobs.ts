@@ -128,8 +128,7 @@ export interface ReplayJobView extends JobSends {
   readonly handedOut: number;
   readonly outcomes: Readonly<Record<string, number>>;
   readonly createdAt: Date;
-  /** Absent from a console before 0.7. */
-  readonly resumedAt?: Date | null;
+  readonly resumedAt: Date | null;
   readonly finishedAt: Date | null;
   readonly selectionId: string;
   readonly hash: string;

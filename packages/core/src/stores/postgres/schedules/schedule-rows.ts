@@ -56,7 +56,7 @@ const WRITE = `
         is_paused = excluded.is_paused, last_subject = excluded.last_subject, runs = excluded.runs, skipped = excluded.skipped,
         catch_up = excluded.catch_up`;
 
-/** The column `definition`. Releases before 0.9.0 ignore `replaced`. */
+/** The column `definition`. */
 export type StoredDefinition = Schedule & Pick<ScheduleState, "replaced">;
 
 type Row = Omit<ScheduleState, "schedule" | "replaced" | "nextAtMs" | "lastSubject"> & {

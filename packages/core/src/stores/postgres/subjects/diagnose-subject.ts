@@ -37,7 +37,7 @@ export interface SubjectReport extends SubjectDiagnosis {
   readonly displayStatus: DisplayStatus | undefined;
   /**
    * The status to show, which also counts the instances that `diagnosis` leads to. Absent if the subject has no instance or has
-   * `choices`, and from a console before 0.9.
+   * `choices`.
    */
   readonly overall?: StatusFacts | undefined;
   readonly instances: readonly (SubjectDiagnosis["instances"][number] & {
@@ -45,7 +45,7 @@ export interface SubjectReport extends SubjectDiagnosis {
     readonly remains?: Remains;
     readonly shownAs?: ShownAs;
   })[];
-  /** The story that the subject belongs to. Absent if nothing is recorded for it, and from a console before 0.8. */
+  /** The story that the subject belongs to. Absent if nothing is recorded for it. */
   readonly story?: StoryReport & {
     /** The instance that began the story, or that started the subject if that began it. A hidden one has no `machineId`. */
     readonly origin?:
