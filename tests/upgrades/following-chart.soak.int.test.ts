@@ -1,18 +1,17 @@
 import { createTestDatabase, publish } from "@sagascope/core/internal/testing";
-import { fromPgPool } from "@sagascope/core/postgres";
 import { expect, it, onTestFinished } from "vitest";
 import { startWorker } from "../../apps/worker/src/services/worker/testing/start-worker.ts";
-import { countOverdue } from "../../packages/core/src/stores/postgres/incidents/read-engine-facts.ts";
 import { installRelease } from "../compatibility/install-release.ts";
 
 const PROJECT = new URL("./following-project.ts", import.meta.url);
 const WAIT = { timeout: 120_000, interval: 500 };
 
-it("a worker of 0.8.0 runs a chart with overdue states, but ignores afterEnd and resolves no dead letter of a state", {
+it("a state's dead letter that 0.8.0 stored is resolved when its instance leaves the state", {
   timeout: 900_000,
 }, async () => {
   const old = await installRelease("0.8.0");
-  const database = await createTestDatabase({ upgraded: true });
+  const database = await createTestDatabase();
+  await old.allowOn(database.pool);
   let worker = old.startWorker(database.url, "", PROJECT);
   onTestFinished(async () => {
     await worker.kill();
@@ -27,21 +26,15 @@ it("a worker of 0.8.0 runs a chart with overdue states, but ignores afterEnd and
       );
       return rows.map(({ text }) => text);
     }, WAIT);
-  const expectOverdue = () => expect.poll(() => countOverdue(fromPgPool(database.pool)), WAIT);
 
   await worker.started;
-  await send("paid", "o-1");
-  for (const subject of ["o-2", "o-3"]) await send("returned", subject);
-  await expectOverdue().toMatchObject([{ state: "picking.late", subjects: ["o-1"] }]);
-  await expectOpenLetters().toEqual(["o-2 dead_letter_state", "o-3 dead_letter_state"]);
-  for (const subject of ["o-1", "o-1", "o-2"]) await send("picked", subject);
-  const left = ["o-1 instance_done", "o-2 dead_letter_state"];
-  await expectOpenLetters().toEqual([...left, "o-3 dead_letter_state"]);
-  await expectOverdue().toEqual([]);
+  await send("returned", "o-1");
+  await expectOpenLetters().toEqual(["o-1 dead_letter_state"]);
+  worker.terminate();
+  await worker.ended;
 
-  await worker.kill();
   worker = startWorker(database.url, "", PROJECT);
   await worker.started;
-  for (const subject of ["o-3", "o-3"]) await send("picked", subject);
-  await expectOpenLetters().toEqual(left);
+  for (const subject of ["o-1", "o-1"]) await send("picked", subject);
+  await expectOpenLetters().toEqual([]);
 });
