@@ -9,7 +9,7 @@ import {
 import { argumentsOf } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
-import { NotFoundError, UsageError } from "../errors.ts";
+import { NotFoundError } from "../errors.ts";
 import { findByKey, ownerHint } from "../find-key.ts";
 import { ledgerText } from "../ledger-text.ts";
 import { choice, rowLimit, text } from "../options.ts";
@@ -78,9 +78,6 @@ export const instancesList = defineCommand({
       const listed = await client.listInstances(filter);
       return { found: listed, names: await readStepNames(client, listed) };
     });
-    if (filter.is !== undefined && found.some(({ displayStatus }) => displayStatus === undefined)) {
-      throw new UsageError("this console is too old for --status: upgrade it, or use --phase");
-    }
     const instances = found.map(toSummary);
     output.result({ count: instances.length, instances }, listText(found, filter.is, names));
   },
