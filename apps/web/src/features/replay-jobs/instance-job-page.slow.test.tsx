@@ -34,6 +34,7 @@ const JOB = {
   ratePerSecond: null,
   createdAt: AT,
   cutOffAt: AT,
+  resumedAt: null,
   finishedAt: AT,
   reason: null,
   why: null,

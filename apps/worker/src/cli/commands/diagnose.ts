@@ -100,7 +100,7 @@ export function diagnosisText(diagnosis: Diagnosis): string {
 }
 
 /** The lead comes first, and is printed once. In a numbered list of causes, it stays in its place. */
-function answerLines({ lead, summary }: Diagnosis): string[] {
+function answerLines({ lead = "", summary }: Diagnosis): string[] {
   if (summary.startsWith(lead) || summary.includes(`(1) ${lead}`)) return [summary];
   return [lead, summary.replace(`. ${lead}`, ".")];
 }

@@ -59,8 +59,8 @@ export interface DiagnosedCause extends FoundCause {
 /** Why an instance or subject is in its current state. */
 export interface Diagnosis {
   readonly status: DiagnosisStatus;
-  /** The first cause in one short sentence. */
-  readonly lead: string;
+  /** The first cause in one short sentence. Absent if there is none. */
+  readonly lead?: string;
   /** The whole diagnosis as text. */
   readonly summary: string;
   /** Whether there are several independent failures, any of which may be the cause. */
