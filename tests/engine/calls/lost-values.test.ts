@@ -150,7 +150,7 @@ describe("a result's getters", () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     const charged: unknown[] = [];
     const { after } = await startOrder([
-      sagaBuilder("order")
+      defineSaga("order")
         .step("price", { invoke: async () => new (class extends Price {})() })
         .step("charge", { invoke: async ({ context }) => charged.push(context.results.price) })
         .machine(),
