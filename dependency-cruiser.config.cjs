@@ -124,9 +124,14 @@ module.exports = {
       // Exempt packages/sagascope: it belongs to the root package, so its imports of workspace packages count as local.
       from: {
         path: `^(${PACKAGES})/`,
-        pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/|^examples/(billing|partitioned)/`,
+        pathNot: `${TESTS}|${WEB_TESTING}|^packages/sagascope/`,
       },
-      to: { path: `^(${PACKAGES})/`, pathNot: `^$1/|${ROUTER}`, dependencyTypes: ["local"] },
+      to: {
+        path: `^(${PACKAGES})/`,
+        pathNot: `^$1/|${ROUTER}`,
+        dependencyTypes: ["local"],
+        dependencyTypesNot: ["aliased-tsconfig-paths"],
+      },
     },
     {
       name: "copied-examples-stand-alone",
@@ -203,13 +208,13 @@ module.exports = {
       name: "web-client-imports-only-server-types",
       severity: "error",
       comment:
-        "charts/, choreography/, reasons, words, sagas/internal, find-masks, file-text, json-text, odd-keys and display-status are the parts of core that run in a browser",
+        "charts/, choreography/, reasons, words, sagas/internal, find-masks, file-text, json-text, odd-keys, group-by and display-status are the parts of core that run in a browser",
       from: {
         path: "^apps/web/src/(features|components|trpc|ui)/",
         pathNot: `^apps/web/src/trpc/server\\.tsx?$|${TESTS}|${WEB_TESTING}`,
       },
       to: {
-        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|dead-letters/reasons|operations/words|sagas/internal|kernel/(redaction/find-masks|odd-keys|json-text|file-text|display-status)))|^prisma/",
+        path: "^apps/web/src/server/|^packages/core/(?!src/((charts|choreography)/|dead-letters/reasons|operations/words|sagas/internal|kernel/(redaction/find-masks|odd-keys|json-text|file-text|group-by|display-status)))|^prisma/",
         dependencyTypesNot: ["type-only"],
       },
     },

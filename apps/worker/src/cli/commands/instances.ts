@@ -146,12 +146,13 @@ function toShown(
 }
 
 function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): string {
+  const { displayStatus } = shown;
   const fields = fieldsText([
     ["machine", shown.machine],
     ["version", `${shown.version} (chart ${shown.chartId})`],
     ["subject", shown.subject],
     ["state", names.states([shown.state].flat())],
-    ["status", shownStatusOf(shown)],
+    ["status", displayStatus ? shownStatusOf({ ...shown, displayStatus }) : shown.phase],
     ["revision", String(shown.revision)],
     ["conversation", shown.correlationId],
     ["started", timeText(shown.startedAt)],

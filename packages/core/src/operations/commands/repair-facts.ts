@@ -4,7 +4,17 @@ import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
-import type { Consumer } from "../failures/restart-consumers.ts";
+
+/** A machine that has routes for a saga's events, and the instance that they reach. */
+export interface Consumer {
+  readonly machineId: string;
+  /** Undefined if the instance's key is not known before the saga runs. */
+  readonly subject: string | undefined;
+  /** Its chart's names for the saga events that report success. */
+  readonly events: readonly string[];
+  /** Whether it consumes the saga's completion, or reacts to both its successes and its failures. */
+  readonly needsResult: boolean;
+}
 
 /** A member of a command's family. Its `past` has the ledgers of its children. */
 export interface Member extends FamilyMember {

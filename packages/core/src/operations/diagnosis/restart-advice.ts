@@ -5,13 +5,9 @@ import { callIdOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { runOf } from "../../ports/saga-snapshot.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
+import type { Consumer } from "../commands/repair-facts.ts";
 import { effectFindings } from "../failures/effect-findings.ts";
-import {
-  type Consumer,
-  consumersOf,
-  keyOfConsumer,
-  parentFinding,
-} from "../failures/restart-consumers.ts";
+import { consumersOf, keyOfConsumer, parentFinding } from "../failures/restart-consumers.ts";
 import { allows } from "../findings.ts";
 import { answerLetter, onInstance, type SuggestedAction } from "./advice.ts";
 import type { Explanation } from "./explanation.ts";

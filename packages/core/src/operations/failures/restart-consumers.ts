@@ -11,7 +11,7 @@ import { outboundTopicOf } from "../../projects/define-project.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
-import type { RepairFacts } from "../commands/repair-facts.ts";
+import type { Consumer, RepairFacts } from "../commands/repair-facts.ts";
 import { awaitedEvents, declaresType } from "../diagnosis/awaited-events.ts";
 import type { RouteFacts } from "../diagnosis/subject-facts.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -23,17 +23,6 @@ const FAILURE_TYPE = /\.(failed|compensated|compensationFailed)$/;
 /** The sources of a key whose value a new run can change, or that say nothing about the run. */
 const UNKNOWN_KEY =
   /^(?:\/data\/results(?:\/.*)?|id|type|source|time|causationid|correlationid|machineid|machineversion|traceparent)$/;
-
-/** A machine that has routes for a saga's events, and the instance that they reach. */
-export interface Consumer {
-  readonly machineId: string;
-  /** Undefined if the instance's key is not known before the saga runs. */
-  readonly subject: string | undefined;
-  /** Its chart's names for the saga events that report success. */
-  readonly events: readonly string[];
-  /** Whether it consumes the saga's completion, or reacts to both its successes and its failures. */
-  readonly needsResult: boolean;
-}
 
 /** What a restart depends on of a consumer's instance. */
 export interface ConsumerState {

@@ -52,12 +52,7 @@ export function readLedger(
   );
 }
 
-/** See {@link SagaPast}. */
-export function findPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
-  return withChildren(db, findOwnPast(db, key));
-}
-
-/** {@link findPast} without the children. */
+/** A {@link SagaPast} without the children. */
 export function findOwnPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
   const isCancelRequested = db.events
     .rows()

@@ -3,7 +3,7 @@ import { readJson } from "../../../kernel/read-json.ts";
 import { instanceTarget } from "../../../operations/commands/command-request.ts";
 import type { CommandStore, InstanceKey } from "../../../ports/engine-store.ts";
 import type { CommandRecord, PastAction, RevisionRecord } from "../../../ports/records.ts";
-import { ANY_TYPE } from "../../../projects/subscriptions.ts";
+import { ANY_TYPE } from "../../../projects/names.ts";
 import { finishCommand } from "../commit/finish-commands.ts";
 import { memoryImportedLetters } from "../dead-letters/memory-imported-letters.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";

@@ -2,14 +2,8 @@ import type { SagaReading } from "../../../client/client-store.ts";
 import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { ChildLedger } from "../../../ports/ledger-entry.ts";
-import type { SagaPast, SagaRecords } from "../../../ports/records.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
-import {
-  IS_CANCEL_REQUESTED,
-  SAGA_RECORDS,
-  type SagaRecordsRow,
-  toSagaRecords,
-} from "../operations/find-past.ts";
+import { SAGA_RECORDS, type SagaRecordsRow, toSagaRecords } from "../operations/find-past.ts";
 import type { Sql } from "../sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "./read-charts.ts";
 
@@ -27,10 +21,6 @@ const READ_MANY = `
   SELECT ${COLUMNS} FROM unnest($1::text[], $2::text[]) AS k (machine_id, subject)
   CROSS JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i`;
-
-const FIND_PAST = `
-  SELECT ${SAGA_RECORDS} AS records, ${IS_CANCEL_REQUESTED} AS "isCancelRequested"
-  FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
 /** A row of {@link ledgerColumnsSql}. */
 export type LedgerRow = SagaReading["instance"] &
@@ -64,19 +54,6 @@ export async function readLedgers(
   const values = [keys.map(({ machineId }) => machineId), keys.map(({ subject }) => subject)];
   const rows = await sql.query<LedgerRow>("read child ledgers", READ_MANY, values);
   return readingsOf(sql, rows, declarations);
-}
-
-/** See {@link SagaPast}. */
-export async function findPast(sql: Sql, { machineId, subject }: InstanceKey): Promise<SagaPast> {
-  type Past = { readonly records: SagaRecordsRow; readonly isCancelRequested: boolean };
-  const [row] = await sql.query<Past>("list past calls", FIND_PAST, [machineId, subject]);
-  const { records = { calls: [], letters: [] }, isCancelRequested = false } = row ?? {};
-  return { ...(await readSagaRecords(sql, records)), isCancelRequested };
-}
-
-/** A saga's records, with the ledgers of its children. */
-export async function readSagaRecords(sql: Sql, row: SagaRecordsRow): Promise<SagaRecords> {
-  return { ...toSagaRecords(row), children: await readChildren(sql, [row], "current") };
 }
 
 /** The ledgers of those rows that are sagas. */
