@@ -6,6 +6,7 @@ import { unseal } from "../kernel/seal/seal.ts";
 import { generateSealKey, parseSealKeys } from "../kernel/seal/seal-key-ring.ts";
 import { planLetterCommand } from "../operations/letters/plan-letter-command.ts";
 import type { DeadLetterSourceDefinition } from "../projects/dead-letter-source.ts";
+import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { EXPANDED_BYTES_MAX } from "./body-encoding.ts";
 import { importedLetter } from "./imported-letter.ts";
 import { createLetterCapture } from "./redacting-capture.ts";
@@ -63,7 +64,7 @@ it("a replay report masks secrets from the message's body, headers or edits that
   });
   const { report, commit } = await planLetterCommand(
     {
-      commands: {},
+      commands: emptyMemoryStores().commands,
       facts: { letter: { ...letter, occurrences: 1 } },
       keys,
       env: { clock: systemClock, capture: createLetterCapture({ machines: [] }, keys) },

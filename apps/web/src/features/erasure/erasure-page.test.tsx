@@ -34,6 +34,7 @@ it("copies the report with what remains", async () => {
     counts: [{ label: "Instances", count: 2 }],
     warnings: [],
     remains: ["payout/42"],
+    next: [],
   };
   renderWithMockServer(<ErasurePage />, {
     "session.me": () => me,

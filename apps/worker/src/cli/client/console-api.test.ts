@@ -148,19 +148,22 @@ it("the console client refuses a list that the console's maximum may have cut sh
   await expect(list(1_001)).rejects.toThrow("at most 1000 rows");
 });
 
-describe.each([
-  ["findLetter", "DEAD_LETTER_NOT_FOUND"],
-  ["findJob", "REPLAY_JOB_NOT_FOUND"],
-] as const)("the console client's %s", (method, reason) => {
+it.each(["no record has the id 'x'", "'x' is unknown"])(
+  "the console client's findJob returns undefined for a record-not-found error code, even if the message is %j",
+  async (message) => {
+    const body = failure(message, { code: "NOT_FOUND", reason: "REPLAY_JOB_NOT_FOUND" });
+    expect(await useConsole(404, body, (client) => client.findJob("x"))).toBeUndefined();
+  },
+);
+
+it("the console client's findLetter returns undefined if the console has no such dead letter", async () => {
+  const body = JSON.stringify({ result: { data: { json: null } } });
+  expect(await useConsole(200, body, (client) => client.findLetter("x"))).toBeUndefined();
+});
+
+describe.each(["findLetter", "findJob"] as const)("the console client's %s", (method) => {
   const find = (status: number, body: string) =>
     useConsole(status, body, (client) => client[method]("x"));
-
-  it.each(["no record has the id 'x'", "'x' is unknown"])(
-    "returns undefined for a record-not-found error code, even if the message is %j",
-    async (message) => {
-      expect(await find(404, failure(message, { code: "NOT_FOUND", reason }))).toBeUndefined();
-    },
-  );
 
   it.each([
     [403, "no permission: the role was not found", { code: "FORBIDDEN", reason: "NOT_BY_MACHINE" }],
