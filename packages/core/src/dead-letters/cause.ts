@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { CauseFacts, CauseRule } from "../projects/cause-rule.ts";
 import { shownErrorLine } from "./error-line.ts";
 import { normaliseMessage } from "./normalise-message.ts";
+import { LOOKUP_REMEDY } from "./saga-errors.ts";
 import { statusCodesOf } from "./status-codes.ts";
 
 const TITLE_CHARACTERS_MAX = 160;
@@ -22,6 +23,7 @@ const KEYS_BY_CODE: ReadonlyMap<string | undefined, string> = new Map([
     "DEADLY_EVENT",
     "feed: workers die of the event at position <n>, also when it is handed on alone",
   ],
+  ["LOOKUP_REFUSED", 'the lookup of "…" found that its provider refused the call'],
   ["DELIVERIES_SPENT", "message: handed out <n> times, of which <n> are allowed"],
   ["MESSAGE_HANDED_BACK", "message: handed back by its handler"],
 ]);
@@ -69,7 +71,7 @@ export function causeOf(
   }
   const key = KEYS_BY_CODE.get(error?.code) ?? KEYS_BY_REASON.get(letter.reason);
   const pattern = error
-    ? `${error.name}: ${key ?? normaliseMessage(error.message)}`
+    ? `${error.name}: ${key ?? normaliseMessage(error.message.replace(LOOKUP_REMEDY, ""))}`
     : `${letter.reason} ${letter.eventType}`;
   const family = fingerprintOf([letter.consumer, letter.reason, pattern]);
   if (error === undefined) {
@@ -84,7 +86,7 @@ export function causeOf(
   const isOutbound = letter.source === "relay" || letter.source === "feed";
   const variant = [
     ...(isOutbound && !error.message.includes(letter.eventType) ? [] : [letter.eventType]),
-    ...statusCodesOf(error.message),
+    ...statusCodesOf(key ?? error.message),
     ...(root ? [root.name, normaliseMessage(root.message), ...statusCodesOf(root.message)] : []),
   ];
   const lines = [error, root].flatMap((each) => (each ? [shownErrorLine(each.message)] : []));

@@ -6,6 +6,10 @@ export const LATE_COMPENSATION = "LateCompensation";
 /** A late success of a call whose effect an operator had already undone by hand. */
 export const LATE_SUCCESS_AFTER_UNDO = "LateSuccessAfterUndo";
 
+/** Ends the report of an unknown outcome that a lookup could have settled. */
+export const LOOKUP_REMEDY =
+  "; a later attempt was refused, so give the step a lookup, which can settle this without an operator";
+
 /** Whether an unknown outcome's error is the engine's report of a service's late answer. */
 export function isLateReport(errorName: string | null | undefined): boolean {
   return ["LateSuccess", LATE_SUCCESS_AFTER_UNDO, LATE_COMPENSATION].includes(errorName ?? "");

@@ -1,6 +1,10 @@
 import type { LetterFacts } from "../../dead-letters/build-letter.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/saga-errors.ts";
+import {
+  LATE_COMPENSATION,
+  LATE_SUCCESS_AFTER_UNDO,
+  LOOKUP_REMEDY,
+} from "../../dead-letters/saga-errors.ts";
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { Evidence, UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
@@ -9,10 +13,6 @@ import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
-
-/** Ends the report of an unknown outcome that a lookup could have settled. */
-const LOOKUP_REMEDY =
-  "; a later attempt was refused, so give the step a lookup, which can settle this without an operator";
 
 /**
  * The dead letter of an unknown outcome, or none if the step is `readOnly`. Reporting the same call again reopens its

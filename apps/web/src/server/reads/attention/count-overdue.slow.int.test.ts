@@ -15,9 +15,10 @@ afterAll(() => database.drop());
 /** Register a two-step saga. @returns its chart id */
 async function register(maxAttempts: number): Promise<number> {
   const retry = new RetryPolicy({ maxAttempts, baseMs: 1_000, factor: 1, jitter: "none" });
+  const once = new RetryPolicy({ maxAttempts: 1, baseMs: 1_000, jitter: "none" });
   const saga = defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserve", compensate: "release", timeoutMs: 5_000, retry })
-    .step("ship", { invoke: "ship", timeoutMs: 8_000 });
+    .step("ship", { invoke: "ship", timeoutMs: 8_000, retry: once });
   const service = async () => null;
   const services = { reserve: service, release: service, ship: service };
   const [record] = await registerProject(
