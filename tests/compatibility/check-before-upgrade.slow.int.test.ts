@@ -1,10 +1,17 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { runInThisContext } from "node:vm";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { runHere } from "../../apps/worker/src/cli/testing/run-here.ts";
-import { defineSaga } from "../../packages/core/src/sagas/define-saga.ts";
+import { collectMistakes } from "../../packages/core/src/kernel/mistakes.ts";
 import type { TestDatabase } from "../../packages/core/src/testing/fixtures/postgres/test-database.ts";
+import {
+  defineSaga,
+  RetryPolicy,
+  recommendedOptions,
+  sagaBuilder,
+} from "../../packages/sagascope/src/index.ts";
 import { restoreDatabase } from "./released-database.ts";
 
 const ENTRY = path.join(import.meta.dirname, "../../packages/sagascope/src/index.ts");
@@ -85,11 +92,26 @@ it("project check reports in one run everything that a 0.10 project must change"
     /previous\[0\]\.attemptsMax/,
     /'owner'/,
     /the type 'order\.\*'/,
-    /feeds\[0\]\.startAt is required/,
+    /^sagascope: error: .*feeds\[0\]\.startAt is required/m,
     /packing.*previous/,
   ])
     expect(stderr).toMatch(problem);
   expect(() => defineSaga("sale", { verison: "2" } as never)).toThrow("'verison'");
+});
+
+it("project check judges a saga that has recommendedOptions as if they were written out", async () => {
+  const chartOf = (options: object) =>
+    sagaBuilder("sale", options).step("pay", { invoke: "pay", compensate: "refund" }).build();
+  const mistakes: Error[] = [];
+
+  const chart = await collectMistakes(mistakes, async () =>
+    chartOf({ ...(recommendedOptions as object) }),
+  );
+
+  expect(mistakes).toHaveLength(1);
+  const advice = /write (.*)/.exec(mistakes[0]?.message ?? "")?.[1];
+  expect(chart).toEqual(chartOf(runInThisContext(`(RetryPolicy) => (${advice})`)(RetryPolicy)));
+  expect(() => chartOf(recommendedOptions)).toThrow("has been removed");
 });
 
 it("project check still lists the mistakes before an error that stops the project from loading", async () => {

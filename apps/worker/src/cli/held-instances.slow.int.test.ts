@@ -1,9 +1,9 @@
 import {
   createClient,
   defineProject,
-  defineSaga,
   PendingError,
   type Project,
+  sagaBuilder,
 } from "@sagascope/core";
 import { checkDeploy, listVersionsInUse } from "@sagascope/core/internal";
 import {
@@ -139,7 +139,7 @@ it("doctor and diagnose report a follow-up whose code is gone, although its saga
     };
     return defineProject({
       name: "shop",
-      machines: [defineSaga("order", { version }).step(name, step).machine()],
+      machines: [sagaBuilder("order", { version }).step(name, step).machine()],
     });
   };
   let engine = await startTestEngine(database, shop("1", "charge"));

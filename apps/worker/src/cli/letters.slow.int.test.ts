@@ -372,6 +372,25 @@ describe("sagascope replay-job", () => {
     ]);
   });
 
+  it("ends a job whose filter matches no dead letter in any project", async () => {
+    const { id, hash, letters } = await preview("--machine", "healthy");
+    expect(letters).toBe(0);
+    for (const mode of [[], REAL]) {
+      const run = await cli(
+        "replay-job",
+        "start",
+        id,
+        "--hash",
+        hash,
+        "--json",
+        "--wait",
+        "2s",
+        ...mode,
+      );
+      expect(json(run.stdout)).toMatchObject({ state: "done", succeeded: 0 });
+    }
+  });
+
   it("exits with 1 if failures pause the job, which can then be resumed or cancelled", async () => {
     for (const n of [1, 2, 3]) await letterOf(`stuck-${n}`);
     const { id, hash } = await preview("--subject", "stuck-");

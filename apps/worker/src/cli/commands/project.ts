@@ -120,9 +120,12 @@ export const projectCheck = defineCommand({
     }
     const unsafe = uncompensated.filter(({ problem, risk }) => (problem ?? risk) !== undefined);
     for (const one of unsafe) output.note(`${subjectsOf(one)}: ${one.problem ?? one.risk}`);
-    const causes = [...(mistakes.length > 0 ? ["correct the errors above"] : []), ...refusals];
-    if (causes.length > 0)
-      throw new CommandFailedError(`a worker would refuse to start: ${causes.join("; ")}`);
+    if (mistakes.length > 0) {
+      for (const refusal of refusals) output.note(`sagascope: error: ${refusal}`);
+      throw new CommandFailedError("a worker would refuse to start: correct the errors above");
+    }
+    if (refusals.length > 0)
+      throw new CommandFailedError(`a worker would refuse to start: ${refusals.join("; ")}`);
     const stranded = unsafe.reduce((sum, { instances }) => sum + instances, 0);
     if (count === 0 && stranded > 0) {
       throw new CommandFailedError(

@@ -1,4 +1,4 @@
-import { defineProject, defineSaga } from "@sagascope/core";
+import { defineProject, sagaBuilder } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
@@ -20,7 +20,7 @@ const order = { machineId: "order" };
  * workers reveal that the code has changed.
  */
 function deploy(attemptsMax: number) {
-  const saga = defineSaga("order")
+  const saga = sagaBuilder("order")
     .step("charge", { invoke, compensate: invoke })
     .step("ship", { invoke })
     .machine();

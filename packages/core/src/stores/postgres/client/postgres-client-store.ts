@@ -36,8 +36,9 @@ import { stateReader } from "./read-state.ts";
 const FIND_MACHINE = "SELECT 1 FROM sagascope.machine WHERE machine_id = $1";
 const FIND_MACHINE_AND_SHARE = `SELECT ${STORED_SHARE} AS share FROM sagascope.machine WHERE machine_id = $1`;
 const LIST_VERSIONS = `SELECT ${VERSION_COLUMNS} FROM sagascope.machine_version WHERE machine_id = $1 ORDER BY id DESC`;
+const UNDEFINED_TABLE = "42P01";
 /** An undefined table, column or function. */
-const OF_OLDER_SCHEMA = ["42P01", "42703", "42883"];
+const OF_OLDER_SCHEMA = [UNDEFINED_TABLE, "42703", "42883"];
 
 const LETTER = `json_build_object('id', l.id, 'eventType', l.event_type,
   'errorName', l.errors -> -1 ->> 'name', 'message', coalesce(l.errors -> -1 ->> 'message', ''))`;
@@ -116,7 +117,12 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
 
   const findMachineAndShare = async (machineId: string): Promise<Share | undefined> => {
     type Row = { readonly share?: string | null };
-    const [row] = await sql.query<Row>("find machine", FIND_MACHINE_AND_SHARE, [machineId]);
+    const [row] = await sql
+      .query<Row>("find machine", FIND_MACHINE_AND_SHARE, [machineId])
+      .catch((error: unknown) => {
+        const isUnmigrated = listed !== undefined && sqlStateOf(error) === UNDEFINED_TABLE;
+        throw isUnmigrated ? wrongShareError(listed, undefined, error) : error;
+      });
     if (row === undefined) throw new UnknownMachineError(machineId);
     if (listed !== undefined && row.share !== shareText(listed))
       throw wrongShareError(listed, row.share ?? undefined);

@@ -34,14 +34,19 @@ const FIND_RUNNING = `
   SELECT j.id, j.actor FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   WHERE s.id = $1 AND j.state IN ('running', 'paused') AND NOT j.dry_run`;
 
-/** `rate_at` starts one item's interval in the past, so that the first item is dispatched immediately. */
+/**
+ * `rate_at` starts one item's interval in the past, so that the first item is dispatched immediately. An empty job is
+ * done at once, because its selection may have no project whose workers could end it.
+ */
 const START = `
   WITH job AS (
     INSERT INTO sagascope.replay_job (id, selection_no, project, kind, state, dry_run, force, reason, actor, canary,
-      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at, approved_by, include_old_keys)
-    SELECT $1, no, project, purpose, 'running', $3, $4, $5, $6, $7, $7::int = 0, $8::double precision, $9, $10, letters,
+      canary_passed, rate, parallel, pause_share, letters, canary_wait_ms, rate_at, approved_by, include_old_keys, finished_at)
+    SELECT $1, no, project, purpose, CASE letters WHEN 0 THEN 'done' ELSE 'running' END,
+      $3, $4, $5, $6, $7, $7::int = 0, $8::double precision, $9, $10, letters,
       CASE WHEN purpose = 'replay' AND NOT $3 THEN $12::int ELSE 0 END,
-      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second', $13, $14
+      clock_timestamp() - coalesce(1 / $8::double precision, 0) * interval '1 second', $13, $14,
+      CASE letters WHEN 0 THEN clock_timestamp() END
     FROM sagascope.letter_selection WHERE id = $2 AND hash = $11
     RETURNING no, selection_no
   ), items AS (
