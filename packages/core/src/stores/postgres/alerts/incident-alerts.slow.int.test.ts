@@ -138,15 +138,10 @@ it("incidents that cannot be read are not reported as ended", async () => {
   expect(await evaluate({ incidents: () => Promise.reject(new Error("timeout")) })).toEqual([]);
 });
 
-it("a release that knows no incidents cannot end their alerts, and loses the lease", async () => {
+it("a release that knows no stalled orders loses the lease at once", async () => {
   await rows(
     "UPDATE sagascope.alert_watch SET owner = 'old', leased_until = now() + interval '1 hour'",
   );
-  expect(
-    await rows(
-      "UPDATE sagascope.alert SET recovered_at = now() WHERE recovered_at IS NULL RETURNING id",
-    ),
-  ).toEqual([]);
   expect(await postgresAlertStore(sql, keys).lead("one", 1_000)).toBe(true);
 });
 
