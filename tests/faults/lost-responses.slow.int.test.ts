@@ -64,8 +64,8 @@ it("an outage that loses 200 responses ends with the books right, and without an
       async () => (await database.pool.query(`SELECT FROM sagascope.${what}`)).rowCount === count,
       WAIT_MS,
     );
-  async function runJob(kind: "lookup" | "replay") {
-    const how = { project: "shop", filter: {}, actor: "on call" };
+  async function runJob(kind: "lookup" | "replay", filter = {}) {
+    const how = { project: "shop", filter, actor: "on call" };
     const { id: selectionId, hash } = await freezeSelection(sql, { ...how, purpose: kind });
     const request = { selectionId, hash, kind, dryRun: false, reason: "the bank is back" };
     const id = await startReplayJob(sql, { ...request, actor: "on call" });
@@ -84,8 +84,10 @@ it("an outage that loses 200 responses ends with the books right, and without an
   bank.isDown = false;
 
   expect((await runJob("lookup"))?.outcomes).toEqual({ found_applied: 120, found_nothing: 5 });
-  // This retries the five that the bank never saw, and refunds the orders that had given up.
-  expect(await runJob("replay")).toMatchObject({ letters: 45, succeeded: 45 });
+  // The first job retries the five that the bank never saw. The second refunds the orders that had stopped retrying.
+  expect(await runJob("replay")).toMatchObject({ letters: 5, succeeded: 5 });
+  const refunds = await runJob("replay", { reason: "unknown_outcome" });
+  expect(refunds).toMatchObject({ letters: 40, succeeded: 40 });
   await awaitCount("instance WHERE status = 'active'", 0);
   await awaitCount("dead_letter WHERE resolved_at IS NULL", 0);
 
