@@ -52,10 +52,10 @@ describe("sagaBuilder", () => {
 
   it("returns a new chart from each build(), and exposes its steps as a frozen copy [SAG-01]", () => {
     const saga = sagaBuilder("s").step("a", { invoke: "A" });
-    const [first, second] = [saga.build(), saga.build()];
     const { steps } = saga;
 
     saga.step("b", { invoke: "B" });
+    const [first, second] = [saga.build(), saga.build()];
 
     expect(first).toEqual(second);
     expect(first).not.toBe(second);
