@@ -49,10 +49,7 @@ it(
 );
 
 it.each([
-  ["turn a step into a forEach", "same version", "got no item"],
-  ["remove compensateOnFailure from a step", "compatibleWith", "has no result to undo"],
   ["rename the fields in a machine with optional fields", "same version", "deposit0 has 1 effects"],
-  ["add tolerate to a forEach", "same version", "cannot read the result"],
   ["rename a wait", "previous, with new routes", "dead letter 'unknown_event'"],
   ["rename a request", "previous, with a new relay", "still in steps.edited.waiting"],
 ] as const)(
@@ -63,6 +60,26 @@ it.each([
 
     expect(passes(shop, change, strategy)).toBe(false);
     expect(await shop.deploy(change.after, strategy)).toContainEqual(expect.stringContaining(harm));
+  },
+  60_000,
+);
+
+it.each([
+  ["turn a step into a forEach", "same version", "got no item"],
+  ["remove compensateOnFailure from a step", "compatibleWith", "has no result to undo"],
+  ["add tolerate to a forEach", "same version", "cannot read the result"],
+] as const)(
+  "a deploy that would give old instances the wrong code holds them instead: %s, %s",
+  async (title, strategy, harm) => {
+    const change = buildChanges(1).find((one) => one.title === title) as Change;
+    const shop = await openShop(change.before);
+
+    expect(shop.check(change.after, strategy)).toContainEqual(
+      expect.objectContaining({ problem: expect.any(String) }),
+    );
+    const violations = await shop.deploy(change.after, strategy);
+    expect(violations).toContainEqual(expect.stringContaining("still in steps.edited"));
+    expect(violations).not.toContainEqual(expect.stringContaining(harm));
   },
   60_000,
 );
