@@ -13,7 +13,7 @@ import { createCallerFactory } from "../../trpc/init.ts";
 import { appRouter } from "../../trpc/router.ts";
 import { actorAs, callerAs, contextAs } from "../../trpc/testing/caller-as.ts";
 
-const GUIDE = new URL("../../../../../../tests/compatibility/samples/0.9.0.txt", import.meta.url);
+const GUIDE = new URL("../../../../../../tests/compatibility/samples/0.10.0.txt", import.meta.url);
 const OVERDUE = "sagascope.overdue";
 const ROUNDS = 3;
 
