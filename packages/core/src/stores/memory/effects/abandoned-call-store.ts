@@ -17,7 +17,7 @@ export function memoryAbandonedCalls(
   const claim = (heldIds: readonly string[]): AbandonedCall[] => {
     const nowMs = db.nowMs();
     const claimed: AbandonedCall[] = [];
-    for (const [id, row] of [...(db.abandonedCalls.entries() ?? [])]) {
+    for (const [id, row] of [...db.abandonedCalls.entries()]) {
       const call = db.effects.get(id);
       if (call === undefined) db.abandonedCalls.remove(id);
       if (call?.project !== project || claimed.length === ABANDONED_CLAIMED_MAX) continue;
