@@ -7,7 +7,7 @@ import { isError, isNativePrototype, isPlainPrototype } from "./realm.ts";
  *
  * - `class`: the code used a method of an unknown class, or tested for that class.
  * - `field`: the code read a field that was left out.
- * - `suspected`: the code may have tested for an unknown class.
+ * - `suspected`: a library may have tested for an unknown class.
  */
 export type LossReporter = (loss: "class" | "field" | "suspected", message: string) => void;
 
@@ -187,16 +187,37 @@ function standIn(value: object, stored: StoredClass, { classes, report }: ClassR
   if (isErrorValue) return base;
   defineHidden(base, INSPECT, () => ({ ...value }));
   // `instanceof` triggers the `getPrototypeOf` trap, but the trap cannot see which class is being tested. `for...in`
-  // and many libraries trigger it too, so a loss may only be suspected.
-  return new Proxy(base, {
-    getPrototypeOf() {
-      if (known) return known;
+  // triggers it too, after `ownKeys`. So do many libraries, which test for built-in classes such as `Date`.
+  let isEnumerating = false;
+  function getPrototypeOf(): object {
+    if (known) return known;
+    if (isEnumerating) isEnumerating = false;
+    else {
       const tested = names.find((name) => classes.tested.has(name));
-      const message = `instanceof ${tested ?? names[0]} is false for a stored value whose class this worker does not know; ${advice}`;
-      report(tested === undefined ? "suspected" : "class", message);
-      return Object.prototype;
-    },
-  });
+      const message = `instanceof cannot be decided for a stored ${tested ?? names[0]}, whose class this worker does not know; ${advice}`;
+      report(
+        tested !== undefined || isCalledByProject(getPrototypeOf) ? "class" : "suspected",
+        message,
+      );
+    }
+    return Object.prototype;
+  }
+  const ownKeys = (target: object): (string | symbol)[] => {
+    isEnumerating = true;
+    return Reflect.ownKeys(target);
+  };
+  return new Proxy(base, { getPrototypeOf, ownKeys });
+}
+
+/** Whether an operator in the project's own code triggered a trap, rather than a package or a built-in function. */
+function isCalledByProject(trap: () => unknown): boolean {
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, trap);
+  // V8 omits the frame of `Symbol.hasInstance` in optimized code. A built-in function has no line number.
+  const [, caller = ""] = String(trace.stack)
+    .split("\n")
+    .filter((line) => !line.includes("Symbol.hasInstance"));
+  return /:\d+\)?$/.test(caller) && !/node_modules|[ (]node:/.test(caller);
 }
 
 /**
