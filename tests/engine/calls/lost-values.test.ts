@@ -32,8 +32,8 @@ class Serializable extends Money {
   }
 }
 class Lazy {
-  get total(): number {
-    throw new Error("not loaded");
+  get total(): Lazy {
+    return new Lazy();
   }
 }
 class Row {
@@ -53,7 +53,7 @@ describe("a value that JSON does not keep", () => {
   it.each<[string, unknown, string[]]>([
     ["private and public fields", new Money(), ["Money"]],
     ["inherited, nested fields", { lines: [{ fee: new Fee() }] }, ["Fee"]],
-    ["a getter", new Lazy(), ["Lazy"]],
+    ["a getter without plain data", new Lazy(), ["Lazy"]],
     ["a missing await", [Promise.resolve()], ["Promise"]],
     ["a data class with a private method", new Row(), []],
     ["toJSON", new Serializable(), []],
@@ -126,7 +126,7 @@ describe("a value that JSON does not keep", () => {
   });
 });
 
-describe("a result's getters", () => {
+describe("an instance's getters", () => {
   class Price {
     readonly euros = 20;
     get cents(): number {
@@ -157,6 +157,31 @@ describe("a result's getters", () => {
     ]);
     expect(await after()).toMatchObject({ state: "completed" });
     expect([charged, warn.mock.calls]).toEqual([[price], []]);
+  });
+
+  it("are also read from a schema's output, an item and a request's data", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    const read: unknown[] = [];
+    const { engine, after } = await startOrder([
+      defineSaga("order", { input: z.any().transform(() => new Price()) })
+        .forEach("pay", {
+          items: () => [new Price()],
+          invoke: async ({ context, input }) => read.push(context.input, input),
+        })
+        .request("hold", {
+          service: "bank",
+          command: "hold",
+          success: "held",
+          timeoutMs: HOUR_MS,
+          data: () => new Price(),
+        })
+        .machine(),
+    ]);
+    await after();
+    const hold = (await engine.inspect.events()).find(({ type }) => type.endsWith("hold"));
+    expect(read).toEqual([price, price]);
+    expect(JSON.parse(hold?.envelope ?? "{}").data).toEqual(price);
+    expect(warn).not.toHaveBeenCalled();
   });
 
   it("are left out if they lead to other objects, and not run if a library added them", () => {

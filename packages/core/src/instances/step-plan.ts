@@ -4,6 +4,7 @@ import { END_EVENT_FIELDS } from "../charts/publish-declaration.ts";
 import { isMarkedPureLogic } from "../charts/pure-logic.ts";
 import type { Assigner } from "../charts/witness.ts";
 import { cloneJson, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import { toStoredJson } from "../kernel/lost-values.ts";
 import { findMaskedParts, withoutParts } from "../kernel/omit-masked.ts";
 import { readJson } from "../kernel/read-json.ts";
 import { isCachedResult } from "../kernel/result-texts.ts";
@@ -102,12 +103,16 @@ function transitionPublication(
 ): Publication {
   const own = context as Record<string, unknown>;
   if (dataFrom !== undefined) {
-    const data = toJsonValue(Object.hasOwn(own, dataFrom) ? own[dataFrom] : null);
+    const data = toStoredJson(Object.hasOwn(own, dataFrom) ? own[dataFrom] : null, dataFrom);
     return { type, data, dataFrom, source: "transition" };
   }
   if (fields === null) return { type, source: "transition" };
   const data = fields.map((field) => [field, Object.hasOwn(own, field) ? own[field] : null]);
-  return { type, data: toJsonValue(Object.fromEntries(data)), source: "transition" };
+  return {
+    type,
+    data: toStoredJson(Object.fromEntries(data), `data of event '${type}'`),
+    source: "transition",
+  };
 }
 
 /** The event that triggered a service call or side effect, with its type converted to the name that the chart uses. */

@@ -1,4 +1,4 @@
-// Warns of class instances whose data JSON does not keep. A call's result also keeps its getters' data, or is refused.
+// Stores a class instance as its public fields and its getters' data, and warns if it holds more.
 
 import { readMember } from "./class-facts.ts";
 import { InvalidJsonError } from "./errors.ts";
@@ -13,7 +13,7 @@ export const LOSSES_MAX = 1_000;
 /** Two levels fewer than other JSON, because a saga's context holds a result without checking it again. */
 export const RESULT_DEPTH_MAX: number = MAX_JSON_DEPTH - 2;
 const MESSAGE =
-  "a class instance was stored as JSON without its private fields and getters; use plain data, or give the class a toJSON method";
+  "a class instance was stored as JSON without its private fields, or a getter that returns no plain data; use plain data, or give the class a toJSON method";
 /** In a class's source: a private field that is not a method, also as TypeScript, Babel, SWC and esbuild compile it, or a built-in's. */
 const PRIVATE_STATE =
   /this\.#[\w$]+(?![\w$(])|_classPrivateField(Set|Init)|_class_private_field_init|__privateGet|\[native code]/;
@@ -71,16 +71,17 @@ export function loggingLosses<Result>(
 }
 
 /**
- * `toJsonValue` for a user's value. It warns of each class whose data the copy lacks.
+ * `toJsonValue` for a user's value. It keeps the data of getters, and warns of each class whose data the copy lacks.
  *
  * @param place the value's name in that warning
+ * @throws {InvalidJsonError} also for a getter that returns private data
  */
 export function toStoredJson(
   value: unknown,
   place: string,
   maxDepth: number = MAX_JSON_DEPTH,
 ): JsonValue {
-  return copySafely(value, maxDepth, (instance) => warnIfLossy(instance, place)) ?? null;
+  return copySafely(value, maxDepth, (instance) => withGetters(instance, place)) ?? null;
 }
 
 /**
@@ -89,8 +90,8 @@ export function toStoredJson(
  * @throws {InvalidJsonError} also for an invalid `Date`, which JSON would write as `null`
  */
 export function toTypedJson(value: unknown, place: string): JsonValue {
-  const onInstance = (instance: object): undefined =>
-    refuseInvalidDate(instance) ?? warnIfLossy(instance, place);
+  const onInstance = (instance: object): object | undefined =>
+    refuseInvalidDate(instance) ?? withGetters(instance, place);
   return copySafely(value, MAX_JSON_DEPTH, onInstance) ?? null;
 }
 
@@ -100,10 +101,9 @@ function refuseInvalidDate(instance: object): undefined {
 }
 
 /**
- * {@link toTypedJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`, and of another
- * instance, its fields and its getters' data.
+ * {@link toTypedJson} for a call's result. Of a fetch `Response`, it keeps `ok` and `status`.
  *
- * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private or has a getter for private data
+ * @throws {InvalidJsonError} also for a stream, or an instance whose data is all private
  */
 export function toStoredResult(result: unknown): JsonValue {
   return copySafely(result, RESULT_DEPTH_MAX, storedPartOf) ?? null;
@@ -118,13 +118,13 @@ function storedPartOf(instance: object): object | undefined {
   const isAllPrivate =
     (tag !== undefined || hidesData(Object.getPrototypeOf(instance))) &&
     Object.values(instance).every((field) => typeof field === "function");
-  if (!isAllPrivate) return withGetters(instance);
+  if (!isAllPrivate) return withGetters(instance, "result");
   const name = instance.constructor?.name || tag;
   throw new InvalidJsonError("value", `an instance of ${name} has no public fields`);
 }
 
 /** An instance's fields, and the values of its getters that are plain data. Undefined if it has only fields. */
-function withGetters(instance: object): object | undefined {
+export function withGetters(instance: object, place: string): object | undefined {
   const prototype: object | null = Object.getPrototypeOf(instance);
   if (!hidesData(prototype)) return undefined;
   const { hasOther, getters } = hiddenDataOf(prototype);
@@ -143,7 +143,9 @@ function withGetters(instance: object): object | undefined {
       throw new InvalidJsonError("value", problem);
     }
   }
-  if (isLossy) warnIfLossy(instance, "result");
+  const { log, owner } = current;
+  if (isLossy && !isDate(instance))
+    log?.(owner, place, String(prototype?.constructor?.name || "anonymous"));
   return fields;
 }
 
@@ -157,14 +159,6 @@ function plainDataOf(value: unknown): JsonValue | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** Warn if an object has data besides its own properties. Only its class is inspected, so no getter runs. */
-export function warnIfLossy(value: object, place: string): undefined {
-  const { log, owner } = current;
-  const prototype: object | null = Object.getPrototypeOf(value);
-  if (log !== undefined && !isDate(value) && hidesData(prototype))
-    log(owner, place, String(prototype?.constructor?.name || "anonymous"));
 }
 
 /** What a class and its ancestors have besides their instances' own properties. */

@@ -5,7 +5,7 @@ import {
   MAX_JSON_DEPTH,
   setProperty,
 } from "./json.ts";
-import { warnIfLossy } from "./lost-values.ts";
+import { withGetters } from "./lost-values.ts";
 import { isCachedResult } from "./result-texts.ts";
 import { asUnreadable, copySafely, isPlain, toJsonValue } from "./to-json-value.ts";
 
@@ -53,7 +53,7 @@ function sharePart(
     return shareProperties(part, earlier, 2, place);
   if (depth === 2 && isCachedResult(part)) return part;
   if (depth === 2 && isCachedResult(earlier) && isCopyOf(earlier, part)) return earlier;
-  return copySafely(part, MAX_JSON_DEPTH - depth, (instance) => warnIfLossy(instance, place));
+  return copySafely(part, MAX_JSON_DEPTH - depth, (instance) => withGetters(instance, place));
 }
 
 /** Whether a value is plain data with the same JSON. Logic gets copies of a saga's results, and hardly ever changes one. */

@@ -4,7 +4,7 @@ import { lastEffectOfStep } from "../../dispatcher/batches/undone-step.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { cloneJson, type JsonObject, type JsonValue } from "../../kernel/json.ts";
-import { toJsonValue } from "../../kernel/to-json-value.ts";
+import { toStoredJson } from "../../kernel/lost-values.ts";
 import { eventsOf } from "../../planner/build-step-commit.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
@@ -157,7 +157,7 @@ function dataOf(
 ): JsonValue {
   const action = compiled.logic.actions?.[dataField] as Assign;
   const change = (action.assignment as Assigner)({ context }, undefined) as JsonObject;
-  return toJsonValue(change[dataField]);
+  return toStoredJson(change[dataField], dataField);
 }
 
 function describe({ request, hasResult, lost }: CompensatingCommand): Finding {
