@@ -1,4 +1,5 @@
 import type { JsonObject } from "../kernel/json.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { type Revival, reviveValue } from "../kernel/stored-value.ts";
 import { MaskedFieldError } from "./errors.ts";
 
@@ -8,7 +9,7 @@ import { MaskedFieldError } from "./errors.ts";
  */
 export function parseAnswer(text: string): JsonObject | undefined {
   try {
-    const { revive, omitted = [], ...answer } = JSON.parse(text) as JsonObject;
+    const { revive, omitted = [], ...answer } = readJson<JsonObject>(text);
     for (const pointer of omitted as string[]) refuseReading(answer, pointer);
     return revive ? (reviveValue(answer, revive as unknown as Revival[]) as JsonObject) : answer;
   } catch {

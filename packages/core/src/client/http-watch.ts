@@ -2,6 +2,7 @@
 
 import { createParser, type EventSourceMessage } from "eventsource-parser";
 import type { JsonObject } from "../kernel/json.ts";
+import { readJson } from "../kernel/read-json.ts";
 import { FAILURE_EVENT, HEARTBEAT_MS } from "./event-stream.ts";
 import type { ProgressSample } from "./watching.ts";
 
@@ -68,7 +69,7 @@ export async function* streamProgress(
         // Events that arrive together have waited for a slow consumer, who needs only the newest.
         const newest = events.findLast(({ event }) => event === undefined);
         life = newest?.id ?? life;
-        if (newest) yield { life: life ?? "", progress: JSON.parse(newest.data) };
+        if (newest) yield { life: life ?? "", progress: readJson(newest.data) };
         controller.signal.throwIfAborted();
         const failed = events.find(({ event }) => event === FAILURE_EVENT);
         failure ??= failed && JSON.parse(failed.data);

@@ -1,10 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { parseAnswer } from "../client/http-answer.ts";
 import { readJson, rereadNames } from "./read-json.ts";
 
 it("reads a property name with an escape sequence after a similar one with a backslash", () => {
   const value = ["x\\", "x\n", 'x"', "C:\\\\", "C:\\a"].map((name) => ({ id: 1, [name]: 2 }));
   expect(readJson(JSON.stringify(value))).toEqual(value);
+  expect(parseAnswer(JSON.stringify({ value }))).toEqual({ value });
 });
 
 it("keeps every name, value and order when it reads the names again", () => {
