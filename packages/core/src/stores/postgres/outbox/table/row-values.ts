@@ -30,7 +30,10 @@ export function payloadOrEmpty({ columns: c, payloadType }: OutboxTable): string
   return `coalesce(o.${c.payload}, ${payloadType.startsWith("json") ? "'null'" : "''"})`;
 }
 
-/** The defect of a row without a payload. */
+/**
+ * The defect of a row without a payload. It is a stored value and must not change: the dead-letter table allows no NULL,
+ * so this text is all that records it there.
+ */
 export const NULL_PAYLOAD = "its payload is NULL";
 
 /** The payload of dead letter `o`; NULL again if {@link payloadOrEmpty} has replaced it, and it is unchanged since. */
