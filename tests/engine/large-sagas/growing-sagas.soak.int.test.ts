@@ -106,17 +106,19 @@ it(
     const order = sagaBuilder("order", { startEvent: "GO" })
       .step("charge", {
         invoke: async ({ context }) => {
-          seen.push(context.input, Object.isFrozen(context.input));
+          seen.push(structuredClone(context.input));
+          Reflect.set(context.input as object, "text", "changed");
           stored = (
             await pool.query("SELECT call, brief_call::json AS brief FROM sagascope.effect")
           ).rows;
         },
       })
+      .step("ship", { invoke: async ({ context }) => void seen.push(context.input) })
       .machine();
     const { client, pool } = await setUp([order]);
     await client.start(order, "o-1", input);
     await client.result(order, "o-1", WAIT);
-    expect(seen).toEqual([input, true]);
+    expect(seen).toEqual([input, input]);
     const event = { payload: input };
     expect(stored).toMatchObject([
       { call: { context: { input }, event }, brief: { context: {}, event } },
