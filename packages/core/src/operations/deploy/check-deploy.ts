@@ -3,6 +3,7 @@ import { ambiguousFunctionsOf } from "../../charts/xstate/ambiguous-functions.ts
 import { COMPATIBLE_REMEDY, raiseVersionText } from "../../planner/machines/judge-code.ts";
 import { compileVersion } from "../../planner/machines/machine-catalog.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
+import { findRenamedFields } from "../../planner/machines/renamed-fields.ts";
 import type { ChartRecord } from "../../ports/records.ts";
 import { type DataParserOf, dataParsersOf } from "../../projects/data-schemas.ts";
 import { machineIdOf, type Project } from "../../projects/define-project.ts";
@@ -13,7 +14,6 @@ import { findChangedResult } from "../../sagas/missing-results.ts";
 import { checkContext, type SampledInstance } from "./check-context.ts";
 import { checkDelivery, type DeliveryCheck } from "./check-delivery.ts";
 import { checkInput } from "./check-input.ts";
-import { findRenamedFields } from "./renamed-fields.ts";
 
 /** A chart version with unfinished work, and some example subjects. */
 export interface VersionInUse extends ChartRecord {

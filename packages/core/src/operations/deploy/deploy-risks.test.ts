@@ -6,6 +6,7 @@ import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition, Route } from "../../projects/project.ts";
 import { defineSaga } from "../../sagas/define-saga.ts";
 import {
+  deploy,
   objections,
   sent,
   started,
@@ -117,8 +118,26 @@ describe("a renamed context field", () => {
   const asCharge = ({ event }: LogicArgs) => ({ chargeId: [event.id, "a, b"].join() });
   const asPayment = ({ event }: LogicArgs) => ({ paymentId: event.id });
 
+  const RENAMED = /store '.*chargeId' in the context, .*paymentId'/;
+
   it.each([
-    ["in a JSON chart", parts({ bill: { chargeId: null } }), parts({ bill: { paymentId: null } })],
+    ["a JSON chart", parts],
+    ["an XState machine", machine],
+  ])("holds the instances of %s until its old code is back", async (_kind, define) => {
+    const [before, after] = [define({ bill: { chargeId: 7 } }), define({ bill: { paymentId: 0 } })];
+    const first = await started(before);
+    expect(verdictOf(projectOf(after), first).problem).toMatch(RENAMED);
+
+    expect((await sent(deploy(after, first), "SENT")).context).toEqual({ bill: { chargeId: 7 } });
+    const restored = deploy(before, first);
+    await restored.advance(60_000);
+    expect((await restored.client.get("m", "s"))?.context).toEqual({
+      bill: { chargeId: 7 },
+      isSent: true,
+    });
+  });
+
+  it.each([
     [
       "if it begins as undefined",
       machine({ chargeId: undefined }, asCharge),
@@ -126,9 +145,7 @@ describe("a renamed context field", () => {
     ],
     ["if only a function sets it", machine({}, asCharge), machine({}, asPayment)],
   ])("puts instances at risk %s", async (_where, before, after) => {
-    expect((await verdictAfter(before, after)).risk).toMatch(
-      /store '.*chargeId' in the context, .*paymentId'/,
-    );
+    expect((await verdictAfter(before, after)).risk).toMatch(RENAMED);
   });
 
   it.each([

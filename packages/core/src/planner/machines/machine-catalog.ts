@@ -8,8 +8,9 @@ import type { ChartRecord } from "../../ports/records.ts";
 import { machineIdOf } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { candidatesFor, type StoredVersion } from "./choose-code.ts";
-import { earlierChartsOf, judgeCode, missingCodeText } from "./judge-code.ts";
+import { earlierChartsOf, judgeCode, missingCodeText, raiseVersionText } from "./judge-code.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
+import { findRenamedFields } from "./renamed-fields.ts";
 
 /** A catalog that loads and compiles chart versions on demand. */
 export interface LazyMachineCatalog extends MachineCatalog {
@@ -94,7 +95,13 @@ export function compileVersion(
         isCompatible: relation === "compatible",
         addedFields: addedFieldsOf(earlierChartsOf(stored), chart, code.logic),
       });
-      const { hold, risk, warning } = judgeCode(stored, candidate, candidates, record.fingerprints);
+      const judgement = judgeCode(stored, candidate, candidates, record.fingerprints);
+      const renamed = relation === "own" ? findRenamedFields(stored.chart, runtime) : undefined;
+      const {
+        hold = renamed && `${renamed}: ${raiseVersionText(stored.chart)}`,
+        risk,
+        warning,
+      } = judgement;
       why ||= hold ?? "";
       isRefused ||= hold !== undefined;
       // Once a better candidate was rejected, do not fall back to a risky one.

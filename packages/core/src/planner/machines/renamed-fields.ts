@@ -10,8 +10,13 @@ import {
 } from "../../charts/xstate/loaded-machine.ts";
 import { contextsOf, contextText, fieldsText } from "../../instances/computed-context.ts";
 import type { JsonValue } from "../../kernel/json.ts";
-import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import type { SampledInstance } from "./check-context.ts";
+import type { MachineRuntime } from "./machine-runtime.ts";
+
+/** A running instance's snapshot, and its first one unless that has expired. */
+interface Snapshots {
+  readonly snapshot: JsonValue;
+  readonly start: { readonly snapshot: JsonValue } | null;
+}
 
 interface FieldChanges {
   /** Fields that instances hold, and that the new code does not set. */
@@ -24,12 +29,13 @@ interface FieldChanges {
  * Find a context that both loses and gains a field, which is what a rename looks like: the new code would read an
  * initial value instead of the stored one.
  *
+ * @param sample - without it, only the initial contexts are compared
  * @returns a sentence fragment that follows "machine 'm' version 1"
  */
 export function findRenamedFields(
   stored: Chart,
   { saga, definition, compiled }: MachineRuntime,
-  sample: readonly SampledInstance[] = [],
+  sample: readonly Snapshots[] = [],
 ): string | undefined {
   if (saga !== undefined) return undefined;
   const { xstate } = definition.logic;
@@ -59,7 +65,7 @@ export function findRenamedFields(
 function sampledChanges(
   { name, original }: LoadedMachine,
   added: readonly string[],
-  sample: readonly SampledInstance[],
+  sample: readonly Snapshots[],
 ): FieldChanges | undefined {
   const assigned = assignedFieldsOf(original);
   if (assigned === undefined) return undefined;
