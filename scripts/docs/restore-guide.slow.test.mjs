@@ -3,10 +3,10 @@
 import { describe, expect, it } from "vitest";
 import { fromPromise, setup } from "xstate";
 import {
+  defineSaga,
   durableCall,
   fromXState,
   NonRetryableError,
-  sagaBuilder,
 } from "../../packages/sagascope/src/index.ts";
 import { openShop } from "./payment-shop.mjs";
 
@@ -189,7 +189,7 @@ describe("a saga that waits for an event", () => {
   /** A backup has a saga that waits a day for its approval. It is approved, charges, and is restored after `ageMs`. */
   async function loseApproval(ageMs) {
     const keys = [];
-    const expense = sagaBuilder("expense")
+    const expense = defineSaga("expense")
       .waitFor("approval", { event: "APPROVE", timeoutMs: DAY_MS })
       .step("charge", { invoke: async ({ idempotencyKey }) => keys.push(idempotencyKey) })
       .machine();

@@ -1,4 +1,10 @@
-import { defineProject, fromXState, jsonLogger, sagaBuilder } from "@sagascope/core";
+import {
+  defineProject,
+  defineSaga,
+  fromXState,
+  jsonLogger,
+  NonRetryableError,
+} from "@sagascope/core";
 import { createApiToken } from "@sagascope/core/internal";
 import { eventually, publish, sized, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPg } from "@sagascope/core/postgres";
@@ -19,6 +25,11 @@ function quoting(data: unknown): Error {
 
 function reject(data: unknown): never {
   throw quoting(data);
+}
+
+function refuse(data: unknown): never {
+  const { message, cause } = quoting(data);
+  throw new NonRetryableError(message, { cause });
 }
 
 const payout = setup({
@@ -68,8 +79,8 @@ const project = defineProject({
   topics: [{ name: "audited" }, { name: "events" }, { name: "commands" }],
   machines: [
     { ...fromXState(payout), searchable: ["note"] },
-    sagaBuilder("order")
-      .step("charge", { invoke: async ({ context }) => reject(context.input) })
+    defineSaga("order")
+      .step("charge", { invoke: async ({ context }) => refuse(context.input) })
       .machine(),
   ],
   feeds: [

@@ -2,7 +2,7 @@ import {
   createClient,
   createEnvelope,
   defineProject,
-  sagaBuilder,
+  defineSaga,
   silentLogger,
 } from "@sagascope/core";
 import { openCheckedPool, RELEASE } from "@sagascope/core/internal";
@@ -34,7 +34,7 @@ async function setUp({ migrated = true, charge = async (): Promise<unknown> => 1
     await Promise.all([client.close(), checked.end()]);
     await database.drop();
   });
-  const order = sagaBuilder("order").step("charge", { invoke: charge }).machine();
+  const order = defineSaga("order").step("charge", { invoke: charge }).machine();
   const project = defineProject({ name: "shop", machines: [order] });
   const options = { databaseUrl: database.url, logger: silentLogger, env: {} };
   const run = async (text: string) => (await database.pool.query(text)).rows;

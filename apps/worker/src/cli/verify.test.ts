@@ -28,7 +28,7 @@ describe("sagascope verify", () => {
     expect(stdout).toContain("[silent] 'charge' has no compensation");
     expect(stdout).toContain("[silent]: in production, no dead letter would report it");
     expect(stdout).toContain("raise the saga's 'version'");
-    expect(stdout).toContain("3. 'ship' fails -> failed");
+    expect(stdout).toContain("3. 'ship' fails with a non-retryable error -> failed");
     expect(stderr).toContain("1 finding to fix or accept");
   });
 
@@ -41,7 +41,13 @@ describe("sagascope verify", () => {
       passed: true,
       complete: true,
       machines: [
-        { machine: "careful", findings: [{ id: "effect_left:charge", severity: "dead_letter" }] },
+        {
+          machine: "careful",
+          findings: [
+            { id: "effect_left:charge", severity: "dead_letter" },
+            { id: "cannot_finish:charge", severity: "dead_letter" },
+          ],
+        },
       ],
     });
     expect((await verify("careful", "--fail-on", "dead-letter")).code).toBe(1);
@@ -50,7 +56,7 @@ describe("sagascope verify", () => {
   it("prints two lines for a sound saga, and lists its dead letters only on request", async () => {
     expect((await verify("careful")).stdout.split("\n")).toEqual([
       expect.stringMatching(/^careful: complete search of \d+ states$/),
-      "0 silent, 0 warnings, 1 ending in a dead letter (list with --all)",
+      "0 silent, 0 warnings, 2 ending in a dead letter (list with --all)",
     ]);
     for (const flag of ["--all", "--paths", "--fail-on=dead-letter"])
       expect((await verify("careful", flag)).stdout).toContain("(effect_left:charge)");

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import type { JsonObject } from "../kernel/json.ts";
+import { NonRetryableError } from "../kernel/retry-errors.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import { machineDocumentOf, systemDocumentOf } from "../projects/project-documents.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { compileSchema } from "../schemas/compile-schema.ts";
 import { partOf, resolved } from "../schemas/resolve-schema.ts";
 import { tradingProjects } from "../testing/fixtures/asyncapi/trading-projects.ts";
@@ -182,10 +183,14 @@ it("a saga's real events fit their documented schemas, however it ends", async (
   const failing =
     (when: string) =>
     async ({ subject }: { readonly subject: string }) => {
-      if (subject.includes(when)) throw Object.assign(new Error("no"), { code: "E_NO" });
+      if (subject.includes(when))
+        throw Object.assign(new NonRetryableError("no"), { code: "E_NO" });
       return { token: 1234, large: subject === "large" ? "x ".repeat(300_000) : "" };
     };
-  const saga = sagaBuilder("order", { input: z.object({ password: z.int() }) })
+  const saga = defineSaga("order", {
+    input: z.object({ password: z.int() }),
+    publishResults: ["hold", "copy", "wrap", "ship"],
+  })
     .step("hold", { invoke: failing("never"), compensate: failing("stuck") })
     .step("copy", { invoke: failing("never") })
     .step("wrap", { invoke: failing("never"), when: () => false })

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { collectMistakes } from "../kernel/mistakes.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { defineProject } from "./define-project.ts";
 import type { MachineDefinition } from "./project.ts";
 
 const saga = (version: string) =>
-  sagaBuilder("order", { version })
+  defineSaga("order", { version })
     .step("charge", { invoke: async () => 1 })
     .machine();
 

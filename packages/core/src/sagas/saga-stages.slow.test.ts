@@ -5,6 +5,7 @@ import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { sized } from "../testing/fixtures/soak.ts";
 import { createMemoryEngine, type MemoryEngine } from "../testing/kit/memory-engine.ts";
+import { defineSaga } from "./define-saga.ts";
 import { RetryPolicy } from "./retry-policy.ts";
 import { sagaBuilder } from "./saga-builder.ts";
 
@@ -14,7 +15,7 @@ const engineOf = (machine: MachineDefinition) =>
 describe("a step that waits for an event", () => {
   type Decision = { type: "APPROVE"; by: string } | { type: "REJECT" };
   const approval = (undone: string[]) =>
-    sagaBuilder<{ room: string }, Decision>("booking", { startEvent: "booking.requested" })
+    defineSaga<{ room: string }, Decision>("booking", { startEvent: "booking.requested" })
       .step("reserve", {
         invoke: async ({ context }) => ({ held: context.input.room, at: new Date(0) }),
         compensate: async ({ context }) => void undone.push(context.results.reserve.held),
@@ -138,7 +139,7 @@ describe("parallel steps", () => {
   });
 
   it("are rejected if one has the same name as any other step of the saga", () => {
-    const saga = () => sagaBuilder("s").step("a", { invoke: "A" });
+    const saga = () => defineSaga("s").step("a", { invoke: "A" });
     expect(() => saga().parallel("p", { a: { invoke: "A" } })).toThrow("duplicate step 'a'");
     expect(() => saga().waitFor("a", { event: "GO" })).toThrow("duplicate step 'a'");
     expect(() => saga().parallel("p", {})).toThrow("needs at least one step");
@@ -149,7 +150,7 @@ describe("parallel steps", () => {
 it("a non-retryable error skips a step's retries and backoff", async () => {
   let calls = 0;
   const invoke = () => Promise.reject(new NonRetryableError(`void ${++calls}`));
-  const saga = sagaBuilder("s")
+  const saga = defineSaga("s")
     .step("pay", { invoke, retry: new RetryPolicy({ maxAttempts: 4, baseMs: 9_000 }) })
     .machine();
   const { client } = engineOf(saga);
@@ -160,9 +161,12 @@ it("a non-retryable error skips a step's retries and backoff", async () => {
 });
 
 it("the error of a saga whose compensation failed describes the compensation's failure, not the original step failure", async () => {
-  const saga = sagaBuilder("s")
-    .step("deposit", { invoke: async () => 1, compensate: () => Promise.reject(new Error("503")) })
-    .step("bill", { invoke: () => Promise.reject(new Error("declined")) })
+  const saga = defineSaga("s")
+    .step("deposit", {
+      invoke: async () => 1,
+      compensate: () => Promise.reject(new NonRetryableError("503")),
+    })
+    .step("bill", { invoke: () => Promise.reject(new NonRetryableError("declined")) })
     .machine();
   const { client } = engineOf(saga);
   await client.start(saga, "s", undefined);

@@ -4,11 +4,11 @@ import { chartVersionOf } from "../projects/chart-version.ts";
 import { defineProject } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import type { SagaOptions } from "./builder-types.ts";
+import { defineSaga } from "./define-saga.ts";
 import { InvalidSagaError } from "./errors.ts";
-import { sagaBuilder } from "./saga-builder.ts";
 
 const rental = (options?: SagaOptions, step = "bill") =>
-  sagaBuilder("rental", options)
+  defineSaga("rental", options)
     .step(step, { invoke: async () => 1 })
     .machine();
 
@@ -30,8 +30,8 @@ it.each([undefined, { version: undefined }])(
   },
 );
 
-it.each([2, "", " ", {}])("sagaBuilder rejects the invalid version %o", (version) => {
-  const declare = () => sagaBuilder("rental", { version: version as string });
+it.each([2, "", " ", {}])("defineSaga rejects the invalid version %o", (version) => {
+  const declare = () => defineSaga("rental", { version: version as string });
 
   expect(declare).toThrow(InvalidSagaError);
   expect(declare).toThrow("version must be a non-empty string");

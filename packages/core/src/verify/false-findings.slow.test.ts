@@ -3,8 +3,8 @@ import { assign, createMachine, fromPromise } from "xstate";
 import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { verifyProject } from "./verify-project.ts";
 
 function alarmsOf(states: object, verify: VerifySettings = { once: [] }): readonly string[] {
@@ -72,7 +72,7 @@ it("verify reports the same for a saga whose lookups can find a refusal", () => 
   const run = async () => null;
   const verify = (options: object) => {
     const retry = new RetryPolicy({ maxAttempts: 2 });
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("reserve", { invoke: run, compensate: run })
       .step("charge", { invoke: run, compensate: run, retry, ...options })
       .step("ship", { invoke: run, pivot: true, ...options })

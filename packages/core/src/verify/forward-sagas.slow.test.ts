@@ -4,6 +4,7 @@ import { defineProject } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { fromSaga } from "../sagas/child-saga.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { RetryPolicy } from "../sagas/retry-policy.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import type { Finding } from "./report.ts";
@@ -22,11 +23,11 @@ const request = (name: string) => ({
   retry,
 });
 const undoRequest = { command: "release", success: "released", timeoutMs: 1_000, retry };
-const charged = () => sagaBuilder<{ ms: number }>("m").step("charge", undoable);
+const charged = () => defineSaga<{ ms: number }>("m").step("charge", undoable);
 const shipped = () => charged().step("ship", { invoke, pivot: true, retry });
-const packing = sagaBuilder("packing").step("pack", undoable).machine();
-const posting = sagaBuilder("posting").step("post", { invoke, pivot: true }).machine();
-const nested = sagaBuilder("nested").step("inner", { invoke: posting, input }).machine();
+const packing = defineSaga("packing").step("pack", undoable).machine();
+const posting = defineSaga("posting").step("post", { invoke, pivot: true }).machine();
+const nested = defineSaga("nested").step("inner", { invoke: posting, input }).machine();
 
 /** The findings of a search that must be complete within a few states. */
 function findingsOf(machine: MachineDefinition): readonly Finding[] {
@@ -114,7 +115,7 @@ describe("verify", () => {
     ["NO", "event 'NO' arrives"],
     ["timeout", "timer of 'steps.a' fires"],
   ])("follows a condition on the result '%s' of a wait", (result, cause) => {
-    const saga = sagaBuilder("m")
+    const saga = defineSaga("m")
       .waitFor("a", wait)
       .step("between", { invoke, readOnly: true })
       .step("fine", { invoke, when: ({ context }) => context.results.a.event === result })
@@ -132,7 +133,8 @@ describe("verify", () => {
       { pauseOn: (error: unknown) => Object(error).code !== "DECLINED" },
     ],
   ] as const)("suggests a pivot if a later step %s", (_title, options) => {
-    const saga = charged()
+    const saga = sagaBuilder("m")
+      .step("charge", undoable)
       .step("ship", { invoke })
       .step("mail", { invoke, readOnly: true, ...options });
     expect(alarmsOf(saga.machine())).toMatchObject([
@@ -149,7 +151,9 @@ describe("verify", () => {
   });
 
   it("lists the steps that can pause, but not a batch that tolerates every failure", () => {
-    const saga = shipped()
+    const saga = sagaBuilder("m")
+      .step("charge", undoable)
+      .step("ship", { invoke, pivot: true, retry })
       .request("a", request("a"))
       .forEach("b", { items, invoke, tolerate: { share: 1 } });
     expect(idsOf(saga.machine()).filter((id) => id.startsWith("cannot_finish"))).toEqual([

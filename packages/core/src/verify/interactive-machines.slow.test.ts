@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { defineProject, outboundTopicOf, type Project } from "../projects/define-project.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { reproducePath } from "../testing/fixtures/sagas/reproduce-path.ts";
 import {
   call,
@@ -293,7 +293,7 @@ describe("verify, on an event that is ignored or dead-lettered if it arrives ear
 describe("verify's warnings about effects", () => {
   const approval = { externalEvents: ["APPROVE"] };
   const saga = (wait: { timeoutMs?: number }) =>
-    sagaBuilder("m")
+    defineSaga("m")
       .step("charge", undoable)
       .waitFor("approval", { event: "APPROVE", ...wait });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { assign, createMachine, fromPromise, sendTo } from "xstate";
 import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { call, never, projectOf, undoable } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import type { MachineVerification } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
@@ -72,7 +72,7 @@ describe("verify, on declared calls that it does not reach", () => {
   });
 
   it("names a saga's steps beyond the limit, including one that had only started", () => {
-    const saga = sagaBuilder("m").step("charge", undoable).step("ship", { invoke: never });
+    const saga = defineSaga("m").step("charge", undoable).step("ship", { invoke: never });
 
     const [result] = verifyProject(projectOf(saga.machine()), { statesMax: 2 });
 

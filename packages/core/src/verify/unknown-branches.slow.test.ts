@@ -12,7 +12,7 @@ import {
 import type { LogicArgs } from "../charts/logic.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { VerifySettings } from "../projects/verify-settings.ts";
-import { sagaBuilder } from "../sagas/saga-builder.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { never, projectOf, undoable } from "../testing/fixtures/sagas/seeded-sagas.ts";
 import { verifyProject } from "./verify-project.ts";
 
@@ -200,7 +200,7 @@ describe("verify, on code that branches on unknown data", () => {
 
 describe("verify, on a saga step whose condition reads process.env", () => {
   it("explores both the true and the false branch", () => {
-    const saga = sagaBuilder("m")
+    const saga = defineSaga("m")
       .step("insure", { invoke: never, when: () => process.env.NO_SUCH_SWITCH === "1" })
       .step("ship", undoable)
       .machine();

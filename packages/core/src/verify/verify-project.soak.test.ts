@@ -5,6 +5,7 @@ import { engineNow } from "../kernel/engine-time.ts";
 import { defineProject, type Project } from "../projects/define-project.ts";
 import { fromXState } from "../projects/from-xstate.ts";
 import type { MachineDefinition } from "../projects/project.ts";
+import { defineSaga } from "../sagas/define-saga.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import {
   call,
@@ -102,7 +103,7 @@ describe("verify, on correct machines", () => {
     [
       "a sleep until a date from the input",
       projectOf(
-        sagaBuilder<{ at: string }>("m")
+        defineSaga<{ at: string }>("m")
           .step("charge", undoable)
           .sleep("rest", { until: ({ context }) => context.input.at })
           .step("ship", undoable)
@@ -201,7 +202,7 @@ it("verify leaves an eventless loop on unknown data, and reports the search as b
 });
 
 describe("verify's analysis of event sources", () => {
-  const waiting = sagaBuilder("m").waitFor("approval", { event: "APPROVE" }).machine();
+  const waiting = defineSaga("m").waitFor("approval", { event: "APPROVE" }).machine();
   const routes = [{ topic: "events", type: "approved", machine: "m", event: "APPROVE" }];
   const unanswered = "unanswered_wait:steps.approval";
   const states = { open: { on: { APPROVE: "closed" } }, closed: { type: "final" } };
@@ -277,14 +278,11 @@ describe("verify's analysis of event sources", () => {
 });
 
 describe("assertVerified", () => {
-  const faulty = sagaBuilder("m")
-    .step("charge", { invoke: never })
-    .step("ship", undoable)
-    .machine();
+  const faulty = defineSaga("m").step("charge", { invoke: never }).step("ship", undoable).machine();
 
   it("throws with the steps that lead to a silent failure, unless verify.accept lists the finding", () => {
     expect(() => assertVerified(projectOf(faulty))).toThrow(
-      /effect_left:charge.*\n.*\n.*'charge' succeeds.*\n.*3\. 'ship' fails -> failed/,
+      /effect_left:charge.*\n.*\n.*'charge' succeeds.*\n.*3\. 'ship' fails with a non-retryable error -> failed/,
     );
 
     const accepting = projectOf(faulty, {

@@ -2,6 +2,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   sagaBuilder,
@@ -17,7 +18,7 @@ async function refuse(): Promise<void> {
   throw new NonRetryableError("refused by the depot");
 }
 
-const parcel = sagaBuilder<string>("parcel")
+const parcel = defineSaga<string>("parcel")
   .step("pack", { invoke: succeed, compensate: refuse })
   .step("label", { invoke: succeed, compensate: refuse })
   .machine();

@@ -2,9 +2,10 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
-  sagaBuilder,
+  RetryPolicy,
 } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -13,16 +14,16 @@ import { callerAs } from "../trpc/testing/caller-as.ts";
 
 const reason = "the carrier is back";
 let carrier: { fault?: Error; parcels: number };
-const shipment = sagaBuilder("shipment")
+const shipment = defineSaga("shipment")
   .step("send", {
-    pauseOn: "retryable-error",
+    retry: new RetryPolicy({ maxAttempts: 1 }),
     async invoke() {
       if (carrier.fault) throw carrier.fault;
       carrier.parcels += 1;
     },
   })
   .machine();
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("charge", { invoke: async () => null, pivot: true })
   .step("ship", { invoke: shipment, input: () => ({}) })
   .machine();

@@ -1,17 +1,18 @@
-import { fromSaga, fromXState, NonRetryableError, RetryPolicy, sagaBuilder } from "@sagascope/core";
+import { defineSaga, fromSaga, fromXState, NonRetryableError, RetryPolicy } from "@sagascope/core";
 import { setup } from "xstate";
 
 const DAY_MS = 86_400_000;
 const done = async (): Promise<string> => "ok";
 const undoable = { invoke: done, compensate: done };
+const once = new RetryPolicy({ maxAttempts: 1 });
 const lostAnswer = (): Error => Object.assign(new Error("hang up"), { code: "ECONNRESET" });
 
-const parcel = sagaBuilder<{ isHeld: boolean }>("parcel")
+const parcel = defineSaga<{ isHeld: boolean }>("parcel")
   .step("label", undoable)
   .waitFor("pickup", { event: "PICKED", when: ({ context }) => context.input.isHeld })
   .machine();
 
-const sale = sagaBuilder<{ fault: string }>("sale")
+const sale = defineSaga<{ fault: string }>("sale")
   .step("charge", undoable)
   .waitFor("review", {
     event: ["APPROVE", "WAIVE"],
@@ -31,6 +32,7 @@ const sale = sagaBuilder<{ fault: string }>("sale")
     items: () => ["Ada", "Bo", "Cy"],
     tolerate: { count: 1 },
     compensate: done,
+    retry: once,
     async invoke({ context: { input }, index }) {
       if (index === 1 && input.fault === "tolerated") throw new NonRetryableError("closed");
       if (index === 1 && input.fault === "lostItem") throw lostAnswer();
@@ -38,6 +40,7 @@ const sale = sagaBuilder<{ fault: string }>("sale")
   })
   .step("ship", {
     pivot: true,
+    retry: once,
     async invoke({ context: { input } }) {
       if (input.fault === "refused") throw new NonRetryableError("no route");
       if (input.fault === "doubt") throw lostAnswer();

@@ -1,17 +1,13 @@
-import { defineProject, RetryPolicy, sagaBuilder } from "@sagascope/core";
+import { defineProject, defineSaga } from "@sagascope/core";
 
 const invoke = async () => null;
-const undoable = {
-  invoke,
-  compensate: invoke,
-  compensateRetry: new RetryPolicy({ maxAttempts: 3 }),
-};
+const undoable = { invoke, compensate: invoke };
 
 export default defineProject({
   name: "unverified",
   machines: [
-    sagaBuilder("careful").step("charge", undoable).machine(),
-    sagaBuilder("careless").step("charge", { invoke }).step("ship", undoable).machine(),
+    defineSaga("careful").step("charge", undoable).machine(),
+    defineSaga("careless").step("charge", { invoke }).step("ship", undoable).machine(),
     {
       chart: {
         id: "stopping",

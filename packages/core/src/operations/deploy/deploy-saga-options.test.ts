@@ -5,6 +5,7 @@ import { defineProject } from "../../projects/define-project.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { fromSaga } from "../../sagas/child-saga.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { checkDeploy } from "./check-deploy.ts";
@@ -12,27 +13,33 @@ import { checkDeploy } from "./check-deploy.ts";
 const invoke = async () => null;
 const retry = new RetryPolicy();
 const [one, two] = [
-  sagaBuilder("one").step("x", { invoke }),
-  sagaBuilder("two").step("x", { invoke }),
+  defineSaga("one").step("x", { invoke }),
+  defineSaga("two").step("x", { invoke }),
 ];
 const child = (saga: typeof one) => ({ invoke: saga.machine(), input: () => ({}) });
 const step = (a: object = {}, b: object = {}) =>
-  sagaBuilder("m")
+  defineSaga("m")
     .step("a", { invoke, ...a })
     .step("b", { invoke, ...b })
     .machine();
-const batch = (options: object = {}) =>
+/** A step that pauses only if its options say so. */
+const builtStep = (options: object) =>
   sagaBuilder("m")
+    .step("a", { invoke, ...options })
+    .step("b", { invoke })
+    .machine();
+const batch = (options: object = {}) =>
+  defineSaga("m")
     .forEach("a", { items: () => [], invoke, ...options })
     .machine();
 const continues = { timeoutMs: 1, onTimeout: "continue" } as const;
 const wait = (options: object = {}) =>
-  sagaBuilder("m")
+  defineSaga("m")
     .waitFor("a", { event: "A", ...options })
     .waitFor("z", { event: "Z", ...continues })
     .machine();
 const request = (options: object = {}) =>
-  sagaBuilder("m")
+  defineSaga("m")
     .request("a", {
       service: "s",
       command: "do",
@@ -105,15 +112,15 @@ describe("project check", () => {
     [
       "problem",
       "may read the result of 'new'",
-      sagaBuilder("m").waitFor("a", computed).machine(),
-      sagaBuilder("m").step("new", { invoke }).waitFor("a", computed).machine(),
+      defineSaga("m").waitFor("a", computed).machine(),
+      defineSaga("m").step("new", { invoke }).waitFor("a", computed).machine(),
     ],
     ["warning", "without 'pivot' of step 'a'", step({ retry }), step({ retry, ...pivot })],
     [
       "warning",
       "'pauseOn' for the timeout",
-      step({ timeoutMs: 1 }),
-      step({ timeoutMs: 1, ...pauses }),
+      builtStep({ timeoutMs: 1 }),
+      builtStep({ timeoutMs: 1, ...pauses }),
     ],
     ["warning", "the change to 'pauseOn'", request(pauses), request()],
     ["warning", "'pauseOn' of step 'a'", request(pauses), request({ pauseOn: "any-error" })],
@@ -140,16 +147,17 @@ describe("project check", () => {
   it.each([
     ["reordered events", wait(list), wait({ event: ["B", "A"] })],
     ["a retry for a call that can pause", step(pivot), step({ ...pivot, retry })],
-    ["the removal of a call's pauseOn", step({ ...pauses, retry }), step({ retry })],
+    ["the removal of a call's pauseOn", builtStep({ ...pauses, retry }), builtStep({ retry })],
   ])("passes %s", (_title, before, after) => {
     expect(verdictOf(before, after)).toEqual({});
   });
 
   it("warns that running children will not give their parent a new result", () => {
+    const shorter = sagaBuilder("one").step("x", { invoke });
     const longer = sagaBuilder("one").step("x", { invoke }).step("y", { invoke }).machine();
-    expect(verdictOf(one.machine(), step(child(one)), longer).warning).toMatch(
+    expect(verdictOf(shorter.machine(), step(child(one)), longer).warning).toMatch(
       /step 'y'.*parent 'm'/,
     );
-    expect(verdictOf(one.machine(), step(), longer)).toEqual({});
+    expect(verdictOf(shorter.machine(), step(), longer)).toEqual({});
   });
 });

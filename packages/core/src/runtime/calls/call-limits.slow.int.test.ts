@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Client } from "../../client/client.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { ServicePolicy } from "../../projects/project.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createClient } from "../../stores/create-client.ts";
 import { fromPg } from "../../stores/postgres/sql.ts";
 import { diagnoseSubject } from "../../stores/postgres/subjects/diagnose-subject.ts";
@@ -50,12 +50,12 @@ it("limits on service calls apply across workers, retries and restarts, and a wa
   const answered = new Promise<void>((resolve) => {
     answer = resolve;
   });
-  const saga = sagaBuilder("bill", { unrecognizedErrors: "assume-no-effect" })
+  const saga = defineSaga("bill")
     .step("charge", {
       async invoke({ subject, attempt }) {
         requests.push(subject);
         await answered;
-        if (subject === "a1" && attempt === 1) throw new Error("declined");
+        if (subject === "a1" && attempt === 1) throw new Error("busy");
       },
       retry,
       timeoutMs: HOUR_MS / 2,
@@ -85,7 +85,7 @@ it("limits on service calls apply across workers, retries and restarts, and a wa
       "a1",
       "the service's rate limit of 3 per hour",
       "retrying",
-      "charge failed (declined), and attempt 2",
+      "charge failed (busy), and attempt 2",
     );
     expect(requests).toEqual(["a1", "b1", "a2"]);
 

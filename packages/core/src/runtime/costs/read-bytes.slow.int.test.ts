@@ -5,7 +5,7 @@ import { silentLogger } from "../../kernel/logger.ts";
 import { NonRetryableError } from "../../kernel/retry-errors.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { FeedRecord } from "../../projects/feed.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { publishEvents } from "../../stores/postgres/outbox/publish-events.ts";
 import { registerProject } from "../../stores/postgres/projects/register-project.ts";
@@ -59,10 +59,10 @@ it("a feed ends its batches at the byte budget, skips nothing, and returns to fu
 });
 
 it("upkeep reads large snapshots one at a time, and still indexes and groups all of them", async () => {
-  const parcel = sagaBuilder("parcel")
+  const parcel = defineSaga("parcel")
     .step("print", { invoke: () => Promise.reject(new NonRetryableError("out of paper")) })
     .machine();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("ship", { invoke: parcel, input: () => ({}) })
     .machine();
   const machines = [parcel, { ...order, searchable: ["input.buyer"] }];

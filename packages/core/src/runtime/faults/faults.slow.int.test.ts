@@ -1,7 +1,7 @@
 import { EventEmitter, once } from "node:events";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { storyOf } from "../../testing/fixtures/operations/story-of.ts";
 import {
   makeFaultyPools,
@@ -24,7 +24,7 @@ const HOUR_MS = 3_600_000;
 const calls: string[] = [];
 const line = new EventEmitter();
 
-const saga = sagaBuilder("parcel", { startEvent: "START" }).step("send", {
+const saga = defineSaga("parcel", { startEvent: "START" }).step("send", {
   invoke: "send",
   timeoutMs: 60_000,
 });

@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { type Chart, parseChart } from "@sagascope/core/charts";
 import { chartGraph, reachabilityOf } from "@sagascope/core/internal/charts";
 import { describe, expect, it } from "vitest";
@@ -327,7 +327,7 @@ function tallyOf(steps: readonly StepFact[]): NonNullable<InstanceFacts["earlier
 
 describe("marksOf for a saga with a request/reply step and a skipped step", () => {
   const chart = parseChart(
-    sagaBuilder("order")
+    defineSaga("order")
       .step("discount", { when: () => false, invoke: "discount", compensate: "revoke" })
       .request("pay", {
         service: "payments",
@@ -379,7 +379,7 @@ it.each([
   (guard, mark) => {
     const call = async () => null;
     const items = { items: () => [1], invoke: call, compensate: call };
-    const chart = parseChart(sagaBuilder("payroll").forEach("pay", items).build());
+    const chart = parseChart(defineSaga("payroll").forEach("pay", items).build());
     const undo = "compensating.pay";
     const { id } = chartGraph(chart).transitions.find(
       (one) => one.event === "done.invoke.compensate_pay" && one.guard === guard,
@@ -398,7 +398,7 @@ it.each([
 
 it("does not claim that a failed parallel step had nothing to undo", () => {
   const steps = { a: { invoke: "a", compensate: "undoA" }, b: { invoke: "b" } };
-  const chart = parseChart(sagaBuilder("order").parallel("both", steps).build());
+  const chart = parseChart(defineSaga("order").parallel("both", steps).build());
   const history = [
     step(1, "steps.both", "done.state.order.steps.both", "compensating.a"),
     step(2, "compensating.a", "", "failed"),
@@ -413,7 +413,7 @@ it.each([
 ])(
   "does not mark a saga as compensated if %s shows a skipped compensation",
   (_source, causeKind, undoings) => {
-    const saga = sagaBuilder("order")
+    const saga = defineSaga("order")
       .step("a", { invoke: "a", compensate: "undoA" })
       .step("b", { invoke: "b" });
     const history = [
@@ -437,7 +437,7 @@ it.each([
   ["byHand", "compensated", "compensated"],
   ["kept", "visited", "failed"],
 ] as const)("marks a skipped compensation by its answer: %s", (undoing, mark, ending) => {
-  const saga = sagaBuilder("order")
+  const saga = defineSaga("order")
     .step("a", { invoke: "a", compensate: "undoA" })
     .step("b", { invoke: "b" });
   const { states } = marksIn(parseChart(saga.build()), {

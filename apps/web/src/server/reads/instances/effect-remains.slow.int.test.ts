@@ -3,6 +3,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   sagaBuilder,
@@ -19,7 +20,7 @@ const failWith = (error: Error) => (): Promise<void> => Promise.reject(error);
 const refuse = failWith(new NonRetryableError("refused"));
 const hangUp = failWith(Object.assign(new Error("hang up"), { code: "ECONNRESET" }));
 
-const parcel = sagaBuilder<string>("parcel")
+const parcel = defineSaga<string>("parcel")
   .step("pack", { invoke: succeed, compensate: succeed })
   .machine();
 

@@ -3,6 +3,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   sagaBuilder,
@@ -38,7 +39,7 @@ const TIMES = {
 type Input = { readonly customer: string };
 const refunds: (string | undefined)[] = [];
 let isBankClosed = true;
-const stock = sagaBuilder<Input>("stock")
+const stock = defineSaga<Input>("stock")
   .step("reserve", { invoke: async ({ context }) => context.input, compensate: async () => {} })
   .machine();
 const order = sagaBuilder<Input>("order")

@@ -2,6 +2,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   RetryPolicy,
   sagaBuilder,
@@ -32,7 +33,7 @@ const order = sagaBuilder<string, { type: "PAID" }>("order")
   .waitFor("payment", { event: "PAID" })
   .machine();
 
-const payout = sagaBuilder("payout")
+const payout = defineSaga("payout")
   .step("hold", { invoke: async () => {}, compensate: async () => {} })
   .forEach("pay", { items: () => [1, 2], invoke: async () => {} })
   .step("notify", { invoke: async () => {} })

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { eventually } from "../../../testing/fixtures/eventually.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
@@ -15,7 +15,7 @@ it("keeps property names with a backslash in JSON columns, results and contexts"
   const database = await createTestDatabase();
   const seen: unknown[] = [];
   const results = { short: FILES, long: { files: Array(6_000).fill(FILES).flat() } };
-  const saga = sagaBuilder("backup")
+  const saga = defineSaga("backup")
     .step("short", { invoke: async () => results.short })
     .step("long", { invoke: async () => results.long })
     .waitFor("approved", { event: "APPROVED", timeoutMs: 60_000 })

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { preparePreview } from "../../../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../../operations/preview/preview-history.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import {
   createTestDatabase,
   type TestDatabase,
@@ -57,7 +57,7 @@ it("the preview reproduces every step of unchanged parents and children", async 
   expect(steps.reproduced).toBeGreaterThan(50);
 });
 
-const label = sagaBuilder("label")
+const label = defineSaga("label")
   .step("print", { invoke: async () => null })
   .machine();
 
@@ -65,7 +65,7 @@ it.each([
   ["would run the saga 'label' instead of the saga 'parcel'", 5, { pack: { invoke: label } }],
   ["in another shape", 5, { pack: { tolerate: { count: 1 } } }],
   ["would no longer tolerate", 1, { tip: { tolerate: { count: 0 } } }],
-  ["dead letter (paused)", 1, { charge: { pauseOn: "retryable-error" } }],
+  ["dead letter (paused)", 1, { charge: { pauseOn: "any-error" } }],
 ])("the preview reports: %s", async (title, instances, edits) => {
   expect((await previewOf(edits)).groups).toMatchObject([
     { title: expect.stringContaining(title), instances },

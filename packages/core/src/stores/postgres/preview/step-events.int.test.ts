@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { preparePreview } from "../../../operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../../operations/preview/preview-history.ts";
 import { defineProject, type Project } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
 import { createPostgresClient } from "../client/postgres-client.ts";
@@ -10,7 +10,7 @@ import { fromPgPool } from "../sql.ts";
 import { postgresPreviewSource } from "./postgres-preview-source.ts";
 
 function projectOf(stepEvents: boolean): Project {
-  const order = sagaBuilder("order", { stepEvents })
+  const order = defineSaga("order", { stepEvents })
     .step("charge", { invoke: async () => 1 })
     .step("ship", { invoke: async () => 2 });
   return defineProject({ name: "shop", machines: [order.machine()] });

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { tablesMentioning } from "../../../testing/fixtures/postgres/tables-mentioning.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import {
@@ -40,7 +40,7 @@ it("the deploy guide's retention leaves a finished order's data only in the audi
   );
   const [, letterDays] = /letterRetention: \{ resolvedMs: (\d+) \* 86_400_000 \}/.exec(GUIDE) ?? [];
   let isUp = false;
-  const order = sagaBuilder<{ customer: string }>("order")
+  const order = defineSaga<{ customer: string }>("order")
     .step("ship", {
       async invoke({ context }) {
         if (!isUp) throw new NonRetryableError(`no label for ${context.input.customer}`);

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
@@ -21,7 +21,7 @@ it("a charge that was in flight when its worker was retired gets a dead letter i
       topics: ["in", { name: "events", onUnknown: "ignore" }],
       routes: [{ topic: "in", type: "START", machine: "order" }],
       machines: [
-        sagaBuilder("order", { startEvent: "START" })
+        defineSaga("order", { startEvent: "START" })
           .step("charge", { timeoutMs: 3_600_000, invoke, compensate: async () => null })
           .machine(),
       ],
