@@ -1,26 +1,33 @@
 import { describe, expect, it } from "vitest";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { readLedger } from "../../../packages/core/src/stores/memory/lanes/read-ledger.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 
 const SUBJECTS = ["a", "b", "c", "d"];
 const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1, jitter: "none" });
 
 /** Start four orders on one slot. A request takes 7 s of its 10 s, unless it is named in `failing`. */
-async function setUp({ step = {}, service = {}, failing = "", callMs = 7_000 } = {}) {
+async function setUp(
+  { step = {}, service = {}, failing = "", callMs = 7_000 } = {},
+  declare: DeclareSaga = defineSaga,
+) {
   const clock = simulatedClock();
   const requests: string[] = [];
   const send =
     (name: string) =>
     async ({ subject, attempt }: { subject: string; attempt: number }) => {
       requests.push(`${name} ${subject}`);
-      if (failing === name && attempt === 1) throw new Error("declined");
+      if (failing === name && attempt === 1)
+        throw name === "ship" ? new NonRetryableError("no van") : new Error("busy");
       await clock.sleep(callMs);
     };
-  const order = sagaBuilder("order", { unrecognizedErrors: "assume-no-effect" })
+  const order = declare("order")
     .step("charge", {
       invoke: send("charge"),
       timeoutMs: 10_000,
@@ -61,7 +68,7 @@ describe("a worker without a free slot", () => {
   });
 
   it("counts a timeout from the launch of its call", async () => {
-    const { statesAfter } = await setUp({ callMs: 12_000 });
+    const { statesAfter } = await setUp({ callMs: 12_000 }, sagaBuilder);
     expect((await statesAfter(21_999))[1]).toEqual({ steps: "charge" });
     expect((await statesAfter(1))[1]).toBe("failed");
   });

@@ -2,9 +2,13 @@ import { describe, expect, it } from "vitest";
 import { createActor, fromPromise, setup, toPromise } from "xstate";
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { durableCall } from "../../../packages/core/src/instances/actors/remote-actors.ts";
-import { RetryAfterError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import {
+  NonRetryableError,
+  RetryAfterError,
+} from "../../../packages/core/src/kernel/retry-errors.ts";
 import { saveProgress } from "../../../packages/core/src/kernel/save-progress.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
@@ -21,18 +25,22 @@ const refuse = async () => {
 };
 const PLACES = {
   "a saga step": (invoke: (call: Call) => Promise<unknown>) =>
+    defineSaga("order")
+      .step("work", { invoke, retry, timeoutMs: 5_000, keyLifetimeMs: Infinity })
+      .machine(),
+  "a step whose retries are in its chart": (invoke: (call: Call) => Promise<unknown>) =>
     sagaBuilder("order")
       .step("work", { invoke, retry, timeoutMs: 5_000, keyLifetimeMs: Infinity })
       .machine(),
   "a compensation": (compensate: (call: Call) => Promise<unknown>) =>
-    sagaBuilder("order")
+    defineSaga("order")
       .step("work", {
         invoke: async () => 1,
         compensate,
         compensateRetry: retry,
         compensateTimeoutMs: 5_000,
       })
-      .step("fail", { invoke: refuse })
+      .step("fail", { invoke: () => Promise.reject(new NonRetryableError("sold out")) })
       .machine(),
   "a call that the engine retries": (invoke: (call: Call) => Promise<unknown>) => ({
     ...sagaBuilder("order").step("work", { invoke }).machine(),
@@ -126,7 +134,7 @@ describe("Retry-After", () => {
 
   it("does not delay the failure of a step that has no attempt left", async () => {
     const bench = sagaBench((clock) =>
-      PLACES["a saga step"]((call) =>
+      PLACES["a step whose retries are in its chart"]((call) =>
         call.attempt < 3 ? refuse() : asking(() => ({ retryAfter: 3_600 }))(call, clock),
       ),
     );

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { ServicePolicy } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -8,6 +9,7 @@ import {
   type MemoryEngine,
 } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 
 const key: NonNullable<ServicePolicy["perKey"]>["key"] = ({ context }) => context.input.tenant;
 
@@ -15,12 +17,16 @@ const key: NonNullable<ServicePolicy["perKey"]>["key"] = ({ context }) => contex
  * A one-step saga, and a fake provider that records each request. `answer` returns a request's duration in
  * milliseconds, or throws to fail it.
  */
-function billing(answer: (subject: string, attempt: number) => number = () => 0, step = {}) {
+function billing(
+  answer: (subject: string, attempt: number) => number = () => 0,
+  step = {},
+  declare: DeclareSaga = defineSaga,
+) {
   const clock = simulatedClock();
   const startMs = clock.now().getTime();
   const requests: string[] = [];
   const seen = { inFlight: 0, most: 0 };
-  const saga = sagaBuilder("bill")
+  const saga = declare("bill")
     .step("charge", {
       async invoke({ subject, attempt }) {
         requests.push(`${subject} at ${clock.now().getTime() - startMs}`);
@@ -96,7 +102,7 @@ describe("a step's timeout", () => {
   });
 
   it("is measured from the start of the call, and a timed-out call keeps its concurrency slot until it returns", async () => {
-    const { deploy, requests, seen } = billing(() => 5_000, { timeoutMs: 1_000 });
+    const { deploy, requests, seen } = billing(() => 5_000, { timeoutMs: 1_000 }, sagaBuilder);
     const engine = deploy({ concurrency: 1 });
     await start(engine, "a1", "a2");
     await engine.advance(5_999);
@@ -109,7 +115,9 @@ describe("a step's timeout", () => {
   });
 
   it("eventually frees the concurrency slot of a call that never returns", async () => {
-    const { deploy, requests } = billing((subject) => (subject === "a1" ? 1e9 : 0));
+    const { deploy, requests } = billing((subject) => (subject === "a1" ? 1e9 : 0), {
+      retry: new RetryPolicy({ maxAttempts: 1 }),
+    });
     const engine = deploy({ concurrency: 1, timeoutMs: 2_000 });
     await start(engine, "a1", "a2");
     await engine.advance(10_000);
@@ -158,7 +166,7 @@ describe("per-key limits on service calls", () => {
   it("apply to forEach items that were queued before the limits were deployed, using a key from the saga's context", async () => {
     const clock = simulatedClock();
     const paid: string[] = [];
-    const saga = sagaBuilder("bill")
+    const saga = defineSaga("bill")
       .forEach("pay", {
         items: () => [1, 2, 3],
         concurrency: 3,

@@ -2,10 +2,12 @@ import { describe, expect, it } from "vitest";
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { decodeEnvelope } from "../../../packages/core/src/envelope/decode-envelope.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { createOutboxQueue } from "../../../packages/core/src/outbox/queue/outbox-queue.ts";
 import { createOutboxRelay } from "../../../packages/core/src/outbox/relay/outbox-relay.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
   createMemoryOutbox,
@@ -20,7 +22,7 @@ const HOUR_MS = 3_600_000;
 
 /** A saga whose second step fails, so that the first must be compensated. */
 const undoing = () =>
-  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+  defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
     .step("charge", { invoke: "chargeCard" });
 
@@ -28,7 +30,7 @@ describe("a saga in its dead-letter state", () => {
   it("finishes compensating when resumed, and its dead letter is resolved [LIM-12] [LIM-08]", async () => {
     let isDown = true;
     const bench = sagaBench(undoing(), {
-      chargeCard: failing("card declined"),
+      chargeCard: () => Promise.reject(new NonRetryableError("card declined")),
       releaseStock: (call, n) => (isDown ? failing("warehouse down")(call, n) : "released"),
     });
     const engine = createMemoryEngine(bench.project);

@@ -1,10 +1,12 @@
 // Faults that the simulation's generated operator found, each reduced to its smallest family.
+
 import { describe, expect, it } from "vitest";
 import { setup } from "xstate";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
@@ -14,16 +16,17 @@ import {
 } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";
-import { HOUR_MS } from "../sagas/forward-shop.ts";
+import { type DeclareSaga, HOUR_MS } from "../sagas/forward-shop.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
 
 const input = () => ({});
+const once = new RetryPolicy({ maxAttempts: 1 });
 const DAY_MS = 24 * HOUR_MS;
 
 describe("a step's key", () => {
   it("is kept if the retry after an inconclusive refusal was never made", async () => {
     const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 5 * HOUR_MS, maxMs: 5 * HOUR_MS });
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("charge", {
         invoke: () => Promise.reject(Object.assign(new Error("slow down"), { status: 429 })),
         compensate: async () => undefined,
@@ -38,13 +41,13 @@ describe("a step's key", () => {
 
 describe("client.result of a parent", () => {
   it.each([
-    ["unknown outcome", { pack: "lost" }],
+    ["unknown outcome", { pack: "unconfirmed" }],
     ["failed refund", { send: "refused", "undo pack": "refused" }],
   ] as const)("names the dead letter of its child's %s", async (_what, faults) => {
     const bank = createBank();
     for (const [name, fault] of Object.entries(faults)) bank.faults.set(name, fault);
-    const shipment = sagaBuilder("shipment").step("pack", bank.step("pack")).machine();
-    const order = sagaBuilder("order")
+    const shipment = defineSaga("shipment").step("pack", bank.step("pack")).machine();
+    const order = defineSaga("order")
       .step("ship", { invoke: shipment, input })
       .step("send", bank.step("send"))
       .machine();
@@ -62,11 +65,11 @@ describe("a saga that is paused after its pivot, at a child that took an irrever
   it("is advised to restart the child, and then completes", async () => {
     const bank = createBank();
     bank.faults.set("post", "refused");
-    const notice = sagaBuilder("notice")
+    const notice = defineSaga("notice")
       .step("print", { invoke: bank.step("print").invoke })
       .step("post", { invoke: bank.step("post").invoke })
       .machine();
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("ship", { invoke: bank.step("ship").invoke, pivot: true })
       .step("notify", { invoke: notice, input })
       .machine();
@@ -147,10 +150,10 @@ describe("a late success", () => {
 
 describe("a saga that cannot undo a failed child, whose result an operator supplied", () => {
   it("is advised to skip that compensation, and then finishes", async () => {
-    const shipment = sagaBuilder("shipment")
+    const shipment = defineSaga("shipment")
       .waitFor("packed", { event: "PACKED", timeoutMs: 1.5 * HOUR_MS })
       .machine();
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("ship", { invoke: shipment, input })
       .waitFor("paid", { event: "PAID", timeoutMs: 0.75 * HOUR_MS })
       .machine();
@@ -165,7 +168,7 @@ describe("a saga that cannot undo a failed child, whose result an operator suppl
 
 describe("a saga that is paused at a child, which failed after an irreversible step", () => {
   const noticeOf = (bank: ReturnType<typeof createBank>) =>
-    sagaBuilder("notice")
+    defineSaga("notice")
       .step("print", { invoke: bank.step("print").invoke })
       .step("post", { invoke: bank.step("post").invoke })
       .machine();
@@ -173,7 +176,7 @@ describe("a saga that is paused at a child, which failed after an irreversible s
   it("can abandon that child as its pivot", async () => {
     const bank = createBank({ post: "refused" });
     const notice = noticeOf(bank);
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("charge", bank.step("charge"))
       .step("notify", { invoke: notice, input, pivot: true })
       .machine();
@@ -185,8 +188,8 @@ describe("a saga that is paused at a child, which failed after an irreversible s
   it("can repeat that step, although a dead letter between them was resolved without an answer", async () => {
     const bank = createBank({ post: "refused" });
     const notice = noticeOf(bank);
-    const mail = sagaBuilder("mail").step("write", { invoke: notice, input }).machine();
-    const order = sagaBuilder("order")
+    const mail = defineSaga("mail").step("write", { invoke: notice, input }).machine();
+    const order = defineSaga("order")
       .step("notify", { invoke: mail, input, pauseOn: "any-error" })
       .machine();
     const { act, settle } = await startFamily([order, mail, notice]);
@@ -199,7 +202,7 @@ describe("a saga that is paused at a child, which failed after an irreversible s
 
 describe("a step that was undone twice", () => {
   it("stays reported when its service confirms a second copy of the refund", async () => {
-    const order = sagaBuilder("order").request("charge", CHARGE).machine();
+    const order = defineSaga("order").request("charge", CHARGE).machine();
     const { work, run, summary } = await startIncident(createBank(), [order]);
     await work();
     await run("replay");
@@ -212,9 +215,10 @@ describe("a step that was undone twice", () => {
   it("is avoided if a restart compensates it again before the skipped refund lands", async () => {
     const bank = createBank();
     const keys: string[] = [];
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("charge", {
         ...bank.step("charge"),
+        compensateRetry: once,
         compensateTimeoutMs: 1_000,
         compensate: ({ idempotencyKey }): Promise<unknown> =>
           shop.engine.clock.sleep(keys.push(idempotencyKey) === 1 ? DAY_MS : 0),
@@ -233,7 +237,7 @@ describe("a step that was undone twice", () => {
 
 describe("the late success of a request whose compensation a replay has sent", () => {
   it("makes the dry run of an answer warn of that command", async () => {
-    const order = sagaBuilder("order").request("charge", CHARGE).machine();
+    const order = defineSaga("order").request("charge", CHARGE).machine();
     const { queue, work, run } = await startIncident(createBank(), [order]);
     await run("replay");
     await work(queue.splice(0, 1));
@@ -247,10 +251,11 @@ describe("the late success of a request whose compensation a replay has sent", (
 
 describe("a replayed compensation that succeeds after its timeout", () => {
   it("publishes that the step is compensated", async () => {
-    const bank = createBank({ charge: "lost" });
-    const order = sagaBuilder("order")
+    const bank = createBank({ charge: "unconfirmed" });
+    const order = defineSaga("order")
       .step("charge", {
         invoke: bank.step("charge").invoke,
+        compensateRetry: once,
         compensateTimeoutMs: 1_000,
         compensate: (): Promise<unknown> => shop.engine.clock.sleep(HOUR_MS / 2),
       })
@@ -265,7 +270,7 @@ describe("a replayed compensation that succeeds after its timeout", () => {
 describe("a late success after a skip with the answer kept", () => {
   it("can be answered as undone, although a later compensation was resumed", async () => {
     const bank = createBank({ "undo reserve": "refused" });
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("reserve", bank.step("reserve"))
       .request("charge", { ...CHARGE, compensateOnFailure: true })
       .machine();
@@ -279,7 +284,7 @@ describe("a late success after a skip with the answer kept", () => {
 });
 
 describe("a request with an unknown outcome", () => {
-  const order = sagaBuilder("order").request("charge", CHARGE).machine();
+  const order = defineSaga("order").request("charge", CHARGE).machine();
 
   it("is not refunded after an undo by hand, although its success arrives twice", async () => {
     const { queue, work, run, kinds } = await startIncident(createBank(), [order]);
@@ -302,11 +307,11 @@ describe("an answer about a whole child", () => {
   /** Abandoning the child as the pivot gives the parent an unknown outcome of its own. */
   async function withSkippedRefund() {
     const bank = createBank({ post: "refused" });
-    const payment = sagaBuilder("payment")
+    const payment = defineSaga("payment")
       .request("charge", CHARGE)
       .step("post", bank.step("post"))
       .machine();
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("pay", { invoke: payment, input, pivot: true })
       .machine();
     const shop = await startIncident(bank, [order, payment], new Set(["charge"]));
@@ -329,8 +334,8 @@ describe("an answer about a whole child", () => {
 
   it("does not cover a success that the child learns of afterwards", async () => {
     const bank = createBank();
-    const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
-    const order = sagaBuilder("order")
+    const payment = defineSaga("payment").request("charge", CHARGE).machine();
+    const order = defineSaga("order")
       .step("ship", { invoke: bank.step("ship").invoke, pivot: true })
       .step("pay", { invoke: payment, input })
       .machine();
@@ -348,8 +353,8 @@ describe("an answer about a whole child", () => {
 describe("a retry that is refused again is advised last", () => {
   it("for the refund of a child that its parent undoes", async () => {
     const bank = createBank({ ship: "refused", "undo charge": "refused" });
-    const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
-    const order = sagaBuilder("order")
+    const payment = defineSaga("payment").request("charge", CHARGE).machine();
+    const order = defineSaga("order")
       .step("pay", { invoke: payment, input })
       .step("ship", bank.step("ship"))
       .machine();
@@ -361,7 +366,7 @@ describe("a retry that is refused again is advised last", () => {
 
   it("for a paused request, whose first refusal may arrive after its timeout", async () => {
     const bank = createBank({ charge: "refused" });
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("ship", { invoke: bank.step("ship").invoke, pivot: true })
       .request("charge", { ...CHARGE, compensate: null })
       .machine();
@@ -375,8 +380,8 @@ describe("a retry that is refused again is advised last", () => {
 
   it("for a pivot child in doubt, which a cancelled saga does not restart", async () => {
     const bank = createBank({ post: "resent" });
-    const shipment = sagaBuilder("shipment").step("post", bank.step("post")).machine();
-    const order = sagaBuilder("order")
+    const shipment = defineSaga("shipment").step("post", bank.step("post")).machine();
+    const order = defineSaga("order")
       .step("ship", { invoke: shipment, input, pivot: true })
       .machine();
     const { engine, kinds } = await startIncident(bank, [order, shipment]);
@@ -388,11 +393,11 @@ describe("a retry that is refused again is advised last", () => {
 
   it("for a pivot child whose compensation fails too", async () => {
     const bank = createBank({ post: "refused", "undo pack": "refused" });
-    const shipment = sagaBuilder("shipment")
+    const shipment = defineSaga("shipment")
       .step("pack", bank.step("pack"))
       .step("post", bank.step("post"))
       .machine();
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("ship", { invoke: shipment, input, pivot: true })
       .machine();
     const { run, kinds } = await startIncident(bank, [order, shipment]);
@@ -404,9 +409,9 @@ describe("a retry that is refused again is advised last", () => {
 });
 
 describe("a machine that the failure of its saga has stopped", () => {
-  async function startStopped(faults: Faults) {
+  async function startStopped(faults: Faults, declare: DeclareSaga = defineSaga) {
     const bank = createBank(faults);
-    const renewal = sagaBuilder("renewal")
+    const renewal = declare("renewal")
       .step("charge", bank.step("charge"))
       .step("extend", bank.step("extend"))
       .machine();
@@ -424,7 +429,7 @@ describe("a machine that the failure of its saga has stopped", () => {
   }
 
   it("restarts that saga, although an earlier resume could only read its outcome", async () => {
-    const { bank, run, summary } = await startStopped({ charge: "dropped" });
+    const { bank, run, summary } = await startStopped({ charge: "dropped" }, sagaBuilder);
     bank.faults.clear();
     await run("resume");
     await run("resolve", { answer: "no-effect" });
@@ -448,9 +453,9 @@ describe("a machine that the failure of its saga has stopped", () => {
 });
 
 describe("a request that a deploy has moved into a child", () => {
-  const payment = sagaBuilder("payment").request("charge", CHARGE).machine();
+  const payment = defineSaga("payment").request("charge", CHARGE).machine();
   const approved = (version: string) =>
-    sagaBuilder("order", { version }).waitFor("approval", { event: "APPROVED" });
+    defineSaga("order", { version }).waitFor("approval", { event: "APPROVED" });
   const before = approved("1").request("charge", CHARGE).machine();
   const after = approved("2").step("charge", { invoke: payment, input }).machine();
   const approve = async ({ client, advance }: MemoryEngine): Promise<void> => {

@@ -1,31 +1,38 @@
 import { describe, expect, it } from "vitest";
 import { setup } from "xstate";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
 
 const input = () => ({});
 const EVERYTHING = ["charge", "duties", "file", "pack", "send"];
 
-/** order › shipment › customs. The order overrides the assumption of `customs` about unrecognised errors, unless `options` leaves that to the default. */
-async function start(
-  faults: Faults,
-  options: object = { unrecognizedErrors: "unknown" },
-  ship = {},
-) {
+/**
+ * order › shipment › customs. With `inherited`, `customs` is a `sagaBuilder` saga whose assumption that an unrecognised error
+ * had no effect is overridden by its parents. With `assumed`, all three are from `sagaBuilder`, and the assumption holds.
+ */
+async function start(faults: Faults, errors?: "inherited" | "assumed", ship = {}) {
   const bank = createBank(faults);
-  const customs = sagaBuilder("customs", { unrecognizedErrors: "assume-no-effect" })
+  const declare: DeclareSaga = errors === "assumed" ? sagaBuilder : defineSaga;
+  const innermost: SagaBuilder = errors
+    ? sagaBuilder("customs", { unrecognizedErrors: "assume-no-effect" })
+    : defineSaga("customs");
+  const customs = innermost
     .step("duties", bank.step("duties"))
     .step("file", bank.step("file"))
     .machine();
-  const shipment = sagaBuilder("shipment")
+  const shipment = declare("shipment")
     .step("pack", bank.step("pack"))
     .step("clear", { invoke: customs, input })
     .machine();
-  const order = sagaBuilder("order", options)
+  const order = declare("order")
     .step("charge", bank.step("charge"))
     .step("ship", { invoke: shipment, input, ...ship })
     .step("send", bank.step("send"))
@@ -135,26 +142,30 @@ describe("a grandchild's failed refund", () => {
 });
 
 describe("a grandchild's unknown outcome", () => {
-  it.each(["lost", "hidden"] as const)(
-    "(%s) is one dead letter, whose replay refunds it",
-    async (fault) => {
-      const { bank, act, settle, summary, ledger } = await start({ file: fault });
-      expect((await summary()).letters).toEqual(["customs: unknown_outcome"]);
-      expect((await ledger())[1]).toMatchObject({ state: "unknown" });
-      expect(await act({ kind: "restart" })).toMatchObject({ outcome: "refused" });
-      await settle("replay", "customs");
-      expect(await summary()).toEqual(ROLLED_BACK);
-      expect((await ledger())[1]).toMatchObject({ state: "undone" });
-      expect(bank.books()).toEqual([]);
-    },
-  );
+  it.each([
+    ["unconfirmed", undefined],
+    ["lost", "inherited"],
+    ["hidden", "inherited"],
+  ] as const)("(%s) is one dead letter, whose replay refunds it", async (fault, errors) => {
+    const { bank, act, settle, summary, ledger } = await start({ file: fault }, errors);
+    expect((await summary()).letters).toEqual(["customs: unknown_outcome"]);
+    expect((await ledger())[1]).toMatchObject({ state: "unknown" });
+    expect(await act({ kind: "restart" })).toMatchObject({ outcome: "refused" });
+    await settle("replay", "customs");
+    expect(await summary()).toEqual(ROLLED_BACK);
+    expect((await ledger())[1]).toMatchObject({ state: "undone" });
+    expect(bank.books()).toEqual([]);
+  });
 
   it.each([
     ["dropped", "no-effect"],
-    ["lost", "kept"],
-    ["lost", "undone"],
+    ["unconfirmed", "kept"],
+    ["unconfirmed", "undone"],
   ] as const)("(%s) is applied once after the answer %s and a restart", async (fault, answer) => {
-    const { bank, act, settle, ledger } = await start({ file: fault });
+    const { bank, act, settle, ledger } = await start(
+      { file: fault },
+      fault === "dropped" ? "inherited" : undefined,
+    );
     if (answer === "undone") bank.reverseByHand("file");
     await settle("resolve", "customs");
     expect((await act({ kind: "restart" })).refusals.join()).toContain("again with an answer");
@@ -166,7 +177,7 @@ describe("a grandchild's unknown outcome", () => {
   });
 
   it("takes no other answer once a restart has used the kept key", async () => {
-    const { bank, act, settle } = await start({ file: "lost" });
+    const { bank, act, settle } = await start({ file: "unconfirmed" });
     await settle("resolve", "customs", "kept");
     bank.faults.clear();
     await act({ kind: "restart" });
@@ -219,8 +230,8 @@ describe("a late charge whose refund was skipped", () => {
 
 describe("a kept charge that a restart has called again", () => {
   async function restarted(faults: Faults, options = {}) {
-    const bank = createBank({ charge: "lost" });
-    const order = sagaBuilder("order")
+    const bank = createBank({ charge: "unconfirmed" });
+    const order = defineSaga("order")
       .step("charge", { ...bank.step("charge"), ...options })
       .step("send", bank.step("send"))
       .machine();
@@ -259,7 +270,10 @@ describe("a kept charge that a restart has called again", () => {
   it("takes no other answer once the saga has completed with a result that an operator supplied", async () => {
     const { act, summary, refusalsOf } = await restarted(
       { charge: "refused" },
-      { pauseOn: (error: { code?: string }) => error.code === "DECLINED" },
+      {
+        retry: new RetryPolicy({ maxAttempts: 1 }),
+        pauseOn: (error: { code?: string }) => error.code === "DECLINED",
+      },
     );
     await act({ kind: "skip", output: { id: "charge" } });
     expect((await summary()).states).toEqual(["order: completed"]);
@@ -268,7 +282,7 @@ describe("a kept charge that a restart has called again", () => {
 });
 
 it("a restart keeps the key of a grandchild's step that is only assumed to have had no effect", async () => {
-  const { bank, act, summary, ledger } = await start({ file: "hidden" }, {});
+  const { bank, act, summary, ledger } = await start({ file: "hidden" }, "assumed");
   expect(await summary()).toEqual(ROLLED_BACK);
   expect((await ledger())[1]).toMatchObject({ state: "assumed" });
   bank.faults.clear();
@@ -292,10 +306,7 @@ it.each(["step", "child"])(
     const bank = createBank({ leave: "resent" });
     const leave = { invoke: bank.step("leave").invoke };
     const shipment = sagaBuilder("shipment").step("leave", bank.step("leave")).machine();
-    const charged = sagaBuilder("order", { unrecognizedErrors: "unknown" }).step(
-      "charge",
-      bank.step("charge"),
-    );
+    const charged = defineSaga("order").step("charge", bank.step("charge"));
     const order =
       form === "step"
         ? charged.step("ship", { ...leave, pivot: true }).machine()
@@ -310,7 +321,9 @@ it.each(["step", "child"])(
 );
 
 it("skipping a failed child is not advised, and its dry run says what that means", async () => {
-  const { engine, act, settle } = await start({ file: "lost" }, {}, { pauseOn: "any-error" });
+  const { engine, act, settle } = await start({ file: "unconfirmed" }, undefined, {
+    pauseOn: "any-error",
+  });
   await settle("resolve", "customs", "kept");
   const actions = diagnoseInMemory(engine.database, "o-1").diagnosis?.causes[0]?.actions;
   expect(actions?.map(({ kind }) => kind)).toEqual(["resume", "compensate"]);
@@ -343,7 +356,7 @@ it("client.result names the grandchild's failed step and its code", async () => 
 });
 
 describe("an order that is paused at a failed child", () => {
-  const paused = () => start({ file: "hidden" }, {}, { pauseOn: "any-error" });
+  const paused = () => start({ file: "hidden" }, "assumed", { pauseOn: "any-error" });
 
   it.each(["resume", "replay", "restart the child"])("goes on after one %s", async (how) => {
     const { bank, act, settle, summary } = await paused();
@@ -357,11 +370,9 @@ describe("an order that is paused at a failed child", () => {
   });
 
   it("cannot undo a result that an operator supplied, and does not call it undone", async () => {
-    const { bank, act, summary, ledger } = await start(
-      { file: "refused" },
-      {},
-      { pauseOn: "any-error" },
-    );
+    const { bank, act, summary, ledger } = await start({ file: "refused" }, undefined, {
+      pauseOn: "any-error",
+    });
     bank.faults.set("send", "refused");
     await act({ kind: "skip", output: {} });
     expect((await summary()).letters).toEqual(["order: dead_letter_state"]);
@@ -377,17 +388,19 @@ describe("an order that is paused at a failed child", () => {
 });
 
 describe("a forEach of children", () => {
-  async function startParcels(faults: Faults) {
+  async function startParcels(faults: Faults, isAssumed = false) {
     const bank = createBank(faults);
-    const parcel = sagaBuilder<{ name: string }>("parcel", {
-      unrecognizedErrors: "assume-no-effect",
-    })
+    const declare: DeclareSaga = isAssumed ? sagaBuilder : defineSaga;
+    const begun: SagaBuilder<{ name: string }> = isAssumed
+      ? sagaBuilder<{ name: string }>("parcel", { unrecognizedErrors: "assume-no-effect" })
+      : defineSaga<{ name: string }>("parcel");
+    const parcel = begun
       .step("label", {
         invoke: (call) => bank.perform(call.context.input.name, call),
         compensate: (call) => bank.step(call.context.input.name).compensate(call),
       })
       .machine();
-    const order = sagaBuilder("order")
+    const order = declare("order")
       .step("charge", bank.step("charge"))
       .forEach("ship", {
         items: () => ["a", "b", "c"],
@@ -416,7 +429,7 @@ describe("a forEach of children", () => {
   });
 
   it("keeps the key of an item's child across a restart", async () => {
-    const { bank, act } = await startParcels({ b: "hidden" });
+    const { bank, act } = await startParcels({ b: "hidden" }, true);
     expect(bank.books()).toEqual(["b"]);
     bank.faults.clear();
     await act({ kind: "restart" });
@@ -429,11 +442,11 @@ it.each(["kept", "undone"] as const)(
   async (answer) => {
     const bank = createBank();
     bank.faults.set("send", "refused");
-    const shipment = sagaBuilder("shipment")
+    const shipment = defineSaga("shipment")
       .step("pack", bank.step("pack"))
       .step("leave", { invoke: bank.step("leave").invoke, pivot: true })
       .machine();
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("ship", { invoke: shipment, input })
       .step("send", bank.step("send"))
       .machine();

@@ -9,11 +9,15 @@ import { HOUR_MS } from "../sagas/forward-shop.ts";
 
 type Call = { readonly idempotencyKey: string; readonly stepIdempotencyKey?: string };
 
-/** How the bank answers a step, or `undo <step>`. `lost`, `resent` and `hidden` fail after taking effect. */
+/**
+ * How the bank answers a step, or `undo <step>`. `lost`, `resent` and `hidden` fail after taking effect. `unconfirmed` is
+ * `lost` for a key's first attempt and `refused` for its retry, which fails a `defineSaga` with an unknown outcome.
+ */
 const FAULTS = {
   refused: () => Object.assign(new NonRetryableError("declined"), { code: "DECLINED" }),
   dropped: () => Object.assign(new Error("socket hang up"), { code: "ECONNRESET" }),
   lost: () => Object.assign(new Error("socket hang up"), { code: "ECONNRESET" }),
+  unconfirmed: () => Object.assign(new Error("socket hang up"), { code: "ECONNRESET" }),
   resent: () => Object.assign(new Error("too many requests"), { status: 429 }),
   hidden: () => new Error("bad gateway"),
 };
@@ -26,6 +30,7 @@ export function createBank(initial: Faults = {}) {
   const faults = new Map(Object.entries(initial));
   const perform = async (name: string, { idempotencyKey }: Call): Promise<{ id: string }> => {
     const fault = faults.get(name);
+    if (fault === "unconfirmed" && entries.has(idempotencyKey)) throw FAULTS.refused();
     if (fault !== "refused" && fault !== "dropped" && !entries.has(idempotencyKey))
       entries.set(idempotencyKey, { name, isReversed: false });
     if (fault !== undefined) throw FAULTS[fault]();

@@ -2,11 +2,11 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { assign, setup } from "xstate";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createProviders, lostAnswer, refusal, startOrder } from "../sagas/forward-shop.ts";
 
 function shipmentOf(shop: ReturnType<typeof createProviders>, isFinal = false) {
-  return sagaBuilder<{ parcel: string }>("shipment")
+  return defineSaga<{ parcel: string }>("shipment")
     .step("pack", {
       invoke: (call) => shop.perform(`pack ${call.context.input.parcel}`, call),
       compensate: shop.compensate,
@@ -26,7 +26,7 @@ async function start(errors: Record<string, Error> = {}, isFinal = false) {
   const shop = createProviders();
   for (const [name, error] of Object.entries(errors)) shop.errors.set(name, error);
   const shipment = shipmentOf(shop, isFinal);
-  const order = sagaBuilder<{ gift: string; parcels: string[] }>("order")
+  const order = defineSaga<{ gift: string; parcels: string[] }>("order")
     .step("charge", shop.undoable("charge"))
     .step("gift", {
       invoke: shipment,
@@ -88,6 +88,8 @@ describe("a child saga", () => {
 
   it("keeps the parent's outcome unknown until its own is settled", async () => {
     const { shop, engine, after, replay } = await start({ "label g": lostAnswer });
+    await after(1_000);
+    shop.errors.set("label g", refusal);
     expect(await after()).toMatchObject({ state: "failed", letters: ["unknown_outcome"] });
     expect((await engine.client.get("order", "o-1"))?.ledger?.[1]?.state).toBe("unknown");
     await replay("shipment");
@@ -113,14 +115,14 @@ describe("a child saga", () => {
 
   it("must be in the project, and pauses the parent if its input throws", async () => {
     const shipment = shipmentOf(createProviders());
-    const order = sagaBuilder<{ parcel: string }>("order")
+    const order = defineSaga<{ parcel: string }>("order")
       .step("ship", {
         invoke: shipment,
         input: ({ context }) => ({ parcel: context.input.parcel }),
       })
       .machine();
     // @ts-expect-error: the child needs a string
-    sagaBuilder("typo").step("ship", { invoke: shipment, input: () => ({ parcel: 1 }) });
+    defineSaga("typo").step("ship", { invoke: shipment, input: () => ({ parcel: 1 }) });
     await expect(startOrder([order])).rejects.toThrow("add that saga to machines");
     const { after } = await startOrder([order, shipment]);
     expect(await after()).toMatchObject({ state: "steps.ship", letters: ["paused"] });

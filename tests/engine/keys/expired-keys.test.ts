@@ -1,20 +1,24 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
-import { HOUR_MS } from "../sagas/forward-shop.ts";
+import { type DeclareSaga, HOUR_MS } from "../sagas/forward-shop.ts";
 import { DAY_MS, type Provider, retryEvery, startKeyShop } from "./key-shop.ts";
 
 const LIFETIME = { keyLifetimeMs: HOUR_MS };
+const once = retryEvery(1_000, 1);
 const compensate = async () => undefined;
 const ship = { invoke: () => Promise.reject(new NonRetryableError("no such address")) };
 const codesOf = ({ checks }: { checks: readonly { code?: string; ok: boolean }[] }) =>
   checks.filter(({ code }) => code?.includes("key")).map(({ code }) => code);
 
 describe("an automatic retry", () => {
-  const order = (baseMs: number, options: object) => (provider: Provider) =>
-    sagaBuilder("order", { defaults: options })
-      .step("charge", { invoke: provider.invoke, compensate, retry: retryEvery(baseMs, 3) })
-      .machine();
+  const order =
+    (baseMs: number, options: object, declare: DeclareSaga = defineSaga) =>
+    (provider: Provider) =>
+      declare("order", { defaults: options })
+        .step("charge", { invoke: provider.invoke, compensate, retry: retryEvery(baseMs, 3) })
+        .machine();
 
   it("repeats a key within its lifetime", async () => {
     const { summary, provider } = await startKeyShop(["lose response"], order(60_000, LIFETIME));
@@ -25,7 +29,7 @@ describe("an automatic retry", () => {
   it("stops with an unknown outcome once the key has expired", async () => {
     const { summary, provider, engine, ledger } = await startKeyShop(
       ["lose response"],
-      order(2 * HOUR_MS, LIFETIME),
+      order(2 * HOUR_MS, LIFETIME, sagaBuilder),
     );
     await engine.advance(DAY_MS);
     expect(await summary()).toEqual({ state: "failed", entries: ["charge: unknown"], letters: 1 });
@@ -42,7 +46,7 @@ describe("an automatic retry", () => {
   it("gives each attempt the time of the first, and the key as a UUID", async () => {
     const seen = new Set<string>();
     const { engine } = await startKeyShop(["lose request", "lose request"], (provider) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", {
           retry: retryEvery(60_000, 3),
           invoke(call) {
@@ -63,19 +67,19 @@ describe.each([
   [
     "a paused charge",
     (options: object) => (provider: Provider) =>
-      sagaBuilder("order")
-        .step("charge", { invoke: provider.invoke, pauseOn: "retryable-error", ...options })
+      defineSaga("order")
+        .step("charge", { invoke: provider.invoke, retry: once, ...options })
         .machine(),
     "completed",
   ],
   [
     "a paused item",
     (options: object) => (provider: Provider) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .forEach("charge", {
           items: () => ["ada"],
           invoke: provider.invoke,
-          pauseOn: "retryable-error",
+          retry: once,
           ...options,
         })
         .machine(),
@@ -84,10 +88,10 @@ describe.each([
   [
     "a child's pivot",
     (options: object) => (provider: Provider) => {
-      const payout = sagaBuilder("payout")
-        .step("pay", { invoke: provider.invoke, pivot: true, ...options })
+      const payout = defineSaga("payout")
+        .step("pay", { invoke: provider.invoke, pivot: true, retry: once, ...options })
         .machine();
-      const order = sagaBuilder("order").step("payout", {
+      const order = defineSaga("order").step("payout", {
         invoke: payout,
         input: () => ({}),
         pivot: true,
@@ -99,8 +103,13 @@ describe.each([
   [
     "a failed refund",
     (options: object) => (provider: Provider) =>
-      sagaBuilder("order")
-        .step("charge", { invoke: async () => 1, compensate: provider.invoke, ...options })
+      defineSaga("order")
+        .step("charge", {
+          invoke: async () => 1,
+          compensate: provider.invoke,
+          compensateRetry: once,
+          ...options,
+        })
         .step("ship", ship)
         .machine(),
     "failed",
@@ -108,11 +117,12 @@ describe.each([
   [
     "the failed refund of an item",
     (options: object) => (provider: Provider) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .forEach("charge", {
           items: () => ["ada"],
           invoke: async () => 1,
           compensate: provider.invoke,
+          compensateRetry: once,
           ...options,
         })
         .step("ship", ship)
@@ -182,7 +192,7 @@ describe("a restart after the answer kept, with an expired key", () => {
   it("uses the stored result of a charge whose refund was skipped", async () => {
     let isOpen = false;
     const { run, provider, engine } = await startKeyShop([], (one) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: one.invoke, compensate: ship.invoke, ...LIFETIME })
         .step("ship", {
           invoke: () => (isOpen ? Promise.resolve("sent") : ship.invoke()),
@@ -262,8 +272,8 @@ describe("an expired key whose late success had an unstorable result", () => {
   it("the diagnosis advises a resume only until a paused step's lookup has missed it", async () => {
     const { run, engine, kinds } = await startKeyShop(["hang"], (one) => {
       one.lookupFault = "nothing";
-      return sagaBuilder("order")
-        .step("charge", { ...charge(one), lookup: one.lookup, pauseOn: "retryable-error" })
+      return defineSaga("order")
+        .step("charge", { ...charge(one), lookup: one.lookup, retry: once })
         .machine();
     });
     await engine.advance(1_000 * HOUR_MS);

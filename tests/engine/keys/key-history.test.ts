@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { onInstance } from "../../../packages/core/src/operations/diagnosis/advice.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
@@ -20,7 +21,7 @@ describe.each([
   [
     "a step",
     (refund: object) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: async () => 1, ...refund })
         .step("ship", ship)
         .machine(),
@@ -28,7 +29,7 @@ describe.each([
   [
     "an item",
     (refund: object) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .forEach("charge", { items: () => ["ada"], invoke: async () => 1, ...refund })
         .step("ship", ship)
         .machine(),
@@ -78,10 +79,15 @@ describe("after a rollback to code without the lookup", () => {
     provider.lookupFault = "nothing";
     const projectOf = (hasLookup: boolean) => {
       const keys = hasLookup && { lookup: provider.lookup, keyLifetimeMs: HOUR_MS };
-      const charge = { invoke: provider.invoke, pauseOn: "any-error", ...keys } as const;
+      const charge = {
+        invoke: provider.invoke,
+        pauseOn: "any-error",
+        retry: retryEvery(1_000, 1),
+        ...keys,
+      } as const;
       return defineProject({
         name: "shop",
-        machines: [sagaBuilder("order").step("charge", charge).machine()],
+        machines: [defineSaga("order").step("charge", charge).machine()],
       });
     };
     const first = createMemoryEngine(projectOf(true), { clock });
@@ -201,11 +207,10 @@ describe("a lookup that finds a charge", () => {
 it("an operator's check of an expired key also covers the step's later attempts", async () => {
   const faults: Fault[] = ["lose request", "lose request", "lose request"];
   const { run, summary, provider } = await startKeyShop(faults, ({ invoke }) =>
-    sagaBuilder("order")
+    defineSaga("order")
       .step("charge", {
         invoke,
         keyLifetimeMs: HOUR_MS,
-        pauseOn: "retryable-error",
         retry: retryEvery(1_000),
       })
       .machine(),
@@ -218,7 +223,7 @@ it("an operator's check of an expired key also covers the step's later attempts"
 describe("the reply to a request that an operator has confirmed", () => {
   const start = (options: object) =>
     startIncident(createBank(), [
-      sagaBuilder("order")
+      defineSaga("order")
         .request("charge", { ...CHARGE, ...options })
         .machine(),
     ]);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
@@ -10,16 +11,17 @@ const DAY_MS = 24 * HOUR_MS;
 
 describe.each(["request", "call", "item"] as const)("the late refund of a kept %s", (kind) => {
   it("is reported if it was skipped as kept, and the first run's dead letter was then answered undone", async () => {
-    const bank = createBank({ charge: "lost", ship: "refused" });
+    const bank = createBank({ charge: "unconfirmed", ship: "refused" });
     const clock = simulatedClock();
     const { invoke, compensate } = bank.step("charge");
     const step = {
       invoke,
+      compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
       compensateTimeoutMs: 1_000,
       compensate: (call: Parameters<typeof invoke>[0]) =>
         clock.sleep(DAY_MS).then(() => compensate(call)),
     };
-    const saga = sagaBuilder("order");
+    const saga = defineSaga("order");
     if (kind === "request") saga.request("charge", CHARGE);
     else if (kind === "call") saga.step("charge", step);
     else saga.forEach("charge", { items: () => ["ada"], ...step });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
@@ -15,6 +17,7 @@ async function withLateRefund(kind: "request" | "call" | "item") {
   const refunds: string[] = [];
   const slow = {
     invoke,
+    compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
     compensateTimeoutMs: 1_000,
     async compensate(call: Parameters<typeof compensate>[0]): Promise<void> {
       refunds.push(call.idempotencyKey);
@@ -22,7 +25,7 @@ async function withLateRefund(kind: "request" | "call" | "item") {
       await compensate(call);
     },
   };
-  const saga = sagaBuilder("order").waitFor("approval", { event: "APPROVED" });
+  const saga = defineSaga("order").waitFor("approval", { event: "APPROVED" });
   const charged =
     kind === "request"
       ? saga.request("charge", CHARGE)
@@ -185,7 +188,7 @@ describe("a charge command that waits in a queue", () => {
   async function withQueuedCharge(options: object = {}) {
     const bank = createBank();
     const compensate = { ...CHARGE.compensate };
-    const order = sagaBuilder("order").request("charge", { ...CHARGE, compensate, ...options });
+    const order = defineSaga("order").request("charge", { ...CHARGE, compensate, ...options });
     return { bank, ...(await startIncident(bank, [order.machine()])) };
   }
 
@@ -216,7 +219,7 @@ describe("a charge command that waits in a queue", () => {
   });
 
   it("is called a duplicate in the diagnosis of a restarted instance that is still waiting", async () => {
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .request("charge", CHARGE)
       .waitFor("approval", { event: "APPROVED" });
     const { engine, run, prompt, work } = await startIncident(createBank(), [order.machine()]);
@@ -349,7 +352,7 @@ it("a call takes no answer that denies its late success", async () => {
 
 it("a restart refunds a kept charge under a new id, if its first refund ran before it landed", async () => {
   const bank = createBank({ ship: "refused" });
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .request("charge", { ...CHARGE, compensateOnFailure: true })
     .step("ship", bank.step("ship"))
     .machine();
@@ -368,7 +371,7 @@ it("a restart refunds a kept charge under a new id, if its first refund ran befo
 
 it("a restart refunds a kept charge under a new id, if it landed after its skipped refund", async () => {
   const bank = createBank({ ship: "refused" });
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .request("charge", { ...CHARGE, compensateOnFailure: true })
     .step("ship", bank.step("ship"))
     .machine();
@@ -402,7 +405,7 @@ const codesOf = ({ checks }: { readonly checks: readonly { readonly code?: strin
 
 describe("a refund command that waits in a queue after a late charge", () => {
   async function withQueuedRefund() {
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .request("charge", { ...CHARGE, compensateOnFailure: true })
       .machine();
     const shop = await startIncident(createBank(), [order]);
@@ -449,7 +452,7 @@ describe("a refund command that waits in a queue after a late charge", () => {
 describe("a skipped refund that is still queued when the restarted charge times out", () => {
   async function withRepeatedCharge() {
     const bank = createBank({ ship: "refused" });
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .request("charge", CHARGE)
       .step("ship", bank.step("ship"))
       .machine();

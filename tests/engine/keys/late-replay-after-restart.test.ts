@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { createBank } from "../children/family-shop.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";
-import { HOUR_MS } from "../sagas/forward-shop.ts";
+import { type DeclareSaga, HOUR_MS } from "../sagas/forward-shop.ts";
 
 const TIMEOUT_MS = 5 * HOUR_MS;
 /** In the order in which the bank queues them. */
@@ -31,7 +32,8 @@ async function restartBeforeRefund(kind: string, isConfirmed: boolean) {
     invoke: queued(invoke),
     compensate: queued(compensate),
   };
-  const saga = sagaBuilder("order");
+  const declare: DeclareSaga = kind === "request" ? defineSaga : sagaBuilder;
+  const saga = declare("order");
   if (kind === "call") saga.step("charge", step);
   else if (kind === "item") saga.forEach("charge", { items: () => ["ada"], ...step });
   else

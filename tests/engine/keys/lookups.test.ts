@@ -3,49 +3,63 @@ import { NonRetryableError } from "../../../packages/core/src/kernel/retry-error
 import { keyHistoryOf } from "../../../packages/core/src/ledger/key-history.ts";
 import type { KeyCall } from "../../../packages/core/src/ports/records.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
-import { HOUR_MS } from "../sagas/forward-shop.ts";
+import { type DeclareSaga, HOUR_MS } from "../sagas/forward-shop.ts";
 import { createForgetfulProvider, type Fault } from "./forgetful-provider.ts";
 import { DAY_MS, type Provider, retryEvery, startKeyShop } from "./key-shop.ts";
 
 const compensate = async () => undefined;
 const asking = ({ invoke, lookup }: Provider) => ({ invoke, lookup, keyLifetimeMs: HOUR_MS });
-const charging = (options: object) => (provider: Provider) =>
-  sagaBuilder("order")
-    .step("charge", { ...asking(provider), compensate, ...options })
-    .machine();
+const charging =
+  (options: object, declare: DeclareSaga = defineSaga) =>
+  (provider: Provider) =>
+    declare("order")
+      .step("charge", { ...asking(provider), compensate, ...options })
+      .machine();
 
 const FORMS = {
   step: charging,
-  branch: (options: object) => (provider: Provider) =>
-    sagaBuilder("order")
-      .parallel("both", { charge: { ...asking(provider), compensate, ...options } })
-      .machine(),
-  item: (options: object) => (provider: Provider) =>
-    sagaBuilder("order")
-      .forEach("charge", { items: () => ["ada"], ...asking(provider), compensate, ...options })
-      .machine(),
-  child: (options: object) => (provider: Provider) => {
-    const payment = sagaBuilder("payment")
-      .step("charge", { ...asking(provider), compensate, ...options })
-      .machine();
-    return [
-      sagaBuilder("order")
-        .step("pay", { invoke: payment, input: () => ({}) })
+  branch:
+    (options: object, declare: DeclareSaga = defineSaga) =>
+    (provider: Provider) =>
+      declare("order")
+        .parallel("both", { charge: { ...asking(provider), compensate, ...options } })
         .machine(),
-      payment,
-    ];
-  },
+  item:
+    (options: object, declare: DeclareSaga = defineSaga) =>
+    (provider: Provider) =>
+      declare("order")
+        .forEach("charge", { items: () => ["ada"], ...asking(provider), compensate, ...options })
+        .machine(),
+  child:
+    (options: object, declare: DeclareSaga = defineSaga) =>
+    (provider: Provider) => {
+      const payment = declare("payment")
+        .step("charge", { ...asking(provider), compensate, ...options })
+        .machine();
+      return [
+        declare("order")
+          .step("pay", { invoke: payment, input: () => ({}) })
+          .machine(),
+        payment,
+      ];
+    },
 };
 
 describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
-  async function start(faults: Fault[], options = {}, lookupFault?: Provider["lookupFault"]) {
+  async function start(
+    faults: Fault[],
+    options = {},
+    lookupFault?: Provider["lookupFault"],
+    declare?: DeclareSaga,
+  ) {
     const shop = await startKeyShop(faults, (provider) => {
       provider.lookupFault = lookupFault;
-      return order(options)(provider);
+      return order(options, declare)(provider);
     });
     const entry = async () => (await shop.ledger()).map((one) => one.child?.ledger[0] ?? one)[0];
     return { ...shop, entry };
@@ -83,16 +97,22 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
     expect(provider.log).toEqual(["send", "ask", "ask", "send"]);
   });
 
-  it.each([
-    [{}, ["send", "ask"]],
-    [{ retry: retryEvery(1_000) }, ["send", "send", "ask"]],
-    [{ retry: retryEvery(1_000), pauseOn: "retryable-error" }, ["send", "send", "ask"]],
+  it.each<[object, string[], DeclareSaga]>([
+    [{}, ["send", "ask"], sagaBuilder],
+    [{ retry: retryEvery(1_000) }, ["send", "send", "ask"], sagaBuilder],
+    [{ retry: retryEvery(1_000), pauseOn: "retryable-error" }, ["send", "send", "ask"], defineSaga],
     [
       { retry: new RetryPolicy({ maxElapsedMs: 1_000, baseMs: 1_000, jitter: "none" }) },
       ["send", "send", "ask"],
+      defineSaga,
     ],
-  ])("is asked before the attempts end with a 429, with %j", async (options, log) => {
-    const { summary, provider } = await start(["resend unseen", "resend unseen"], options);
+  ])("is asked before the attempts end with a 429, with %j", async (options, log, declare) => {
+    const { summary, provider } = await start(
+      ["resend unseen", "resend unseen"],
+      options,
+      undefined,
+      declare,
+    );
     expect(await summary()).toMatchObject({ state: "completed", letters: 0 });
     expect(provider.log).toEqual(log);
   });
@@ -102,6 +122,7 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
       ["lose response"],
       { retry: retryEvery(1_000) },
       new Error("search is down"),
+      sagaBuilder,
     );
     expect(await summary()).toMatchObject({ state: "failed", letters: 1 });
     expect(kinds()[0]).toBe("lookup");
@@ -127,7 +148,12 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
   });
 
   it("resolves the dead letter if an operator's lookup finds a refusal", async () => {
-    const { summary, provider, entry, run } = await start(["lose refusal"], {}, "pending");
+    const { summary, provider, entry, run } = await start(
+      ["lose refusal"],
+      {},
+      "pending",
+      sagaBuilder,
+    );
     expect(await run("lookup")).toMatchObject({ outcome: "found_pending" });
     provider.lookupFault = undefined;
     expect(await run("lookup")).toMatchObject({ outcome: "found_refused" });
@@ -138,12 +164,17 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
   });
 
   it("is not the first advice if the last attempt's own lookup found nothing", async () => {
-    const { kinds } = await start(["lose request"]);
+    const { kinds } = await start(["lose request"], {}, undefined, sagaBuilder);
     expect(kinds()).toEqual(["replay", "resolve", "lookup"]);
   });
 
   it("closes no dead letter with nothing, and is then no longer the first advice", async () => {
-    const { summary, entry, run, kinds, provider } = await start(["lose request"], {}, "pending");
+    const { summary, entry, run, kinds, provider } = await start(
+      ["lose request"],
+      {},
+      "pending",
+      sagaBuilder,
+    );
     expect(kinds()).toEqual(["lookup", "replay", "resolve"]);
     provider.lookupFault = undefined;
     expect(await run("lookup")).toMatchObject({ outcome: "found_nothing" });
@@ -161,7 +192,7 @@ describe.each(Object.entries(FORMS))("the lookup of a %s", (_form, order) => {
     async (fault, outcome, state, letters) => {
       const { summary, provider, run } = await start(
         [fault],
-        { pauseOn: "retryable-error" },
+        { retry: retryEvery(1_000, 1) },
         "pending",
       );
       provider.lookupFault = undefined;
@@ -187,7 +218,7 @@ describe("a lookup", () => {
 
   it("finds a refund whose response was lost", async () => {
     const { summary, ledger } = await startKeyShop(["lose response"], ({ invoke, lookup }) =>
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: async () => 1, compensate: invoke, compensateLookup: lookup })
         .step("ship", { invoke: () => Promise.reject(new NonRetryableError("no")) })
         .machine(),
@@ -207,7 +238,7 @@ describe("a lookup", () => {
   it("gives a restart the result of a kept charge", async () => {
     const { run, provider, summary } = await startKeyShop(["lose response"], (one) => {
       one.lookupFault = "pending";
-      return charging({})(one);
+      return charging({}, sagaBuilder)(one);
     });
     await run("resolve", { answer: "kept" });
     provider.lookupFault = undefined;
@@ -236,7 +267,7 @@ describe("a lookup", () => {
     const projectOf = (options: object) =>
       defineProject({
         name: "shop",
-        machines: [charging({ pauseOn: "retryable-error", ...options })(provider)],
+        machines: [charging({ retry: retryEvery(1_000, 1), ...options })(provider)],
       });
     const before = createMemoryEngine(projectOf({ lookup: undefined }), { clock });
     await before.client.start("order", "o-1", {});
@@ -291,7 +322,7 @@ describe("a lookup", () => {
 it("asks again if the key expires while a lookup that lags is running", async () => {
   const clock = simulatedClock();
   const provider = createForgetfulProvider(clock, "lose response");
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", {
       ...asking(provider),
       retry: retryEvery(HOUR_MS - 30_000),

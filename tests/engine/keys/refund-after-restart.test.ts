@@ -1,26 +1,32 @@
 import { describe, expect, it } from "vitest";
 import { PendingError } from "../../../packages/core/src/kernel/pending-error.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { createBank } from "../children/family-shop.ts";
 import { CHARGE, startIncident } from "../repairs/incident-shop.ts";
-import { HOUR_MS } from "../sagas/forward-shop.ts";
+import { type DeclareSaga, HOUR_MS } from "../sagas/forward-shop.ts";
 
 const DAY_MS = 24 * HOUR_MS;
 const WARNING = expect.stringContaining("starts no further step");
 const target = { machineId: "order", subject: "o-1" };
 
 /** The charge loses its answer and its refund takes a day. An operator keeps the charge, and restarts the order. */
-async function restartOnKeptCharge(keyLifetimeMs: number, options = {}) {
-  const bank = createBank({ charge: "lost" });
+async function restartOnKeptCharge(
+  keyLifetimeMs: number,
+  options = {},
+  declare: DeclareSaga = defineSaga,
+) {
+  const bank = createBank({ charge: "unconfirmed" });
   const { invoke, compensate } = bank.step("charge");
   const refunds = new Set<string>();
   const outage = { isOn: false, error: new Error("the bank is down") };
   const clock = simulatedClock();
-  const order = sagaBuilder("order")
+  const order = declare("order")
     .step("charge", {
+      compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
       ...options,
       invoke,
       keyLifetimeMs,
@@ -85,17 +91,30 @@ describe("a restarted order whose charge has been refunded late", () => {
   });
 
   it.each([
-    ["has passed the charge", 7 * DAY_MS, ["compensate", "resolve"]],
-    ["is paused at the expired key", HOUR_MS, ["compensate", "skip", "resolve"]],
-  ] as const)("is cancelled without a second refund if it %s", async (_, lifetimeMs, advice) => {
-    const { dryRun, engine, refunds, run, summary } = await restartOnKeptCharge(lifetimeMs);
-    await engine.advance(DAY_MS);
-    const { checks } = await dryRun("compensate");
-    expect(checks.map(({ detail }) => detail)).toContain("no step needs compensation");
-    for (const kind of advice) await run(kind);
-    expect(refunds.size).toBe(1);
-    expect(await summary()).toEqual({ state: "failed", entries: ["charge: undone"], letters: 0 });
-  });
+    ["has passed the charge", 7 * DAY_MS, ["compensate", "resolve"], defineSaga],
+    ["is paused at the expired key", HOUR_MS, ["compensate", "resolve"], defineSaga],
+    [
+      "is a sagaBuilder saga, paused there",
+      HOUR_MS,
+      ["compensate", "skip", "resolve"],
+      sagaBuilder,
+    ],
+  ] as const)(
+    "is cancelled without a second refund if it %s",
+    async (_, lifetimeMs, advice, declare) => {
+      const { dryRun, engine, refunds, run, summary } = await restartOnKeptCharge(
+        lifetimeMs,
+        {},
+        declare,
+      );
+      await engine.advance(DAY_MS);
+      const { checks } = await dryRun("compensate");
+      expect(checks.map(({ detail }) => detail)).toContain("no step needs compensation");
+      for (const kind of advice) await run(kind);
+      expect(refunds.size).toBe(1);
+      expect(await summary()).toEqual({ state: "failed", entries: ["charge: undone"], letters: 0 });
+    },
+  );
 
   it("is resumed without a second refund if its own had failed before", async () => {
     const { engine, outage, refunds, run, summary } = await restartOnKeptCharge(7 * DAY_MS);
@@ -172,7 +191,7 @@ describe("a restarted order whose charge is a request", () => {
     "reports the first run's refund and resumes without another, after its own was %s",
     async (outcome) => {
       const bank = createBank({ ship: "refused" });
-      const order = sagaBuilder("order")
+      const order = defineSaga("order")
         .request("charge", CHARGE)
         .step("ship", bank.step("ship"))
         .waitFor("approval", { event: "APPROVED" })

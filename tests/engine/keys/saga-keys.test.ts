@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -74,7 +75,7 @@ describe("the keys of a saga", () => {
   ])("are numbered by revision in an instance that was %s", async (_, run) => {
     const bank = fakeService();
     const bench = await start(
-      sagaBuilder("order").waitFor("approval", { event: "OK" }).step("charge", bank.step),
+      defineSaga("order").waitFor("approval", { event: "OK" }).step("charge", bank.step),
     );
     rewriteSnapshot(bench, { run });
     await bench.client.send("order", "o-1", { type: "OK" });
@@ -87,7 +88,7 @@ describe("the keys of a saga", () => {
     async (kind) => {
       const bank = fakeService();
       const bench = await start(
-        sagaBuilder("order")
+        defineSaga("order")
           .step("check", fakeService().step)
           .step("charge", bank.step)
           .step("ship", fakeService("refuse").step),
@@ -139,7 +140,7 @@ describe("a restart", () => {
 
   it("keeps the id of an irreversible request through a run that does not reach it", async () => {
     const bench = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .step("reserve", fakeService("ok", "refuse").step)
         .request("open", OPEN)
         .step("ship", fakeService("refuse").step),
@@ -154,7 +155,7 @@ describe("a restart", () => {
   it("repeats a read-only step without a question, under a new key", async () => {
     const { keys, step } = fakeService();
     const bench = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .step("quote", { invoke: step.invoke, readOnly: true })
         .step("ship", fakeService("refuse").step),
     );

@@ -12,6 +12,7 @@ import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/r
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { verifyProject } from "../../../packages/core/src/verify/verify-project.ts";
 import { createMortalEngine } from "../delivery/mortal-engine.ts";
+import { outage } from "../sagas/forward-shop.ts";
 import { createBank, failFor, type PayrollOptions, payees, payroll } from "./payroll.ts";
 
 const HOUR_MS = 3_600_000;
@@ -61,7 +62,7 @@ describe("a forEach step", () => {
   });
 
   it("fails if the items are not an array", async () => {
-    const { machine, project } = payroll(createBank());
+    const { machine, project } = payroll(createBank(), { neverPauses: true });
     const engine = createMemoryEngine(project);
     await engine.client.start(machine, "may", {} as never);
 
@@ -76,7 +77,11 @@ describe("a forEach step", () => {
 
     expect(await stateOf(engine)).toMatchObject({
       state: "failed",
-      error: { step: "pay", type: "Error", message: "1 of 6 items failed: pay[3]: declined" },
+      error: {
+        step: "pay",
+        type: "NonRetryableError",
+        message: "1 of 6 items failed: pay[3]: declined",
+      },
     });
     expect(bank.requests.join()).toBe("pay a,pay b,pay c,pay d,reverse c,reverse b,reverse a");
     expect(bank.paid()).toEqual([]);
@@ -106,7 +111,7 @@ describe("a forEach step", () => {
   it("starts no further item or retry once the saga is cancelled, and does not wait for pending retry delays", async () => {
     const options = { retry: hourly, concurrency: 3 };
     const { bank, engine, machine, after } = await startPayroll("abcdef", options);
-    bank.beforePay = (name) => after(5_000).then(() => failFor(["a", "e"])(name));
+    bank.beforePay = (name) => after(5_000).then(() => failFor(["a", "e"], outage)(name));
     await engine.advance(7_000);
     await engine.client.cancel(machine, "may");
 
@@ -147,7 +152,7 @@ describe("a forEach step", () => {
   it("reports the item whose compensation failed, and retries only that compensation when the saga is resumed", async () => {
     const { bank, engine } = await startPayroll("abcd", { concurrency: 1 });
     bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
-    bank.beforeReverse = failFor(["c"], new Error("account closed"));
+    bank.beforeReverse = failFor(["c"], new NonRetryableError("account closed"));
 
     expect(await stateOf(engine)).toMatchObject({ state: "compensationFailed" });
     expect(bank.paid()).toEqual(["c"]);
@@ -163,7 +168,7 @@ describe("a forEach step", () => {
   });
 
   it("dead-letters an item whose call may or may not have taken effect, and compensates the item when the dead letter is replayed", async () => {
-    const { bank, engine } = await startPayroll("abc", { concurrency: 1 });
+    const { bank, engine } = await startPayroll("abc", { concurrency: 1, neverPauses: true });
     bank.afterPay = failFor(["b"], lostAnswer);
 
     expect(await stateOf(engine)).toMatchObject({ state: "failed" });
@@ -182,7 +187,7 @@ describe("a forEach step", () => {
   });
 
   it("also compensates a failed item with compensateOnFailure, and dead-letters an item that succeeds after its compensation", async () => {
-    const options = { compensateOnFailure: true, timeoutMs: 1_000 };
+    const options = { compensateOnFailure: true, timeoutMs: 1_000, neverPauses: true };
     const { bank, engine, after } = await startPayroll("abc", options);
     bank.beforePay = (name) => after(name === "a" ? 20_000 : 500);
     bank.afterPay = failFor(["b"], lostAnswer);
@@ -210,7 +215,9 @@ describe("a forEach step", () => {
   });
 
   it("pauses an item whose error matches pauseOn, and continues when the instance is resumed", async () => {
-    const { bank, engine } = await startPayroll("abc", { pauseOn: "programming-error" });
+    const { bank, engine } = await startPayroll("abc", {
+      retry: new RetryPolicy({ maxAttempts: 1 }),
+    });
     bank.beforePay = failFor(["a"], new TypeError("x is not a function"));
     expect(await stateOf(engine)).toMatchObject({ state: "steps.pay" });
     expect(await engine.openLetters()).toMatchObject([{ reason: "paused" }]);
@@ -246,7 +253,7 @@ describe("a forEach step", () => {
 
   it("continues with the remaining items after a migration to a new machine version, and refuses a migration that would interrupt them", async () => {
     const { bank, engine, machine } = await startPayroll("abcd", { concurrency: 1, retry: hourly });
-    bank.beforePay = failFor(["b"]);
+    bank.beforePay = failFor(["b"], outage);
     await engine.advance(1_000);
     bank.beforePay = failFor([]);
     const next = payroll(bank, { version: "2" }).machine;
@@ -345,7 +352,9 @@ describe("a forEach step", () => {
 
   it("is checked by verifyProject, which reports a compensation that has no retry policy", () => {
     const findingsOf = (options: PayrollOptions) => {
-      const [report] = verifyProject(payroll(createBank(), options).project);
+      const [report] = verifyProject(
+        payroll(createBank(), { ...options, neverPauses: true }).project,
+      );
       return report?.findings
         .filter(({ id }) => !id.endsWith(":report"))
         .map(({ id, severity }) => [id, severity]);

@@ -2,7 +2,6 @@ import { inspect } from "node:util";
 import { expect, it } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
   createMemoryEngine,
   type MemoryEngine,
@@ -22,7 +21,7 @@ it.each([
 ])("a saga whose results exceed an event ends as %s", async (state, error) => {
   const shop = createProviders();
   if (error) shop.errors.set("report", error);
-  const order = sagaBuilder("order")
+  const order = defineSaga("order", { publishResults: ["small", "pay"] })
     .step("small", { invoke: async () => "kept", readOnly: true })
     .forEach("pay", {
       items: () => [1, 2, 3],
@@ -46,17 +45,19 @@ it.each([
   [63, "results.fetch"],
 ])("a saga whose result is nested %d levels deep completes", async (levels, omitted) => {
   const nested = Array.from({ length: levels }).reduce<unknown>((inner) => [inner], 1);
-  const order = sagaBuilder("order").step("fetch", { invoke: async () => nested });
+  const order = defineSaga("order", { publishResults: ["fetch"] }).step("fetch", {
+    invoke: async () => nested,
+  });
   const { engine, after } = await startOrder([order.machine()]);
   expect(await after()).toMatchObject({ state: "completed", results: { fetch: nested } });
   expect((await endEventOf(engine)).omitted).toBe(omitted);
 });
 
 it("a child saga receives a large number in its input as a number", async () => {
-  const sum = sagaBuilder<{ units: number }>("sum")
+  const sum = defineSaga<{ units: number }>("sum")
     .step("add", { invoke: async ({ context }) => context.input.units + 1e15 })
     .machine();
-  const order = sagaBuilder("order").step("send", { invoke: sum, input: () => ({ units: 2e18 }) });
+  const order = defineSaga("order").step("send", { invoke: sum, input: () => ({ units: 2e18 }) });
   const { after } = await startOrder([order.machine(), sum]);
   expect(await after()).toMatchObject({ results: { send: { add: 2.001e18 } } });
 });

@@ -1,6 +1,8 @@
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { ServicePolicy } from "../../../packages/core/src/projects/project.ts";
-import type { SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
+import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import type { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 
@@ -9,11 +11,17 @@ export interface Payee {
   readonly amount: number;
 }
 
+interface Payees {
+  readonly payees: readonly Payee[];
+}
+
 export interface PayrollOptions extends SagaOptions {
   readonly concurrency?: number;
   readonly retry?: RetryPolicy;
   readonly timeoutMs?: number;
   readonly compensateOnFailure?: boolean;
+  /** Declare the saga with `sagaBuilder`, which fails where `defineSaga` pauses. */
+  readonly neverPauses?: boolean;
   readonly services?: Readonly<Record<string, ServicePolicy>>;
 }
 
@@ -60,11 +68,19 @@ export type Bank = ReturnType<typeof createBank>;
 
 /** A saga that pays each payee, then reports their names in the order of the payment results. */
 export function payroll(bank: Bank, options: PayrollOptions = {}) {
-  const { concurrency = 2, retry, timeoutMs, compensateOnFailure, services, ...saga } = options;
-  const machine = sagaBuilder<{ readonly payees: readonly Payee[] }>("payroll", {
-    unrecognizedErrors: "assume-no-effect",
-    ...saga,
-  })
+  const {
+    concurrency = 2,
+    retry,
+    timeoutMs,
+    compensateOnFailure,
+    services,
+    neverPauses,
+    ...saga
+  } = options;
+  const begun: SagaBuilder<Payees> = neverPauses
+    ? sagaBuilder<Payees>("payroll", saga)
+    : defineSaga<Payees>("payroll", saga);
+  const machine = begun
     .forEach("pay", {
       items: ({ context }) => context.input.payees,
       concurrency,
@@ -85,12 +101,15 @@ export function payroll(bank: Bank, options: PayrollOptions = {}) {
   return { machine, project: defineProject({ name: "hr", machines: [{ ...machine, services }] }) };
 }
 
-export function payees(names: Iterable<string>): { readonly payees: readonly Payee[] } {
+export function payees(names: Iterable<string>): Payees {
   return { payees: [...names].map((name) => ({ name, amount: 100 })) };
 }
 
 /** Create a bank hook that throws for the payees in `names`. */
-export function failFor(names: readonly string[], error: Error = new Error("declined")) {
+export function failFor(
+  names: readonly string[],
+  error: Error = new NonRetryableError("declined"),
+) {
   return async (name: string): Promise<void> => {
     if (names.includes(name)) throw error;
   };

@@ -5,25 +5,35 @@ import {
   parseBulkAction,
 } from "../../../packages/core/src/operations/jobs/bulk-action.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { operate as operateOn } from "../../../packages/core/src/testing/fixtures/operations/operate-instance.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
-import { createProviders, lostAnswer, outage, refusal, startOrder } from "../sagas/forward-shop.ts";
+import {
+  createProviders,
+  type DeclareSaga,
+  lostAnswer,
+  outage,
+  refusal,
+  startOrder,
+} from "../sagas/forward-shop.ts";
 
 const including = (text: string) => expect.arrayContaining([expect.stringContaining(text)]);
 const refused = (text: string) => ({ status: "refused", result: { refusals: including(text) } });
 const warned = (text: string) => ({ status: "done", result: { warnings: including(text) } });
+const once = new RetryPolicy({ maxAttempts: 1 });
 const CHILD = ["shipment", "order/o-1/ship/1"] as const;
 
 describe("an operator of a saga with a pivot", () => {
   async function start(step: string, error: Error) {
     const shop = createProviders();
     shop.errors.set(step, error);
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .step("charge", shop.undoable("charge"))
-      .step("ship", { ...shop.final("ship"), pivot: true })
-      .step("email", shop.final("email"))
+      .step("ship", { ...shop.final("ship"), pivot: true, retry: once })
+      .step("email", { ...shop.final("email"), retry: once })
       .step("invoice", shop.final("invoice"));
     const run = await startOrder([order.machine()]);
     await run.after();
@@ -86,7 +96,7 @@ describe("an operator of a saga with a pivot", () => {
     async (step, pivot, report) => {
       const { database, clock } = (await start(step, lostAnswer)).engine;
       const shop = createProviders();
-      const next = sagaBuilder("order")
+      const next = defineSaga("order")
         .step("charge", shop.undoable("charge"))
         .step("ship", { ...shop.final("ship"), pivot: pivot === "ship" })
         .step("email", { ...shop.final("email"), pivot: pivot === "email" });
@@ -117,29 +127,17 @@ it.each([
     "compensates nothing",
     true,
   ],
-  [
-    "a pivot that was never reached",
-    { ship: { pivot: true, pauseOn: "retryable-error" } },
-    outage,
-    "another error",
-    false,
-  ],
-  [
-    "a saga that pauses on bugs",
-    { saga: { pauseOn: "programming-error" } },
-    new TypeError("bug"),
-    "another error",
-    false,
-  ],
+  ["a pivot that was never reached", { ship: { pivot: true } }, outage, "another error", false],
+  ["a saga that pauses on bugs", {}, new TypeError("bug"), "another error", false],
 ] as const)(
   "the dry runs for %s predict what a refusal does",
   async (_name, given, error, text, staysPaused) => {
-    const options = { saga: {}, charge: {}, ship: {}, ...given };
+    const options = { charge: {}, ship: {}, ...given };
     const shop = createProviders();
     shop.errors.set("ship", error);
-    const order = sagaBuilder("order", options.saga)
+    const order = defineSaga("order")
       .step("charge", { ...shop.final("charge"), ...options.charge })
-      .step("ship", { ...shop.final("ship"), ...options.ship });
+      .step("ship", { ...shop.final("ship"), retry: once, ...options.ship });
     const { engine, after, replay } = await startOrder([order.machine()]);
     await after();
     const letterId = (await engine.openLetters())[0]?.id ?? "";
@@ -163,7 +161,7 @@ it.each([
 
 it("a paused request is reported as stuck, and can be resumed or answered", async () => {
   const retry = new RetryPolicy({ maxAttempts: 3 });
-  const order = sagaBuilder("order").request("ship", {
+  const order = defineSaga("order").request("ship", {
     service: "carrier",
     command: "send",
     success: "sent",
@@ -194,11 +192,16 @@ describe("an operator of a parent and its child", () => {
   async function start(error?: Error, options: { pauseOn?: "any-error"; pivot?: true } = {}) {
     const shop = createProviders();
     if (error) shop.errors.set("label", error);
-    const shipment = sagaBuilder("shipment", { unrecognizedErrors: "assume-no-effect" })
+    const isAssumed = error !== undefined && error !== refusal;
+    const declare: DeclareSaga = isAssumed ? sagaBuilder : defineSaga;
+    const begun: SagaBuilder = isAssumed
+      ? sagaBuilder("shipment", { unrecognizedErrors: "assume-no-effect" })
+      : defineSaga("shipment");
+    const shipment = begun
       .sleep("collect", { durationMs: 1_000 })
       .step("label", shop.undoable("label"))
       .machine();
-    const order = sagaBuilder("order")
+    const order = declare("order")
       .step("charge", shop.undoable("charge"))
       .step("ship", { invoke: shipment, input: () => null, ...options });
     const run = await startOrder([order.machine(), shipment]);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createBank } from "../children/family-shop.ts";
@@ -8,8 +9,8 @@ import { CHARGE, startIncident } from "./incident-shop.ts";
 const input = () => ({});
 
 it("no restart is advised after kept, if the step has no compensation", async () => {
-  const bank = createBank({ ship: "lost" });
-  const order = sagaBuilder("order").step("ship", { invoke: bank.step("ship").invoke });
+  const bank = createBank({ ship: "unconfirmed" });
+  const order = defineSaga("order").step("ship", { invoke: bank.step("ship").invoke });
   const { run, kinds, diagnose } = await startIncident(bank, [order.machine()]);
   await run("resolve", { answer: "kept" });
   expect(kinds()).toEqual([]);
@@ -18,7 +19,7 @@ it("no restart is advised after kept, if the step has no compensation", async ()
 
 it("no restart is advised once a cancellation was requested", async () => {
   const bank = createBank({ ship: "refused" });
-  const order = sagaBuilder("order").step("ship", bank.step("ship"));
+  const order = defineSaga("order").step("ship", bank.step("ship"));
   const { engine, kinds } = await startIncident(bank, [order.machine()]);
   expect(kinds()).toEqual(["restart"]);
   await engine.client.cancel("order", "o-1");
@@ -28,7 +29,7 @@ it("no restart is advised once a cancellation was requested", async () => {
 
 it("the failed compensation of a refused step is skipped as having had no effect", async () => {
   const bank = createBank({ charge: "refused", "undo charge": "refused" });
-  const order = sagaBuilder("order").step("charge", {
+  const order = defineSaga("order").step("charge", {
     ...bank.step("charge"),
     compensateOnFailure: true,
   });
@@ -43,8 +44,11 @@ describe("advice that a service has just refused is not first again", () => {
     ["refused", ["resolve", "replay"]],
     ["dropped", ["replay", "resolve"]],
   ] as const)("a replay that was %s", async (fault, expected) => {
-    const bank = createBank({ charge: "lost", "undo charge": fault });
-    const order = sagaBuilder("order").step("charge", bank.step("charge"));
+    const bank = createBank({ charge: "unconfirmed", "undo charge": fault });
+    const order = defineSaga("order").step("charge", {
+      ...bank.step("charge"),
+      compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
+    });
     const { run, kinds } = await startIncident(bank, [order.machine()]);
     await run("replay");
     expect(kinds()).toEqual(expected);
@@ -52,7 +56,7 @@ describe("advice that a service has just refused is not first again", () => {
 
   it.each(["call", "request"] as const)("the retry of a %s's compensation", async (kind) => {
     const bank = createBank({ ship: "refused", "undo charge": "refused" });
-    const saga = sagaBuilder("order");
+    const saga = defineSaga("order");
     const charged =
       kind === "call" ? saga.step("charge", bank.step("charge")) : saga.request("charge", CHARGE);
     const order = (charged as typeof saga).step("ship", bank.step("ship")).machine();
@@ -86,8 +90,8 @@ describe("advice that a service has just refused is not first again", () => {
             compensateOnFailure: true,
           })
           .machine();
-        const billing = sagaBuilder("billing").step("pay", { invoke: payment, input }).machine();
-        const saga = sagaBuilder("order").step("ship", {
+        const billing = defineSaga("billing").step("pay", { invoke: payment, input }).machine();
+        const saga = defineSaga("order").step("ship", {
           invoke: bank.step("ship").invoke,
           pivot: true,
         });
@@ -111,9 +115,9 @@ it.each(["call", "item", "request", "child"] as const)(
   async (kind) => {
     const bank = createBank({ charge: "refused" });
     const { invoke } = bank.step("charge");
-    const payment = sagaBuilder("payment").step("charge", bank.step("charge")).machine();
+    const payment = defineSaga("payment").step("charge", bank.step("charge")).machine();
     const { compensate: _none, ...request } = CHARGE;
-    const saga = sagaBuilder("order").step("ship", {
+    const saga = defineSaga("order").step("ship", {
       invoke: bank.step("ship").invoke,
       pivot: true,
     });
@@ -156,10 +160,10 @@ it("an earlier attempt under another key is called a duplicate, and keeping it i
 });
 
 it("a parent's diagnosis includes the payment that came too late for its child", async () => {
-  const payment = sagaBuilder("payment")
+  const payment = defineSaga("payment")
     .waitFor("transfer", { event: "PAID", timeoutMs: 1_000 })
     .machine();
-  const order = sagaBuilder("order").step("pay", { invoke: payment, input }).machine();
+  const order = defineSaga("order").step("pay", { invoke: payment, input }).machine();
   const { engine, diagnose, run, summary } = await startIncident(createBank(), [order, payment]);
   await engine.client.send("payment", "order/o-1/pay/1", { type: "PAID" });
   await engine.advance(HOUR_MS);

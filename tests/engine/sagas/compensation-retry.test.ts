@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { type Jitter, RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { type FakeService, failing, sagaBench, startOf } from "./saga-project.ts";
@@ -10,8 +11,7 @@ const MAX = 4;
 
 /** A saga that must compensate a reservation, with the given retry policy. */
 function undoing(retry: RetryPolicy, release: FakeService) {
-  const saga = sagaBuilder("fulfil", {
-    unrecognizedErrors: "assume-no-effect",
+  const saga = defineSaga("fulfil", {
     startEvent: "START",
   })
     .step("reserve", {
@@ -24,7 +24,7 @@ function undoing(retry: RetryPolicy, release: FakeService) {
   const triedAtMs: number[] = [];
   const startedAtMs = clock.now().getTime();
   const bench = sagaBench(saga, {
-    chargeCard: failing("card declined"),
+    chargeCard: () => Promise.reject(new NonRetryableError("card declined")),
     releaseStock: (call, n) => {
       triedAtMs.push(clock.now().getTime() - startedAtMs);
       return release(call, n);

@@ -5,6 +5,7 @@ import type {
   MachineDefinition,
   RelayDefinition,
 } from "../../../packages/core/src/projects/project.ts";
+import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 
 export const HOUR_MS = 3_600_000;
@@ -14,6 +15,12 @@ export const outage = Object.assign(new Error("no connection"), {
   code: "ECONNREFUSED",
   isAxiosError: true,
 });
+
+/** `defineSaga`, or `sagaBuilder` for a test in which a call that runs out of attempts must fail the saga. */
+export type DeclareSaga = (
+  name: string,
+  options?: Pick<SagaOptions, "version" | "defaults">,
+) => SagaBuilder;
 
 type Call = { readonly idempotencyKey: string; readonly stepIdempotencyKey?: string };
 

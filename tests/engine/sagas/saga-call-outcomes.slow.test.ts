@@ -2,6 +2,7 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { jsonLogger } from "../../../packages/core/src/kernel/logger.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -10,6 +11,7 @@ import {
 } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 import type { SimulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 
 const MINUTE_MS = 60_000;
 const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 100, jitter: "none" });
@@ -42,16 +44,21 @@ function fakeBank(...answers: ("ok" | "refuse" | "late" | "silent" | "reset")[])
   };
 }
 
-async function run(bank: ReturnType<typeof fakeBank>, options: object, forMs = 2 * MINUTE_MS) {
-  const bench = sagaBench((clock) =>
-    sagaBuilder("order")
-      .step("charge", { invoke: bank.charge(clock), compensate: bank.refund, ...options })
-      .machine(),
-  );
-  await bench.client.start("order", "o-1");
-  await bench.advance(forMs);
-  return bench;
-}
+const runnerOf =
+  (declare: DeclareSaga) =>
+  async (bank: ReturnType<typeof fakeBank>, options: object, forMs = 2 * MINUTE_MS) => {
+    const bench = sagaBench((clock) =>
+      declare("order")
+        .step("charge", { invoke: bank.charge(clock), compensate: bank.refund, ...options })
+        .machine(),
+    );
+    await bench.client.start("order", "o-1");
+    await bench.advance(forMs);
+    return bench;
+  };
+const run = runnerOf(defineSaga);
+/** Run a saga that has its retries in its chart, and fails after the last attempt. */
+const runBuilt = runnerOf(sagaBuilder);
 
 describe("a step result that cannot be stored", () => {
   const response = () => {
@@ -104,7 +111,7 @@ describe("a step result that cannot be stored", () => {
     const called: string[] = [];
     const post = (name: string) => async () => called.push(name) && response();
     const bench = sagaBench(() =>
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: async () => 1, compensate: post("refund") })
         .step("ship", { invoke: () => Promise.reject(new NonRetryableError("no courier")) })
         .onFailure("notify")
@@ -133,7 +140,7 @@ describe("the retries of a step", () => {
 
   it("use separate idempotency keys with keyPerAttempt, so a timed-out attempt is dead-lettered and a replay compensates only that attempt", async () => {
     const bank = fakeBank("late", "ok");
-    const bench = await run(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
+    const bench = await runBuilt(bank, { retry, timeoutMs: 1_000, keyPerAttempt: true });
     const { charge } = (await bench.client.result("order", "o-1")) as { charge: { id: string } };
     expect([bank.charges.size, await bench.openLetters()]).toMatchObject([2, [{ attempts: 1 }]]);
 
@@ -144,7 +151,7 @@ describe("the retries of a step", () => {
 
   it("use a new idempotency key after an operator rewinds the saga, even to a point between two attempts", async () => {
     const bank = fakeBank("refuse", "ok");
-    const bench = await run(bank, { retry });
+    const bench = await runBuilt(bank, { retry });
     await bench.act({ kind: "rewind", revision: 2 });
     await bench.advance(MINUTE_MS);
     expect(bank.charges.size).toBe(2);
@@ -164,7 +171,7 @@ describe("a saga step that fails permanently", () => {
     "is dead-lettered when it %s, and replaying the dead letter runs its compensation",
     async (_, answers, options) => {
       const bank = fakeBank(...answers);
-      const bench = await run(bank, options);
+      const bench = await runBuilt(bank, options);
       const [letter] = await bench.openLetters();
       expect(await bench.reported()).toEqual([
         expect.stringMatching(/^unknown_outcome: step 'charge'/),
@@ -205,7 +212,7 @@ describe("a saga step that fails permanently", () => {
       { invoke: () => Promise.reject(failure({ status: 504, outcomeUnknown: false })) },
     ],
   ] as const)("is not dead-lettered when it %s", async (_, answers, options) => {
-    const bench = await run(fakeBank(...answers), options);
+    const bench = await runBuilt(fakeBank(...answers), options);
     expect((await bench.client.get("order", "o-1"))?.value).toBe("failed");
     expect(await bench.reported()).toEqual([]);
   });
@@ -213,7 +220,7 @@ describe("a saga step that fails permanently", () => {
   it("passes a result that arrives after the timeout to its compensation, and a dry-run replay warns if no result has arrived yet", async () => {
     const seen: unknown[] = [];
     const compensate = async ({ context }: ServiceCall) => void seen.push(context.results);
-    const bench = await run(fakeBank("late"), { timeoutMs: 1_000, compensate }, 2_000);
+    const bench = await runBuilt(fakeBank("late"), { timeoutMs: 1_000, compensate }, 2_000);
     expect(await bench.replay({ dryRun: true })).toMatchObject({
       warnings: [expect.stringContaining("without context.results.charge")],
     });
@@ -225,7 +232,7 @@ describe("a saga step that fails permanently", () => {
 
   it("is dead-lettered again if its timed-out call succeeds after a replay has already compensated it", async () => {
     const bank = fakeBank("late");
-    const bench = await run(bank, { timeoutMs: 1_000 }, 2_000);
+    const bench = await runBuilt(bank, { timeoutMs: 1_000 }, 2_000);
     await bench.replay();
     await bench.advance(MINUTE_MS);
     expect(bank.charges.size).toBe(1);
@@ -263,7 +270,7 @@ describe("a saga step that fails permanently", () => {
     const bank = fakeBank("late");
     const compensate = (call: ServiceCall) =>
       bank.refund(call).then(() => bench.clock.sleep(5_000));
-    const bench: SagaBench = await run(bank, { timeoutMs: 1_000, compensate }, 2_000);
+    const bench: SagaBench = await runBuilt(bank, { timeoutMs: 1_000, compensate }, 2_000);
     await bench.replay();
     await bench.advance(MINUTE_MS);
     expect([bank.charges.size, (await bench.reported()).length]).toEqual([1, 1]);
@@ -272,7 +279,7 @@ describe("a saga step that fails permanently", () => {
   it("gets only one compensation attempt per replay if the compensation has no retry policy", async () => {
     let attempts = 0;
     const compensate = () => Promise.reject(new Error(`attempt ${++attempts}`));
-    const bench = await run(fakeBank("reset"), { compensate });
+    const bench = await runBuilt(fakeBank("reset"), { compensate });
     await bench.replay();
     await bench.advance(MINUTE_MS);
     expect(await bench.reported()).toEqual(["unknown_outcome: attempt 1"]);
@@ -283,7 +290,7 @@ describe("a saga step that fails permanently", () => {
     let isDown = true;
     const compensate = (call: ServiceCall) =>
       isDown ? Promise.reject(new Error("bank is down")) : bank.refund(call);
-    const bench = await run(bank, { compensate, compensateRetry: retry });
+    const bench = await runBuilt(bank, { compensate, compensateRetry: retry });
     await bench.replay();
     expect(await bench.replay()).toMatchObject({
       refusals: [expect.stringContaining("another replay")],
@@ -299,10 +306,13 @@ describe("a saga step that fails permanently", () => {
   it("is compensated immediately with compensateOnFailure, and is dead-lettered only if its timed-out call later succeeds", async () => {
     const silent = fakeBank("silent");
     const options = { timeoutMs: 1_000, compensateOnFailure: true };
-    expect([await (await run(silent, options)).reported(), silent.charges.size]).toEqual([[], 0]);
+    expect([await (await runBuilt(silent, options)).reported(), silent.charges.size]).toEqual([
+      [],
+      0,
+    ]);
 
     const late = fakeBank("late");
-    expect([(await (await run(late, options)).reported()).length, late.charges.size]).toEqual([
+    expect([(await (await runBuilt(late, options)).reported()).length, late.charges.size]).toEqual([
       1, 1,
     ]);
   });
@@ -378,7 +388,7 @@ describe("a failed call", () => {
   ])(
     "records the error details in the saga's context when the service throws %o",
     async (thrown, error) => {
-      const bench = await run(fakeBank(), { invoke: () => Promise.reject(thrown) });
+      const bench = await runBuilt(fakeBank(), { invoke: () => Promise.reject(thrown) });
       expect((await bench.client.get("order", "o-1"))?.context).toMatchObject({ error });
     },
   );
@@ -388,7 +398,7 @@ describe("step options", () => {
   const invoke = async () => 1;
 
   it("cause a type error if they are unknown, and are also refused at run time", () => {
-    const saga = sagaBuilder("order");
+    const saga = defineSaga("order");
     // @ts-expect-error misspelling of `timeoutMs`
     expect(() => saga.step("a", { invoke, timeout: 5 })).toThrow("option 'timeout'");
     // @ts-expect-error misspelling of `retry`
@@ -398,7 +408,7 @@ describe("step options", () => {
   });
 
   it("are rejected if they configure a compensation that the step does not have", () => {
-    const step = (options: object) => () => sagaBuilder("s").step("a", { invoke, ...options });
+    const step = (options: object) => () => defineSaga("s").step("a", { invoke, ...options });
     expect(step({ compensateTimeoutMs: 5 })).toThrow(
       "has a compensateTimeoutMs, but no compensate",
     );
@@ -412,9 +422,14 @@ describe("step options", () => {
 
   it("can limit the duration of a compensation with compensateTimeoutMs", async () => {
     const bench = sagaBench((clock) =>
-      sagaBuilder("order")
-        .step("a", { invoke, compensate: () => clock.sleep(5_000), compensateTimeoutMs: 1_000 })
-        .step("b", { invoke: () => Promise.reject(new Error("no")) })
+      defineSaga("order")
+        .step("a", {
+          invoke,
+          compensate: () => clock.sleep(5_000),
+          compensateTimeoutMs: 1_000,
+          compensateRetry: new RetryPolicy({ maxAttempts: 1 }),
+        })
+        .step("b", { invoke: () => Promise.reject(new NonRetryableError("no")) })
         .machine(),
     );
     await bench.client.start("order", "o-1");

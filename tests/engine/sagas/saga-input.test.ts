@@ -7,6 +7,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import { machineStartsOf } from "../../../packages/core/src/projects/machine-starts.ts";
 import { machineDocumentOf } from "../../../packages/core/src/projects/project-documents.ts";
 import { projectWarningsOf } from "../../../packages/core/src/projects/project-warnings.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
   createMemoryEngine,
@@ -35,7 +36,7 @@ const lettersOf = async (engine: MemoryEngine) =>
 describe.each([undefined, "START"])("an input schema, with the start event %s", (startEvent) => {
   function declare(name = "order") {
     const shop = createProviders();
-    const saga = sagaBuilder(name, { input, startEvent })
+    const saga = defineSaga(name, { input, startEvent })
       .step("book", {
         async invoke(call) {
           expectTypeOf(call.context.input.euros).toEqualTypeOf<number>();
@@ -86,7 +87,7 @@ describe.each([undefined, "START"])("an input schema, with the start event %s", 
 
   it("applies to a child, also when its parent runs it again", async () => {
     const { shop, saga } = declare("transfer");
-    const order = sagaBuilder<typeof GOOD>("order")
+    const order = defineSaga<typeof GOOD>("order")
       .step("pay", { invoke: saga, input: ({ context }) => context.input })
       .machine();
     const refused = await startOrder([order, saga], BAD);
@@ -117,7 +118,7 @@ describe.each([undefined, "START"])("an input schema, with the start event %s", 
 
 describe("an input schema", () => {
   const sagaWith = (schema: z.ZodType) =>
-    sagaBuilder("order", { input: schema }).waitFor("go", { event: "GO" }).machine();
+    defineSaga("order", { input: schema }).waitFor("go", { event: "GO" }).machine();
 
   it("is not bypassed by a route that starts the saga with another event", async () => {
     const routes = [{ topic: "in", type: "go", machine: "order", event: "GO", starts: true }];
@@ -188,7 +189,7 @@ describe("an input schema", () => {
     [{ from: "a", to: "b" }, /schedule 'nightly'.*input\.euros is invalid/],
   ])("is tried on the input %j of a schedule", (given, refusal) => {
     const schedule = { name: "nightly", cron: "0 3 * * *", input: given };
-    const saga = sagaBuilder("order", { input, startEvent: "START" })
+    const saga = defineSaga("order", { input, startEvent: "START" })
       .waitFor("go", { event: "GO" })
       .machine();
     for (const target of [{ machine: "order" }, { topic: "in", type: "start" }]) {
@@ -208,7 +209,7 @@ describe("an input schema", () => {
   });
 
   it("must be a Standard Schema", () => {
-    expect(() => sagaBuilder("order", { input: { type: "object" } as never })).toThrow(
+    expect(() => defineSaga("order", { input: { type: "object" } as never })).toThrow(
       "must be a Standard Schema",
     );
   });
@@ -216,7 +217,7 @@ describe("an input schema", () => {
 
 describe("a route with 'parse'", () => {
   async function send(data: object) {
-    const saga = sagaBuilder("order").waitFor("paid", { event: "PAID" }).machine();
+    const saga = defineSaga("order").waitFor("paid", { event: "PAID" }).machine();
     const project = defineProject({
       name: "bank",
       machines: [saga],
@@ -251,7 +252,7 @@ describe("a route with 'parse'", () => {
 
 describe("a schema that is both a saga's input and its route's 'parse'", () => {
   const amount = z.object({ amount: z.number().transform((euros) => euros * 100) });
-  const saga = sagaBuilder("order", { input: amount, startEvent: "requested" })
+  const saga = defineSaga("order", { input: amount, startEvent: "requested" })
     .step("charge", { invoke: async ({ context }) => context.input.amount })
     .machine();
   const projectWith = (schema: typeof amount) =>

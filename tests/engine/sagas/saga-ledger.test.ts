@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { purgeLetters } from "../../../packages/core/src/stores/memory/dead-letters/purge-letters.ts";
@@ -79,7 +80,7 @@ describe("a saga's ledger", () => {
 
   it("tells an item whose compensation was skipped from one that was undone", async () => {
     const saga = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .forEach("pay", {
           items: () => [0, 1],
           invoke: succeed,
@@ -98,7 +99,7 @@ describe("a saga's ledger", () => {
 
   it("lets the result of a cancelled saga name a skipped compensation", async () => {
     const saga = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: succeed, compensate: lose, compensateRetry: slowRetry })
         .waitFor("approval", { event: "YES" })
         .machine(),
@@ -112,7 +113,7 @@ describe("a saga's ledger", () => {
 
   it("keeps the charge that a rewind left behind", async () => {
     const saga = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .step("charge", { invoke: succeed, compensate: succeed })
         .waitFor("approval", { event: "YES", timeoutMs: 1_000 })
         .machine(),
@@ -136,7 +137,7 @@ describe("the ledger entry of a request", () => {
     failure: "declined",
     timeoutMs: 1_000,
   };
-  const machine = sagaBuilder("order")
+  const machine = defineSaga("order")
     .request("wire", { ...wire, compensate: { command: "recall", success: "recalled" } })
     .step("ship", { invoke: refuse })
     .machine();
@@ -187,7 +188,7 @@ describe("the ledger entry of a request", () => {
   it("survives a restarted run that does not reach its step", async () => {
     let open = succeed;
     const saga = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .step("open", { invoke: () => open(), readOnly: true })
         .request("wire", wire)
         .step("ship", { invoke: refuse })
@@ -241,7 +242,7 @@ describe("a kept step after a restart", () => {
 
   it("is no longer kept once an operator has sent its request's reply", async () => {
     const saga = await start(
-      sagaBuilder("order")
+      defineSaga("order")
         .request("charge", CHARGE)
         .waitFor("approval", { event: "YES", timeoutMs: 1_000 })
         .machine(),

@@ -1,4 +1,7 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import type { Tolerance } from "../../../packages/core/src/sagas/tolerance.ts";
 import { createProviders, lostAnswer, refusal, startOrder } from "./forward-shop.ts";
@@ -7,11 +10,12 @@ describe("a forEach with tolerate", () => {
   async function start(tolerate: Tolerance) {
     const shop = createProviders();
     shop.errors.set("b", refusal).set("c", lostAnswer);
-    const order = sagaBuilder("order")
+    const order = defineSaga("order")
       .forEach("pay", {
         items: () => [..."abcd"],
         invoke: (call) => shop.perform(call.item, call),
         compensate: shop.compensate,
+        retry: new RetryPolicy({ maxAttempts: 1 }),
         tolerate,
       })
       .step("report", {
@@ -48,10 +52,12 @@ describe("a forEach with tolerate", () => {
 
 describe("a wait for several events", () => {
   type Payment = { type: "card"; last4: string } | { type: "transfer"; iban: string };
+  type Input = { waitMs: number };
+  type Order = SagaBuilder<Input, Payment>;
 
-  async function start(waitMs: unknown) {
+  async function start(waitMs: unknown, begun: Order = defineSaga<Input, Payment>("order")) {
     const undone: unknown[] = [];
-    const order = sagaBuilder<{ waitMs: number }, Payment>("order")
+    const order = begun
       .step("hold", {
         invoke: async () => 7,
         compensate: async ({ result }) => {
@@ -95,7 +101,7 @@ describe("a wait for several events", () => {
   });
 
   it("fails if the timeout is not a number", async () => {
-    const { after } = await start("soon");
+    const { after } = await start("soon", sagaBuilder<Input, Payment>("order"));
     expect(await after(0)).toMatchObject({
       state: "failed",
       error: { message: expect.stringContaining("timeoutMs returned 'soon'") },

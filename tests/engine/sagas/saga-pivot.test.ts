@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 import {
   createProviders,
+  type DeclareSaga,
   HOUR_MS,
   lostAnswer,
   outage,
@@ -13,10 +15,14 @@ import {
 
 const hourly = new RetryPolicy({ baseMs: HOUR_MS, factor: 1, jitter: "none", maxAttempts: 3 });
 
-async function start(errors: Record<string, Error>, retry?: RetryPolicy) {
+async function start(
+  errors: Record<string, Error>,
+  retry?: RetryPolicy,
+  declare: DeclareSaga = defineSaga,
+) {
   const shop = createProviders();
   for (const [name, error] of Object.entries(errors)) shop.errors.set(name, error);
-  const order = sagaBuilder("order")
+  const order = declare("order")
     .step("reserve", shop.undoable("reserve"))
     .step("charge", { ...shop.undoable("charge"), pauseOn: "retryable-error" })
     .step("ship", { ...shop.final("ship"), pivot: true, retry })
@@ -33,7 +39,11 @@ describe("a pivot", () => {
   });
 
   it("makes a later step retry and then pause, and a cancellation too late", async () => {
-    const { shop, engine, after, replay, operate } = await start({ email: outage });
+    const { shop, engine, after, replay, operate } = await start(
+      { email: outage },
+      undefined,
+      sagaBuilder,
+    );
     expect(await after()).toMatchObject({ letters: ["paused"] });
     expect(shop.calls.filter((name) => name === "email")).toHaveLength(5);
     expect(await operate({ kind: "compensate" })).toMatchObject({ status: "refused" });
@@ -62,7 +72,7 @@ describe("a pivot", () => {
   );
 
   it("is cancelled between attempts that had no effect", async () => {
-    const { shop, engine, after } = await start({ ship: outage }, hourly);
+    const { shop, engine, after } = await start({ ship: outage }, hourly, sagaBuilder);
     await after(1);
     await engine.client.cancel("order", "o-1");
     expect(await after(1)).toMatchObject({ state: "failed", letters: [] });
@@ -93,14 +103,15 @@ describe("a pivot", () => {
     const ship = {
       invoke: (): Promise<void> => engine.clock.sleep(HOUR_MS),
       pivot: true,
+      retry: new RetryPolicy({ maxAttempts: 1 }),
       timeoutMs: 1_000,
     };
-    const { engine, after } = await startOrder([sagaBuilder("order").step("ship", ship).machine()]);
+    const { engine, after } = await startOrder([defineSaga("order").step("ship", ship).machine()]);
     expect(await after(1_001)).toMatchObject({ state: "steps.ship", letters: ["paused"] });
   });
 
   it("refuses later steps that could compensate", () => {
-    const shipped = () => sagaBuilder("order").step("ship", { invoke: "ship", pivot: true });
+    const shipped = () => defineSaga("order").step("ship", { invoke: "ship", pivot: true });
     expect(() => shipped().step("a", { invoke: "a", compensate: "b" })).toThrow(
       "never compensated",
     );

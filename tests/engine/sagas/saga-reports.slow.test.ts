@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { SagaBuilder, SagaOptions } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import {
@@ -29,10 +30,10 @@ type Declare = (saga: SagaBuilder, slow: () => Promise<unknown>) => Pick<SagaBui
 async function run(
   declare: Declare,
   forMs = 60_000,
-  options: SagaOptions = {},
+  begun: SagaBuilder = defineSaga("order"),
 ): Promise<SagaBench> {
   const bench = sagaBench(
-    (clock) => declare(sagaBuilder("order", options), () => clock.sleep(2_000)).machine(),
+    (clock) => declare(begun, () => clock.sleep(2_000)).machine(),
     undefined,
     {
       relays: [{ name: "cards", topic: "events", types: ["void"], publish: async () => undefined }],
@@ -42,6 +43,10 @@ async function run(
   await bench.advance(forMs);
   return bench;
 }
+
+/** Run a saga that fails after a step's last attempt, and publishes `failed` for each attempt. */
+const runBuilt = (declare: Declare, forMs?: number, options?: SagaOptions): Promise<SagaBench> =>
+  run(declare, forMs, sagaBuilder("order", options));
 
 const countCompensated = (bench: SagaBench): number =>
   publishedBy(bench, "order.pay.compensated").length;
@@ -62,7 +67,7 @@ describe("the option unrecognizedErrors", () => {
         (saga) => saga.forEach("pay", { ...step, items }),
       ];
       for (const declare of sagas) {
-        const bench = await run(declare, 60_000, { unrecognizedErrors });
+        const bench = await runBuilt(declare, 60_000, { unrecognizedErrors });
         expect((await bench.client.get("order", "o-1"))?.ledger).toMatchObject([{ state }]);
         expect(await bench.reported()).toHaveLength(count);
       }
@@ -70,7 +75,7 @@ describe("the option unrecognizedErrors", () => {
   );
 
   it("covers compensations", async () => {
-    const bench = await run(
+    const bench = await runBuilt(
       (saga) => saga.step("pay", { invoke: ok, compensate: fail }).step("ship", { invoke: refuse }),
       60_000,
       { unrecognizedErrors: "unknown" },
@@ -79,7 +84,7 @@ describe("the option unrecognizedErrors", () => {
   });
 
   it("refuses any other value", () => {
-    expect(() => sagaBuilder("order", { unrecognizedErrors: "yes" as never })).toThrow(
+    expect(() => defineSaga("order", { unrecognizedErrors: "yes" as never })).toThrow(
       /must be 'unknown' or/,
     );
   });
@@ -98,7 +103,7 @@ describe("a step without a compensation", () => {
   it.each(kinds)(
     "reports the unknown outcome of a %s in a dead letter that can only be resolved",
     async (_, declare) => {
-      const bench = await run((saga, slow) =>
+      const bench = await runBuilt((saga, slow) =>
         declare(false)(saga.step("pay", undoable) as SagaBuilder, slow),
       );
       expect(await bench.replay()).toMatchObject({
@@ -115,7 +120,7 @@ describe("a step without a compensation", () => {
   it.each(kinds)(
     "has no dead letter and no finding if it is a read-only %s",
     async (_, declare) => {
-      expect(await (await run(declare(true))).reported()).toEqual([]);
+      expect(await (await runBuilt(declare(true))).reported()).toEqual([]);
       const findings = (readOnly: boolean) => {
         const machines = [declare(readOnly)(sagaBuilder("order"), ok).machine()];
         return verifyProject(defineProject({ name: "shop", machines }))[0]?.findings;
@@ -126,14 +131,14 @@ describe("a step without a compensation", () => {
   );
 
   it("has no unknown outcome if only selecting its items failed", async () => {
-    const bench = await run((saga) =>
+    const bench = await runBuilt((saga) =>
       saga.forEach("send", { items: () => JSON.parse("["), invoke: ok }),
     );
     expect(await bench.reported()).toEqual([]);
   });
 
   it("is the only kind that can be read-only", () => {
-    expect(() => sagaBuilder("order").step("pay", { ...undoable, readOnly: true })).toThrow(
+    expect(() => defineSaga("order").step("pay", { ...undoable, readOnly: true })).toThrow(
       /cannot have a compensate/,
     );
   });
@@ -266,12 +271,12 @@ describe("the event <step>.failed", () => {
     ["a request", (saga) => saga.request("pay", REQUEST), [false]],
     ["a wait", (saga) => saga.waitFor("pay", { event: "PAID", timeoutMs: 10 }), [false]],
   ])("says whether another attempt follows, for %s", async (_, declare, expected) => {
-    const events = publishedBy(await run(declare), "order.pay.failed");
+    const events = publishedBy(await runBuilt(declare), "order.pay.failed");
     expect(events.map(({ data }) => data)).toEqual(expected.map((willRetry) => ({ willRetry })));
   });
 
   it("is final for a cancelled saga that has attempts left", async () => {
-    const bench = await run(
+    const bench = await runBuilt(
       (saga, invoke) => saga.step("pay", { invoke, retry, timeoutMs: 1_000 }),
       500,
     );
@@ -313,7 +318,7 @@ describe("the event <step>.compensated", () => {
       [0],
     ],
   ])("%s", async (_, declare, counts) => {
-    const bench = await run(declare);
+    const bench = await runBuilt(declare);
     expect(countCompensated(bench)).toBe(0);
     for (const count of counts) {
       expect(await bench.replay()).toMatchObject({ refusals: [] });
@@ -322,7 +327,7 @@ describe("the event <step>.compensated", () => {
   });
 
   it("follows a replay that is finished by a worker without the instance's version", async () => {
-    const bench = await run((saga) =>
+    const bench = await runBuilt((saga) =>
       saga.step("pay", { ...lost, compensate: fail, compensateRetry: retry }),
     );
     await bench.replay();
@@ -337,7 +342,7 @@ describe("the event <step>.compensated", () => {
   });
 
   it("does not follow a replay during which the step succeeds", async () => {
-    const bench = await run(
+    const bench = await runBuilt(
       (saga, slow) => saga.step("pay", { invoke: slow, compensate: slow, timeoutMs: 500 }),
       1_000,
     );

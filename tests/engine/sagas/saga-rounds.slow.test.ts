@@ -442,12 +442,12 @@ describe("the declaration of rounds and continueOn", () => {
     ],
   ])("refuses the options %$", (options, problem) => {
     expect(() =>
-      sagaBuilder("order").step("charge", { invoke: nothing, ...options } as never),
+      defineSaga("order").step("charge", { invoke: nothing, ...options } as never),
     ).toThrow(problem);
   });
 
   it("refuses them in a parallel group, and a wait that cannot end a round or cannot fail", () => {
-    const saga = () => sagaBuilder("order");
+    const saga = () => defineSaga("order");
     expect(() => saga().parallel("both", { a: { invoke: nothing, rounds: 2 } as never })).toThrow(
       "in a parallel group",
     );

@@ -1,5 +1,8 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { engineNow } from "../../../packages/core/src/kernel/engine-time.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
@@ -15,13 +18,18 @@ function ledger() {
   return { lines, step };
 }
 
-const fail = () => Promise.reject(new Error("declined"));
+const refuse = () => Promise.reject(new NonRetryableError("declined"));
 
 describe("a sleep step", () => {
-  async function subscribe(inputOf: (nowMs: number) => unknown) {
+  type Renewal = { renewsAt: string };
+
+  async function subscribe(
+    inputOf: (nowMs: number) => unknown,
+    begun: SagaBuilder<Renewal> = defineSaga<Renewal>("order"),
+  ) {
     const { lines, step } = ledger();
     const bench = sagaBench(() =>
-      sagaBuilder<{ renewsAt: string }>("order")
+      begun
         .step("trial", step("trial"))
         .sleep("renewal", { until: ({ context }) => context.input.renewsAt })
         .step("charge", step("charge"))
@@ -60,7 +68,7 @@ describe("a sleep step", () => {
     [1_900_000_000, "looks like seconds"],
     ["9999-12-31", "more than 100 years"],
   ])("fails the saga on the invalid date %s", async (date, problem) => {
-    const { bench, lines } = await subscribe(() => date);
+    const { bench, lines } = await subscribe(() => date, sagaBuilder<Renewal>("order"));
     expect(lines).toEqual(["trial", "undo trial"]);
     expect((await bench.findInstance("order", "o-1"))?.context.error).toMatchObject({
       step: "renewal",
@@ -90,7 +98,7 @@ describe("a sleep step", () => {
   it("lasts a fixed or a computed duration", async () => {
     const { lines, step } = ledger();
     const bench = sagaBench(() =>
-      sagaBuilder<{ days: number }>("order")
+      defineSaga<{ days: number }>("order")
         .sleep("fixed", { durationMs: 90 * DAY_MS })
         .sleep("computed", { durationMs: ({ context }) => context.input.days * DAY_MS })
         .step("charge", step("charge"))
@@ -113,7 +121,7 @@ describe("a sleep step", () => {
       "when of step 'nap' must be a synchronous function",
     ],
   ])("rejects the options %o", (options, message) => {
-    expect(() => sagaBuilder("order").sleep("nap", options as never)).toThrow(message);
+    expect(() => defineSaga("order").sleep("nap", options as never)).toThrow(message);
   });
 });
 
@@ -124,13 +132,13 @@ describe("a step's `when` condition", () => {
   async function order(input: Input) {
     const { lines, step } = ledger();
     const bench = sagaBench(() =>
-      sagaBuilder<Input>("order")
+      defineSaga<Input>("order")
         .step("first", { ...step("first"), when, compensateOnFailure: true })
         .parallel("both", { always: step("always"), gift: { ...step("gift"), when } })
         .parallel("only", { wrap: { ...step("wrap"), when, compensateOnFailure: true } })
         .waitFor("paid", { event: "PAID", compensate: step("paid").compensate, when })
         .sleep("nap", { durationMs: 1_000, when })
-        .step("last", { invoke: fail, when: ({ context }) => context.input.fails })
+        .step("last", { invoke: refuse, when: ({ context }) => context.input.fails })
         .machine(),
     );
     await bench.client.start("order", "o-1", input);
@@ -165,10 +173,10 @@ describe("a step's `when` condition", () => {
     let attempts = 0;
     const bench = sagaBench((clock) => {
       const startMs = clock.now().getTime();
-      return sagaBuilder("order")
+      return defineSaga("order")
         .step("charge", {
           when: () => engineNow() === startMs,
-          invoke: async () => (++attempts === 1 ? fail() : "charged"),
+          invoke: async () => (++attempts === 1 ? Promise.reject(new Error("busy")) : "charged"),
           retry: new RetryPolicy({ maxAttempts: 2, baseMs: 100, jitter: "none" }),
         })
         .machine();
@@ -178,12 +186,12 @@ describe("a step's `when` condition", () => {
   });
 
   it("reserves the name `<step>If`, so another step with that name is rejected", () => {
-    const saga = sagaBuilder("order").step("pay", { invoke: "pay", when: () => true });
+    const saga = defineSaga("order").step("pay", { invoke: "pay", when: () => true });
     expect(() => saga.step("payIf", { invoke: "pay" })).toThrow("duplicate step 'payIf'");
   });
 
   it("makes that step's result optional in the saga's output type, while other results stay required", () => {
-    const saga = sagaBuilder<Input, { type: "PAID"; amount: number }>("order")
+    const saga = defineSaga<Input, { type: "PAID"; amount: number }>("order")
       .step("a", { invoke: async () => 1 })
       .step("b", {
         when: ({ context }) => context.results.a > 0,
@@ -208,7 +216,7 @@ describe("a step's `when` condition", () => {
     }>();
     expect(() =>
       // @ts-expect-error an unknown option is still refused
-      sagaBuilder("order").parallel("both", { a: { invoke: "a", wehn: () => true } }),
+      defineSaga("order").parallel("both", { a: { invoke: "a", wehn: () => true } }),
     ).toThrow("did you mean 'when'?");
   });
 });

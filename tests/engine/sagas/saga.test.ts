@@ -3,6 +3,8 @@ import { parseChart } from "../../../packages/core/src/charts/parse-chart.ts";
 import { structureHashOf } from "../../../packages/core/src/charts/structure-hash.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import type { JsonValue } from "../../../packages/core/src/kernel/json.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createMemoryDatabase } from "../../../packages/core/src/stores/memory/memory-database.ts";
@@ -17,8 +19,10 @@ import { failing, sagaBench, startOf } from "./saga-project.ts";
 
 const HOUR_MS = 3_600_000;
 
+const refusing = (message: string) => () => Promise.reject(new NonRetryableError(message));
+
 const fulfil = () =>
-  sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+  defineSaga("fulfil", { startEvent: "START" })
     .step("reserve", { invoke: "reserveStock", compensate: "releaseStock" })
     .step("charge", { invoke: "chargeCard", compensate: "refundCard" })
     .step("ship", { invoke: "ship" });
@@ -82,7 +86,7 @@ describe("a saga run by the engine", () => {
   it("ends in the failed state even if an onFailure action throws [SAG-17]", async () => {
     const bench = sagaBench(
       fulfil().onFailure("notifyOps"),
-      { ship: failing("no courier"), notifyOps: failing("mail is down") },
+      { ship: refusing("no courier"), notifyOps: failing("mail is down") },
       ["notifyOps"],
     );
     const engine = createMemoryEngine(bench.project);
@@ -178,8 +182,8 @@ describe("a saga run by the engine", () => {
 
   it("leaves one dead letter with all errors, root cause first, if compensation fails [SAG-24] [TRB-25]", async () => {
     const bench = sagaBench(fulfil(), {
-      chargeCard: failing("card declined"),
-      releaseStock: failing("warehouse API down"),
+      chargeCard: refusing("card declined"),
+      releaseStock: refusing("warehouse API down"),
     });
     const engine = createMemoryEngine(bench.project);
     const start = startOf("fulfil");
@@ -200,7 +204,7 @@ describe("a saga run by the engine", () => {
   it("resumes after a crash during compensation, and repeats the interrupted compensation [SAG-25] [TRB-26] [INB-20]", async () => {
     const stuck = simulatedClock();
     const bench = sagaBench(fulfil(), {
-      ship: failing("no courier"),
+      ship: refusing("no courier"),
       refundCard: (_call, n) => (n === 0 ? stuck.sleep(HOUR_MS).then(() => "lost") : "refunded"),
     });
     const clock = simulatedClock();
