@@ -3,8 +3,8 @@ import type { Client } from "../../../packages/core/src/client/client.ts";
 import type { InstanceAction } from "../../../packages/core/src/operations/instances/instance-action.ts";
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
 import type { ServicePolicy } from "../../../packages/core/src/projects/project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createBank, failFor } from "../large-sagas/payroll.ts";
 
 /** A running engine on one store implementation. */
@@ -44,7 +44,7 @@ export function waitingCallsContract(open: (project: Project) => Promise<Waiting
       invoke: ({ subject }: { subject: string }) => bank.pay(name, `${subject} ${name}`),
       compensate: ({ subject }: { subject: string }) => bank.reverse(name, `${subject} ${name}`),
     });
-    const held = sagaBuilder("bill").step("hold", payment("hold"));
+    const held = defineSaga("bill").step("hold", payment("hold"));
     const pay = { ...payment("pay"), timeoutMs: 600_000, ...options };
     const sagas = {
       step: () => held.step("pay", pay),

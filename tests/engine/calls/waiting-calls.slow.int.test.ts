@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
@@ -58,7 +58,7 @@ waitingCallsContract(async (project) => {
 
 it("the diagnosis distinguishes a call that waits for a slot from one that is in flight", async () => {
   const database = await createTestDatabase();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", { invoke: () => new Promise<null>(() => {}) })
     .machine();
   const project = defineProject({ name: "shop", machines: [order] });

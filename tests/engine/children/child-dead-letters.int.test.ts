@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { archiveLetters } from "../../../packages/core/src/stores/postgres/dead-letters/archive-letters.ts";
 import { purgeLetters } from "../../../packages/core/src/stores/postgres/dead-letters/purge-letters.ts";
@@ -22,8 +22,8 @@ it("a cancelled parent compensates once its child's dead-lettered start is resol
     if (starts > 1) throw refusal;
     return true;
   };
-  const shipment = sagaBuilder("shipment").waitFor("pickup", { event: "PICKED", when }).machine();
-  const order = sagaBuilder("order")
+  const shipment = defineSaga("shipment").waitFor("pickup", { event: "PICKED", when }).machine();
+  const order = defineSaga("order")
     .step("charge", shop.undoable("charge"))
     .step("ship", { invoke: shipment, input: () => ({}) })
     .machine();

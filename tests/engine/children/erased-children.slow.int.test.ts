@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { CANCEL_EVENT } from "../../../packages/core/src/envelope/event-names.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
@@ -15,11 +15,11 @@ import { HOUR_MS } from "../sagas/forward-shop.ts";
 
 let voidLabel = async (): Promise<void> => undefined;
 
-const ship = sagaBuilder("ship")
+const ship = defineSaga("ship")
   .step("label", { invoke: async () => 1, compensate: () => voidLabel() })
   .waitFor("pickup", { event: "PICKED", timeoutMs: HOUR_MS })
   .machine();
-const order = sagaBuilder<string>("order")
+const order = defineSaga<string>("order")
   .step("ship", { invoke: ship, input: () => ({ size: 1 }) })
   .waitFor("payment", { event: "PAID", timeoutMs: HOUR_MS })
   .machine();

@@ -8,6 +8,8 @@ import {
 } from "../../../packages/core/src/operations/diagnosis/advice.ts";
 import type { Diagnosis } from "../../../packages/core/src/operations/diagnosis/diagnosis.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { countStatuses } from "../../../packages/core/src/stores/postgres/instances/count-statuses.ts";
@@ -40,12 +42,13 @@ const undoable = (name: string) => ({
   },
 });
 
+// `customs` and `transfer` are from `sagaBuilder`, so that a lost response fails them with an unknown outcome.
 const customs = sagaBuilder("customs")
   .step("duties", undoable("duties"))
   .step("declare", undoable("declare"))
   .machine();
-const shipment = sagaBuilder("shipment").step("clear", { invoke: customs, input }).machine();
-const order = sagaBuilder("order")
+const shipment = defineSaga("shipment").step("clear", { invoke: customs, input }).machine();
+const order = defineSaga("order")
   .step("hold", undoable("hold"))
   .step("ship", { invoke: shipment, input })
   .step("charge", undoable("charge"))
@@ -56,10 +59,10 @@ const transfer = sagaBuilder<string>("transfer")
     compensate: shop.compensate,
   })
   .machine();
-const batch = sagaBuilder<string>("batch")
+const batch = defineSaga<string>("batch")
   .step("wire", { invoke: transfer, input: ({ context }) => context.input })
   .machine();
-const payout = sagaBuilder<string[]>("payout")
+const payout = defineSaga<string[]>("payout")
   .forEach("pay", {
     items: ({ context }) => context.input,
     tolerate: { share: 1 },
@@ -67,11 +70,11 @@ const payout = sagaBuilder<string[]>("payout")
     input: ({ item }) => item,
   })
   .machine();
-const release = sagaBuilder("release")
+const release = defineSaga("release")
   .step("seal", { ...shop.final("seal"), pivot: true })
   .step("ship", { invoke: shipment, input })
   .machine();
-const payroll = sagaBuilder<string[]>("payroll")
+const payroll = defineSaga<string[]>("payroll")
   .forEach("pay", {
     items: ({ context }) => context.input,
     tolerate: { share: 1 },
@@ -80,15 +83,16 @@ const payroll = sagaBuilder<string[]>("payroll")
   })
   .step("charge", undoable("charge"))
   .machine();
-const tips = sagaBuilder<string[]>("tips")
+const tips = defineSaga<string[]>("tips")
   .forEach("tip", {
     items: ({ context }) => context.input,
     tolerate: { share: 1 },
+    retry: new RetryPolicy({ maxAttempts: 1 }),
     invoke: (call) => shop.perform(call.item, call),
     compensate: shop.compensate,
   })
   .machine();
-const dinner = sagaBuilder<string[]>("dinner")
+const dinner = defineSaga<string[]>("dinner")
   .step("tips", { invoke: tips, input: ({ context }) => context.input })
   .step("charge", undoable("charge"))
   .machine();

@@ -4,7 +4,8 @@ import type {
   LetterRequest,
 } from "../../../packages/core/src/operations/commands/command-request.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { awaitCommand } from "../../../packages/core/src/stores/postgres/operations/find-command.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
@@ -19,13 +20,13 @@ import { createBank } from "./family-shop.ts";
 const PATIENT = { timeout: 60_000 };
 const bank = createBank();
 const input = () => ({});
-const customs = sagaBuilder("customs")
+const customs = defineSaga("customs")
   .step("duties", bank.step("duties"))
   .sleep("review", { durationMs: 1 })
-  .step("file", bank.step("file"))
+  .step("file", { ...bank.step("file"), retry: new RetryPolicy({ baseMs: 1 }) })
   .machine();
-const shipment = sagaBuilder("shipment").step("clear", { invoke: customs, input }).machine();
-const order = sagaBuilder("order", { unrecognizedErrors: "unknown" })
+const shipment = defineSaga("shipment").step("clear", { invoke: customs, input }).machine();
+const order = defineSaga("order")
   .step("charge", bank.step("charge"))
   .step("ship", { invoke: shipment, input })
   .step("send", bank.step("send"))
@@ -82,7 +83,7 @@ it("a family is resumed, answered and restarted from its root, and each step is 
   await reach("failed");
   expect([bank.books(), await openLetters()]).toEqual([[], []]);
 
-  bank.faults.set("file", "hidden");
+  bank.faults.set("file", "unconfirmed");
   await act({ kind: "restart" });
   await reach("failed");
   const [{ id: letterId }, ...others] = await openLetters();

@@ -6,7 +6,7 @@ import { createEnvelope } from "../../../packages/core/src/envelope/create-envel
 import type { JsonObject } from "../../../packages/core/src/kernel/json.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { writeDeadLetters } from "../../../packages/core/src/stores/postgres/commit/write-dead-letters.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
 import { scheduleEvents } from "../../../packages/core/src/stores/postgres/outbox/schedule-events.ts";
@@ -42,7 +42,7 @@ const INSTANCES = `SELECT machine_id AS "machineId", subject, status = 'active' 
 type Details = ReturnType<typeof detailsOf>;
 
 /** Its first round is declined, and its label always fails with an error that names the customer. */
-const refund = sagaBuilder<Details>("refund")
+const refund = defineSaga<Details>("refund")
   .step("pay", {
     async invoke({ context, round }) {
       if (round === 1) throw new NonRetryableError(`card of ${context.input.customer} declined`);
@@ -60,7 +60,7 @@ const refund = sagaBuilder<Details>("refund")
   .machine();
 
 /** It lacks the field by which customers are erased. */
-const payout = sagaBuilder<JsonObject>("payout")
+const payout = defineSaga<JsonObject>("payout")
   .step("transfer", { invoke: async () => ({}) })
   .machine();
 

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { InstanceAction } from "../../../packages/core/src/operations/instances/instance-action.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
@@ -24,13 +25,18 @@ import { createProviders, HOUR_MS, lostAnswer, outage, refusal } from "../sagas/
 
 const PATIENT = { timeoutMs: 60_000 };
 const shop = createProviders();
-const parcel = sagaBuilder<string>("parcel")
-  .step("label", { invoke: (call) => shop.perform(call.context.input, call), pivot: true })
+const once = new RetryPolicy({ maxAttempts: 1 });
+const parcel = defineSaga<string>("parcel")
+  .step("label", {
+    invoke: (call) => shop.perform(call.context.input, call),
+    pivot: true,
+    retry: once,
+  })
   .machine();
-const shipment = sagaBuilder<string>("shipment")
+const shipment = defineSaga<string>("shipment")
   .step("pack", { invoke: parcel, input: ({ context }) => context.input })
   .machine();
-const order = sagaBuilder<string[]>("order")
+const order = defineSaga<string[]>("order")
   .forEach("ship", {
     items: ({ context }) => context.input,
     concurrency: 2,
@@ -39,7 +45,7 @@ const order = sagaBuilder<string[]>("order")
     input: ({ item }) => item,
   })
   .machine();
-const booking = sagaBuilder("booking")
+const booking = defineSaga("booking")
   .request("book", {
     service: "hotel",
     command: "book",
@@ -49,14 +55,14 @@ const booking = sagaBuilder("booking")
   })
   .machine();
 const retry = new RetryPolicy({ baseMs: HOUR_MS, jitter: "none", maxElapsedMs: 24 * HOUR_MS });
-const payout = sagaBuilder("payout")
+const payout = defineSaga("payout")
   .step("pay", { ...shop.final("pay"), pivot: true, retry, keyLifetimeMs: Infinity })
   .machine();
-const card = sagaBuilder("card")
-  .step("pay", { ...shop.final("pay"), pauseOn: "retryable-error" })
+const card = defineSaga("card")
+  .step("pay", { ...shop.final("pay"), retry: once })
   .machine();
 const room = sagaBuilder("room").step("hold", shop.undoable("hold")).machine();
-const trip = sagaBuilder("trip")
+const trip = defineSaga("trip")
   .step("stay", { invoke: room, input: () => null })
   .machine();
 

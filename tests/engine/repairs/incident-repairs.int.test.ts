@@ -10,7 +10,8 @@ import type { Answer } from "../../../packages/core/src/ports/ledger-entry.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { fromSaga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
@@ -28,19 +29,20 @@ import { createBank } from "../children/family-shop.ts";
 
 const PATIENT = { timeout: 60_000, interval: 20 };
 const bank = createBank();
-const payment = sagaBuilder("payment")
-  .step("charge", bank.step("charge"))
-  .step("book", bank.step("book"))
+const retry = new RetryPolicy({ baseMs: 1 });
+const payment = defineSaga("payment")
+  .step("charge", { ...bank.step("charge"), retry })
+  .step("book", { ...bank.step("book"), retry })
   .machine();
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("pay", { invoke: payment, input: () => ({}) })
   .step("ship", bank.step("ship"))
   .machine();
-const mailing = sagaBuilder("mailing")
+const mailing = defineSaga("mailing")
   .step("print", { invoke: bank.step("print").invoke, pivot: true })
   .forEach("mail", { items: () => ["ada"], invoke: bank.step("mail").invoke })
   .machine();
-const posting = sagaBuilder("posting")
+const posting = defineSaga("posting")
   .step("print", { invoke: bank.step("print").invoke, pivot: true })
   .request("post", { service: "post", command: "post", success: "posted", timeoutMs: 1 })
   .machine();
@@ -120,7 +122,7 @@ async function run(
 const charges = () => bank.books().filter((name) => name === "charge");
 
 it("a machine that has ended is in doubt while the charge of a saga that it invoked is unknown", async () => {
-  bank.faults.set("charge", "lost");
+  bank.faults.set("charge", "unconfirmed");
   await client.start("trial", "t-1", {});
   const diagnosis = await diagnosisIn("t-1", "ended");
   expect((await diagnoseSubject(sql, "t-1")).instances.map(shownStatusOf)).toEqual(["in_doubt"]);
@@ -131,7 +133,7 @@ it("a machine that has ended is in doubt while the charge of a saga that it invo
 });
 
 it("a machine's advice settles its failed saga first, and its resume then runs that saga again", async () => {
-  bank.faults.set("book", "dropped");
+  bank.faults.set("book", "unconfirmed");
   await client.start("plan", "p-1", {});
   const diagnosis = await diagnosisIn("p-1", "broken");
   expect(diagnosis.causes.map(({ problem }) => problem.kind)).toEqual([
@@ -139,7 +141,8 @@ it("a machine's advice settles its failed saga first, and its resume then runs t
     "dead-letter",
   ]);
   bank.faults.clear();
-  await run(actionOf(diagnosis, "resolve"), "no-effect");
+  bank.reverseByHand("book");
+  await run(actionOf(diagnosis, "resolve"), "undone");
   await run(actionOf(await diagnosisIn("p-1", "broken"), "resume"));
   await diagnosisIn("p-1", "paid");
   expect(charges()).toEqual(["charge"]);

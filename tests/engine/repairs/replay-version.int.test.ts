@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
@@ -9,14 +10,15 @@ import {
   eventually,
   startTestEngine,
 } from "../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
-import { lostAnswer } from "../sagas/forward-shop.ts";
+import { lostAnswer, refusal } from "../sagas/forward-shop.ts";
 
 it("a replayed compensation runs the code of its instance's version", async () => {
   const refunds: string[] = [];
   const orderOf = (version: string) =>
-    sagaBuilder("order", { version })
+    defineSaga("order", { version })
       .step("charge", {
-        invoke: () => Promise.reject(lostAnswer),
+        invoke: ({ attempt }) => Promise.reject(attempt === 1 ? lostAnswer : refusal),
+        retry: new RetryPolicy({ baseMs: 1 }),
         compensate: async () => refunds.push(version),
       })
       .machine();
