@@ -1,20 +1,27 @@
 // The project run by tests of real worker processes: small machines, one for each kind of failure.
 import { env, exit } from "node:process";
-import { assign, defineProject, type JsonValue, type Service, sagaBuilder } from "@sagascope/core";
+import {
+  assign,
+  defineProject,
+  defineSaga,
+  type JsonValue,
+  NonRetryableError,
+  type Service,
+} from "@sagascope/core";
 
 /** Calls a service that the test hosts over HTTP, so the test sees every call and controls when and how it ends. */
 const remote =
-  (name: string): Service =>
+  (name: string, Failure: new (message: string) => Error = Error): Service =>
   async ({ subject, idempotencyKey }) => {
     const response = await fetch(`${env.TEST_SERVICES_URL}/${name}/${subject}`, {
       method: "POST",
       headers: { "idempotency-key": idempotencyKey },
     });
-    if (!response.ok) throw new Error(`${name} answered ${response.status}`);
+    if (!response.ok) throw new Failure(`${name} answered ${response.status}`);
     return (await response.json()) as JsonValue;
   };
 
-const saga = sagaBuilder("fulfil", { unrecognizedErrors: "assume-no-effect", startEvent: "START" })
+const saga = defineSaga("fulfil", { startEvent: "START" })
   .step("reserve", { invoke: "reserve", compensate: "release" })
   .step("charge", { invoke: "charge", compensate: "refund" })
   .step("ship", { invoke: "ship" });
@@ -59,7 +66,7 @@ export default defineProject({
       services: Object.fromEntries(names.map((name) => [name, { timeoutMs: 600_000 }])),
       logic: {
         ...saga.logic(),
-        services: Object.fromEntries(names.map((name) => [name, remote(name)])),
+        services: Object.fromEntries(names.map((name) => [name, remote(name, NonRetryableError)])),
       },
     },
     {

@@ -2,10 +2,10 @@
 import { env } from "node:process";
 import {
   defineProject,
+  defineSaga,
   type LookupResult,
   NonRetryableError,
   PendingError,
-  RetryPolicy,
   type ServiceCall,
   sagaBuilder,
 } from "@sagascope/core";
@@ -52,10 +52,7 @@ const undoable = (path: string, undo: string) => ({
   compensateLookup: lookup,
 });
 
-const retry = new RetryPolicy({ maxAttempts: 10, baseMs: 200 });
-const defaults = { retry, compensateRetry: retry };
-
-const payment = sagaBuilder<Purchase>("payment", { defaults })
+const payment = defineSaga<Purchase>("payment")
   .step("screen", { invoke: async () => ({ score: 7 }), readOnly: true })
   .step("charge", {
     ...undoable("charge", "refund"),
@@ -68,7 +65,7 @@ const payment = sagaBuilder<Purchase>("payment", { defaults })
   .machine();
 
 function orderOf(version: string) {
-  const shipped = sagaBuilder<Purchase>("order", { version, defaults })
+  const shipped = defineSaga<Purchase>("order", { version })
     .forEach("reserve", {
       items: ({ context }) => context.input.lines,
       concurrency: 2,

@@ -2,6 +2,7 @@
 import { env } from "node:process";
 import {
   defineProject,
+  defineSaga,
   type LookupResult,
   RetryPolicy,
   type ServiceCall,
@@ -31,17 +32,15 @@ const charge = (maxAttempts: number) => ({
 });
 
 /** Its retries outlast the outage. */
-const patient = sagaBuilder("patient")
+const patient = defineSaga("patient")
   .step("charge", charge(100))
   .step("ship", { invoke: post<null>("ship"), pivot: true })
   .machine();
 
-const payment = sagaBuilder("payment")
-  .step("charge", { ...charge(2), pauseOn: "retryable-error" })
-  .machine();
+const payment = defineSaga("payment").step("charge", charge(2)).machine();
 
 /** Its child pauses. */
-const pausing = sagaBuilder("pausing")
+const pausing = defineSaga("pausing")
   .step("pay", { invoke: payment, input: () => ({}) })
   .step("ship", { invoke: post<null>("ship"), pivot: true })
   .machine();
