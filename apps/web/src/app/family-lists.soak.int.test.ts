@@ -2,6 +2,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   fromXState,
   NonRetryableError,
@@ -18,9 +19,8 @@ import { callerAs } from "../server/trpc/testing/caller-as.ts";
 type Input = { fault: string };
 
 const keys = new Map<string, string>();
-const options = { unrecognizedErrors: "unknown" } as const;
 
-const shipment = sagaBuilder<Input>("shipment", { ...options, startEvent: "SHIP" })
+const shipment = defineSaga<Input>("shipment", { startEvent: "SHIP" })
   .forEach("pack", {
     items: () => ["lamp", "rug"],
     invoke: async ({ context, index, idempotencyKey }) =>
@@ -28,7 +28,7 @@ const shipment = sagaBuilder<Input>("shipment", { ...options, startEvent: "SHIP"
     compensate: async () => {},
   })
   .machine();
-const order = sagaBuilder<Input>("order", options)
+const order = sagaBuilder<Input>("order", { unrecognizedErrors: "unknown" })
   .step("chargeCard", {
     invoke: async () => ({ chargeId: "ch_7781", cvv: "737" }),
     async compensate({ context, idempotencyKey }) {
@@ -47,7 +47,7 @@ const order = sagaBuilder<Input>("order", options)
     score: { invoke: async () => {}, readOnly: true },
   })
   .machine();
-const refund = sagaBuilder("refund")
+const refund = defineSaga("refund")
   .step("pay", {
     invoke: async () => {},
     async compensate() {
@@ -55,7 +55,7 @@ const refund = sagaBuilder("refund")
     },
   })
   .machine();
-const trip = sagaBuilder("trip")
+const trip = defineSaga("trip")
   .step("notify", { invoke: async ({ idempotencyKey }) => void keys.set("notify", idempotencyKey) })
   .step("book", { invoke: refund, input: () => ({}) })
   .step("confirm", {
@@ -65,7 +65,7 @@ const trip = sagaBuilder("trip")
   })
   .step("print", { invoke: async () => {} })
   .machine();
-const quote = sagaBuilder("quote")
+const quote = defineSaga("quote")
   .request("price", {
     service: "pricing",
     command: "price.asked",
@@ -73,7 +73,7 @@ const quote = sagaBuilder("quote")
     timeoutMs: 600_000,
   })
   .machine();
-const audit = sagaBuilder<Input>("audit")
+const audit = defineSaga<Input>("audit")
   .step("check", { invoke: async () => {} })
   .machine();
 const care = setup({}).createMachine({

@@ -2,6 +2,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   fromXState,
   PendingError,
   sagaBuilder,
@@ -80,7 +81,7 @@ const REDIRECT = {
 };
 /** The keys of the charges that the provider has finished. */
 const confirmed = new Set<string>();
-const deposit = sagaBuilder("deposit")
+const deposit = defineSaga("deposit")
   .step("charge", {
     pendingMs: 3_600_000,
     invoke: (): Promise<{ password: string }> => Promise.reject(new PendingError(REDIRECT)),
@@ -90,10 +91,10 @@ const deposit = sagaBuilder("deposit")
         : { found: "pending" },
   })
   .machine();
-const stay = sagaBuilder("stay")
+const stay = defineSaga("stay")
   .step("pay", { invoke: deposit, input: () => ({}) })
   .machine();
-const review = sagaBuilder<object, { type: "YES" } | { type: "NO"; password: string }>("review")
+const review = defineSaga<object, { type: "YES" } | { type: "NO"; password: string }>("review")
   .waitFor("verdict", { event: "YES", rejectEvent: "NO", timeoutMs: 3_600_000 })
   .machine();
 

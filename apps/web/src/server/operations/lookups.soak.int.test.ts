@@ -2,7 +2,9 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
+  RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
 import { eventually, startTestEngine } from "@sagascope/core/internal/testing";
@@ -29,13 +31,13 @@ async function lookup({ subject }: { subject: string }) {
     : ({ found: "applied", result: null } as const);
 }
 
-const pauseOn = "retryable-error";
+const retry = new RetryPolicy({ maxAttempts: 1 });
 const machines = [
   sagaBuilder("asking")
     .step("charge", { invoke, lookup, compensate: async () => null })
     .machine(),
-  sagaBuilder("plain").step("charge", { invoke, pauseOn }).machine(),
-  sagaBuilder("expiring").step("charge", { invoke, pauseOn, keyLifetimeMs: 3_600_000 }).machine(),
+  defineSaga("plain").step("charge", { invoke, retry }).machine(),
+  defineSaga("expiring").step("charge", { invoke, retry, keyLifetimeMs: 3_600_000 }).machine(),
 ];
 const SUBJECTS = {
   asking: ["one", "many", "unseen"],

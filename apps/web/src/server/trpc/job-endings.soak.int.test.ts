@@ -2,7 +2,9 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
+  RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
 import { createApiToken, setApprovalRequired } from "@sagascope/core/internal";
@@ -36,12 +38,13 @@ async function lookup() {
   if (bank.fault) throw new Error("search is down");
   return { found: "applied", result: null } as const;
 }
+const once = new RetryPolicy({ maxAttempts: 1 });
 const machines = [
-  sagaBuilder("pausing")
-    .step("charge", { ...step, pauseOn: () => bank.fault !== "fatal" })
+  defineSaga("pausing")
+    .step("charge", { ...step, retry: once, pauseOn: () => bank.fault !== "fatal" })
     .machine(),
-  sagaBuilder("asking")
-    .step("charge", { ...step, lookup, pauseOn: "retryable-error" })
+  defineSaga("asking")
+    .step("charge", { ...step, lookup, retry: once })
     .machine(),
   sagaBuilder("plain").step("charge", step).machine(),
 ];

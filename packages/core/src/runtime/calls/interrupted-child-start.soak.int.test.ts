@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { WORKER_DIED } from "../../ports/errors.ts";
 import { defineProject } from "../../projects/define-project.ts";
-import { sagaBuilder } from "../../sagas/saga-builder.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { createPostgresClient } from "../../stores/postgres/client/postgres-client.ts";
 import { readLedger } from "../../stores/postgres/instances/read-ledger.ts";
 import { fromPgPool } from "../../stores/postgres/sql.ts";
@@ -16,13 +16,13 @@ const BLOCK_CHILD_STARTS = `
   CREATE TRIGGER block_start BEFORE UPDATE OF progress ON sagascope.effect FOR EACH ROW
     WHEN (NEW.progress IS NOT NULL) EXECUTE FUNCTION block_start()`;
 
-const parcel = sagaBuilder("parcel")
+const parcel = defineSaga("parcel")
   .step("label", { invoke: async () => null })
   .machine();
 const child = { invoke: parcel, input: () => ({}) };
 const ORDERS = {
-  step: sagaBuilder("order").step("ship", child).machine(),
-  item: sagaBuilder("order")
+  step: defineSaga("order").step("ship", child).machine(),
+  item: defineSaga("order")
     .forEach("ship", { ...child, items: () => [1] })
     .machine(),
 };

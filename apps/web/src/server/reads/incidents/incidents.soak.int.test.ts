@@ -1,5 +1,6 @@
 import {
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   RetryPolicy,
@@ -31,7 +32,7 @@ const bank = {
 const failure = (message: string, fields: object): Error =>
   Object.assign(new Error(message), fields);
 
-const customs = sagaBuilder("customs")
+const customs = defineSaga("customs")
   .step("payDuties", {
     invoke: async ({ idempotencyKey }) => void bank.duties.add(idempotencyKey),
     async compensate({ stepIdempotencyKey = "", subject }) {
@@ -277,7 +278,7 @@ it("the timeline of a step that was called once shows no retry", async () => {
 it("gives the fix for the events of a shared topic, but not for a mistyped event", async () => {
   const routes = [{ topic: "commands", type: "MAIL", machine: "mail", event: "sagascope.start" }];
   const machines = [
-    sagaBuilder("mail")
+    defineSaga("mail")
       .step("send", { invoke: async () => 1 })
       .machine(),
   ];

@@ -1,8 +1,10 @@
 import {
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   PendingError,
+  RetryPolicy,
   sagaBuilder,
 } from "@sagascope/core";
 import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
@@ -26,20 +28,21 @@ const accept = (): Promise<null> =>
     isBankDown ? Object.assign(new Error("down"), { status: 503 }) : new PendingError(),
   );
 const lookup = async () => ({ found: "pending" }) as const;
-const saga = (name: string) => sagaBuilder(name, { startEvent: name });
+const once = new RetryPolicy({ maxAttempts: 1 });
+const saga = (name: string) => defineSaga(name, { startEvent: name });
 let answer = (): object => ({ found: "nothing" });
 const ask = async () => answer() as never;
-const card = sagaBuilder("card")
-  .step("charge", { invoke: accept, lookup: ask, pendingMs: HOUR_MS, pauseOn: "retryable-error" })
+const card = defineSaga("card")
+  .step("charge", { invoke: accept, lookup: ask, pendingMs: HOUR_MS, retry: once })
   .machine();
-const payment = sagaBuilder("payment")
+const payment = defineSaga("payment")
   .step("card", { invoke: card, input: () => ({}) })
   .machine();
 const machines = {
   order: saga("order")
     .step("pay", { invoke: payment, input: () => ({}) })
     .machine(),
-  ticket: saga("ticket")
+  ticket: sagaBuilder("ticket", { startEvent: "ticket" })
     .step("pay", { invoke: accept, lookup: ask, compensate: async () => 1 })
     .machine(),
   trip: saga("trip")
@@ -73,7 +76,7 @@ const machines = {
       invoke: accept,
       lookup: async () => ({ found: "nothing" }),
       pendingMs: HOUR_MS,
-      pauseOn: "retryable-error",
+      retry: once,
     })
     .machine(),
   nap: saga("nap").sleep("rest", { durationMs: HOUR_MS }).step("pay", { invoke: accept }).machine(),

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../kernel/retry-errors.ts";
 import { defineProject } from "../../../projects/define-project.ts";
-import { sagaBuilder } from "../../../sagas/saga-builder.ts";
+import { defineSaga } from "../../../sagas/define-saga.ts";
 import { createTestDatabase } from "../../../testing/fixtures/postgres/test-database.ts";
 import { eventually, startTestEngine } from "../../../testing/fixtures/postgres/test-engine.ts";
 import { createPostgresClient } from "../client/postgres-client.ts";
@@ -55,20 +55,20 @@ async function startShop(machines: Parameters<typeof defineProject>[0]["machines
 }
 
 it("a failure in a family counts once, for the highest saga that it failed and by the deepest step and error", async () => {
-  const label = sagaBuilder("label").step("print", failing("out of paper")).machine();
-  const parcel = sagaBuilder("parcel").step("label", { invoke: label, input }).machine();
+  const label = defineSaga("label").step("print", failing("out of paper")).machine();
+  const parcel = defineSaga("parcel").step("label", { invoke: label, input }).machine();
   const child = { invoke: parcel, input };
   const items = { ...child, items: () => [1, 2], concurrency: 2 };
   const parents = {
-    order: sagaBuilder("order")
+    order: defineSaga("order")
       .step("pay", { invoke: async () => null, compensate: () => refund.opened })
       .step("ship", child)
       .machine(),
-    batch: sagaBuilder("batch").forEach("ship", items).machine(),
-    paused: sagaBuilder("paused")
+    batch: defineSaga("batch").forEach("ship", items).machine(),
+    paused: defineSaga("paused")
       .step("ship", { ...child, pauseOn: "any-error" })
       .machine(),
-    tolerant: sagaBuilder("tolerant")
+    tolerant: defineSaga("tolerant")
       .forEach("ship", { ...items, tolerate: { count: 2 } })
       .step("bill", failing("no account"))
       .machine(),
@@ -103,7 +103,7 @@ it.each([
 ])(
   "a failure counts once if the saga between it and the root was cancelled, and its compensation %s",
   async (_, compensation) => {
-    const label = sagaBuilder<{ isSlow: boolean }>("label")
+    const label = defineSaga<{ isSlow: boolean }>("label")
       .step("buy", {
         invoke: async ({ context }) => (context.input.isSlow ? null : refunding.opened),
         compensate: async ({ context }) => {
@@ -115,10 +115,10 @@ it.each([
       })
       .step("print", failing("out of paper"))
       .machine();
-    const parcel = sagaBuilder<{ isSlow: boolean }>("parcel")
+    const parcel = defineSaga<{ isSlow: boolean }>("parcel")
       .step("label", { invoke: label, input: ({ context }) => context.input })
       .machine();
-    const batch = sagaBuilder("batch")
+    const batch = defineSaga("batch")
       .forEach("ship", {
         items: () => [false, true],
         invoke: parcel,
