@@ -1,4 +1,5 @@
 // Generates mixes of waiting calls, frees a worker's slots, and judges which calls get them.
+
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import type { Envelope } from "../../../packages/core/src/envelope/envelope.ts";
@@ -10,7 +11,7 @@ import type {
   ServicePolicy,
 } from "../../../packages/core/src/projects/project.ts";
 import { createOnceRunner } from "../../../packages/core/src/runtime/single-runs/run-once.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { seededRandom } from "../../../packages/core/src/testing/fixtures/inputs/error-texts.ts";
 import type { EngineContractOptions } from "../../../packages/core/src/testing/fixtures/stores/contract-stores.ts";
 
@@ -133,7 +134,7 @@ export function machineOf(
   const { isSaga, limit } = kindOf(name);
   const services = { call: { ...limit, timeoutMs: HOUR_MS } };
   if (isSaga) {
-    const saga = sagaBuilder(name).step("call", { invoke: "call" });
+    const saga = defineSaga(name).step("call", { invoke: "call" });
     return { chart: saga.build(), logic: { ...saga.logic(), services: { call } }, services };
   }
   const states = { calling: { invoke: { src: "call", onDone: "done" } }, done: { type: "final" } };

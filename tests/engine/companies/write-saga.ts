@@ -3,7 +3,7 @@
 import type { ServiceCall } from "../../../packages/core/src/charts/logic.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
 import type { Saga } from "../../../packages/core/src/sagas/child-saga.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { type Company, getMachine, type Machine, type Step } from "./company.ts";
 import { DEADLINE_MS, findAwaited } from "./flow.ts";
 import { HOURLY, type Providers, unwrap } from "./providers.ts";
@@ -52,7 +52,7 @@ export function writeSaga(
   machine: Machine,
   providers: Providers,
 ): MachineDefinition {
-  let saga = sagaBuilder(machine.id, {
+  let saga = defineSaga(machine.id, {
     startEvent: startEvent(company, machine),
   }) as unknown as Builder;
   if (hasAcceptStep(company, machine))
@@ -83,7 +83,7 @@ export function writeSaga(
 /** The parent and the project get the same definition. */
 export function writeChildSaga(machine: Machine, providers: Providers): AnySaga {
   const known = children.get(providers) ?? new Map<Machine, AnySaga>();
-  const empty = sagaBuilder(machine.id) as unknown as Builder;
+  const empty = defineSaga(machine.id) as unknown as Builder;
   const saga =
     known.get(machine) ??
     machine.steps

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { CHARGE } from "../repairs/incident-shop.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS } from "./slow-bank.ts";
@@ -42,7 +44,7 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
   ])("a pending refund that is skipped %s", (_, waitMs) => {
     async function skipRefund(answer: "kept" | "undone") {
       const { bank, charge, refund } = createSlowBank();
-      const order = sagaBuilder("order")
+      const order = defineSaga("order")
         .step("charge", { ...charge, ...refund, invoke: done })
         .step("ship", { invoke: declines });
       const shop = await open(bank, order.machine());
@@ -154,16 +156,16 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
 
   it("terminating a saga warns of its pending call", async () => {
     const { bank, charge } = createSlowBank();
-    const shop = await open(bank, sagaBuilder("order").step("charge", charge).machine());
+    const shop = await open(bank, defineSaga("order").step("charge", charge).machine());
     const { warnings } = await shop.operate({ kind: "cancel" });
     expect(String(warnings)).toContain("the provider may still finish 'charge'");
   });
 
   describe("a saga that was stopped before its pivot by a refused charge", () => {
-    async function stop() {
+    async function stop(declare: DeclareSaga = defineSaga) {
       const { bank, charge } = createSlowBank();
       const calls: string[] = [];
-      const order = sagaBuilder("order")
+      const order = declare("order")
         .step("charge", { ...charge, compensate: async () => void calls.push("refund") })
         .waitFor("packing", { event: "PACKED" })
         .step("ship", { invoke: async () => void calls.push("ship"), pivot: true });
@@ -178,7 +180,7 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
     }
 
     it("is said to make no call once it is cancelled, and to have nothing to undo", async () => {
-      const shop = await stop();
+      const shop = await stop(sagaBuilder);
       await shop.operate({ kind: "compensate" });
       expect(await shop.summary()).toContain("ends without a call");
       const [resume = { request: {} }, ...others] = await shop.advice();
@@ -210,10 +212,10 @@ export function endedCallContract(openBackend: () => Promise<Backend>): void {
         const { bank, charge } = createSlowBank();
         const calls: string[] = [];
         const record = (name: string) => async () => void calls.push(name);
-        const shipment = sagaBuilder("shipment")
+        const shipment = defineSaga("shipment")
           .step("send", { invoke: record("ship") })
           .machine();
-        const order = sagaBuilder("order")
+        const order = defineSaga("order")
           .step("charge", { ...charge, compensate: record("refund") })
           .waitFor("packing", { event: "PACKED" });
         if (next === "request") order.request("ship", { ...CHARGE, timeoutMs: 90 * DAY_MS });

@@ -1,18 +1,25 @@
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
 
 const done = async () => "done";
+const once = new RetryPolicy({ maxAttempts: 1 });
 
 /** Test keys that a provider accepts when no attempt waits for them. Call this function inside a `describe` named after the stores. */
 export function followUpContract(openBackend: () => Promise<Backend>): void {
   /** An order whose first charge or first refund reaches the bank only at `accept`, after its timeout. The others succeed at once. */
-  async function openOrder(late: "invoke" | "compensate", options: object = {}) {
+  async function openOrder(
+    late: "invoke" | "compensate",
+    options: object = {},
+    declare: DeclareSaga = defineSaga,
+  ) {
     const { bank, charge, refund } = createSlowBank();
     const backend = await openBackend();
     let release: (() => void) | undefined;
@@ -28,8 +35,8 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       if (!release) throw new NonRetryableError("out of stock");
     };
     const code = { invoke: done, compensate: done, [late]: delayed, compensateTimeoutMs: 10_000 };
-    const step = { ...charge, ...refund, ...code, ...options };
-    const builder = sagaBuilder("order");
+    const step = { ...charge, ...refund, ...code, compensateRetry: once, ...options };
+    const builder = declare("order");
     const charged =
       "items" in step ? builder.forEach("charge", step as never) : builder.step("charge", step);
     const order = (charged as typeof builder).step("ship", { invoke: ship }).machine();
@@ -63,7 +70,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
       ["a step with a limit", { limit: { concurrency: 2 } }],
       ["an item", { items: () => [1] }],
     ])("of %s is reported if it succeeds after a restart and a deploy", async (_, options) => {
-      const { bank, ...shop } = await openOrder("invoke", options);
+      const { bank, ...shop } = await openOrder("invoke", options, sagaBuilder);
       await shop.onLetter("resolve", "no-effect");
       await shop.restart();
       await shop.accept();
@@ -82,7 +89,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("delays a restart until the bank has refused it", async () => {
-      const shop = await openOrder("invoke");
+      const shop = await openOrder("invoke", {}, sagaBuilder);
       await shop.onLetter("resolve", "no-effect");
       await shop.accept();
       expect(await shop.restart()).toMatchObject({ outcome: "refused" });
@@ -92,7 +99,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("does not delay a restart once an operator's lookup has settled it", async () => {
-      const shop = await openOrder("invoke");
+      const shop = await openOrder("invoke", {}, sagaBuilder);
       await shop.accept();
       shop.bank.finish("refused");
       await shop.onLetter("lookup");
@@ -106,7 +113,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     ])(
       "and refused while %s is paused has advice that ends a cancelled saga",
       async (_, options) => {
-        const shop = await openOrder("invoke", options);
+        const shop = await openOrder("invoke", options, sagaBuilder);
         await shop.accept();
         await shop.finish("refused");
         await shop.cancel();
@@ -118,7 +125,10 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     );
 
     it("and refused while its step is paused is advised only one resume", async () => {
-      const shop = await openOrder("invoke", { pauseOn: "any-error" });
+      const shop = await openOrder("invoke", {
+        pauseOn: "any-error",
+        retry: once,
+      });
       await shop.accept();
       await shop.finish("refused");
       expect(await shop.advice()).toContain("resume");
@@ -127,7 +137,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("is still followed after its deadline", async () => {
-      const shop = await openOrder("invoke");
+      const shop = await openOrder("invoke", {}, sagaBuilder);
       await shop.onLetter("resolve", "no-effect");
       await shop.accept();
       await shop.pass(60 * DAY_MS);
@@ -212,7 +222,7 @@ export function followUpContract(openBackend: () => Promise<Backend>): void {
   ] as const)(
     "a charge that an operator's lookup found pending %s its dead letter if it succeeds after %s %s",
     async (verb, kind, answer) => {
-      const shop = await openOrder("invoke");
+      const shop = await openOrder("invoke", {}, sagaBuilder);
       shop.bank.statuses.set((await shop.entry())?.key ?? "", "pending");
       await shop.onLetter("lookup");
       const { checks } = await shop.onLetter(kind, answer);

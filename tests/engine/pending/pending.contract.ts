@@ -3,8 +3,10 @@ import { uuidOfKey } from "../../../packages/core/src/kernel/key-uuid.ts";
 import { PendingError } from "../../../packages/core/src/kernel/pending-error.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { effectText } from "../../../packages/core/src/operations/words.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { endedCallContract } from "./ended-call.contract.ts";
 import { followUpContract } from "./follow-up.contract.ts";
@@ -12,19 +14,25 @@ import { repairedStepContract } from "./repaired-step.contract.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
 
+type Attempt = { readonly attempt: number };
+
 const done = async () => "done";
 const declines = async () => Promise.reject(new NonRetryableError("out of stock"));
 const lost = async () => Promise.reject(Object.assign(new Error("reset"), { code: "ECONNRESET" }));
-const reserved = (version = "1") =>
-  sagaBuilder("order", { version }).step("reserve", { invoke: done, compensate: done });
+const reserved = (version = "1", declare: DeclareSaga = defineSaga) =>
+  declare("order", { version }).step("reserve", { invoke: done, compensate: done });
 
 /** Test calls that finish later. Call this function inside a `describe` named after the stores. */
 export function pendingContract(openBackend: () => Promise<Backend>): void {
   /** An order that reserves, charges and ships. */
-  async function openOrder(options: object = {}, ship: () => Promise<unknown> = done) {
+  async function openOrder(
+    options: object = {},
+    ship: () => Promise<unknown> = done,
+    declare?: DeclareSaga,
+  ) {
     const { bank, charge, refund } = createSlowBank();
     const build = (own: object, version?: string) =>
-      reserved(version)
+      reserved(version, declare)
         .step("charge", { ...charge, ...refund, ...own })
         .step("ship", { invoke: ship })
         .machine();
@@ -37,15 +45,15 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
   repairedStepContract(openBackend);
 
   describe("a pending call", () => {
-    it.each([
-      ["without retries", {}],
-      ["with retries in its chart", { retry: new RetryPolicy({ maxAttempts: 2 }) }],
-      ["that can pause", { pauseOn: "any-error", retry: new RetryPolicy({ maxAttempts: 2 }) }],
-      ["with a limit", { limit: { concurrency: 1 } }],
+    it.each<[string, object, DeclareSaga]>([
+      ["without retries", {}, sagaBuilder],
+      ["with retries in its chart", { retry: new RetryPolicy({ maxAttempts: 2 }) }, sagaBuilder],
+      ["that can pause", {}, defineSaga],
+      ["with a limit", { limit: { concurrency: 1 } }, defineSaga],
     ])(
       "of a step %s is sent once, is no incident, and ends when its lookup decides",
-      async (_, options) => {
-        const { bank, backend, ...shop } = await openOrder(options);
+      async (_, options, declare) => {
+        const { bank, backend, ...shop } = await openOrder(options, done, declare);
         await shop.start();
         const since = backend.clock.now();
         for (let day = 0; day < 5; day += 1) await shop.pass(DAY_MS);
@@ -181,7 +189,11 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("has an unknown outcome at its deadline, without a retry", async () => {
-      const { bank, ...shop } = await openOrder({ retry: new RetryPolicy({ maxAttempts: 3 }) });
+      const { bank, ...shop } = await openOrder(
+        { retry: new RetryPolicy({ maxAttempts: 3 }) },
+        done,
+        sagaBuilder,
+      );
       await shop.start();
       await shop.pass(14 * DAY_MS - 1_000);
       expect(await shop.step()).toMatchObject({ status: "pending" });
@@ -196,7 +208,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("is an ordinary unknown outcome without pendingMs", async () => {
-      const shop = await openOrder({ pendingMs: undefined, abort: undefined });
+      const shop = await openOrder({ pendingMs: undefined, abort: undefined }, done, sagaBuilder);
       await shop.start();
       expect(await shop.step()).toMatchObject({
         failure: { code: "CALL_PENDING" },
@@ -296,7 +308,10 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
       const { bank, charge, refund } = createSlowBank();
       const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
       const pack = {
-        invoke: async () => Promise.reject(Object.assign(new Error("jammed"), { status: 429 })),
+        invoke: ({ attempt }: Attempt) =>
+          attempt === 1
+            ? Promise.reject(Object.assign(new Error("jammed"), { status: 429 }))
+            : declines(),
         retry,
       };
       const order = reserved().parallel("both", { charge: { ...charge, ...refund }, pack });
@@ -338,8 +353,11 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
         bank.canAbort = false;
         const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 1_000, jitter: "none" });
         const limited = { ...charge, ...refund, limit: { concurrency: 1 } };
-        const branches = { charge: limited, pack: { invoke: lost, retry } };
-        const payment = sagaBuilder("payment").parallel("both", branches).machine();
+        const branches = {
+          charge: limited,
+          pack: { invoke: ({ attempt }: Attempt) => (attempt === 1 ? lost() : declines()), retry },
+        };
+        const payment = defineSaga("payment").parallel("both", branches).machine();
         const machines =
           where === "a child"
             ? [
@@ -394,7 +412,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
 
   it("the diagnosis does not call a child cancelled while its failed parent waits for its refund", async () => {
     const { refund } = createSlowBank();
-    const payment = sagaBuilder("payment")
+    const payment = defineSaga("payment")
       .step("charge", { invoke: done, ...refund })
       .machine();
     const order = reserved()
@@ -411,7 +429,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
   it("a resume is not advised first for a cancelled child whose irreversible call succeeded anyway", async () => {
     const { bank, charge } = createSlowBank();
     bank.canAbort = false;
-    const payment = sagaBuilder("payment")
+    const payment = defineSaga("payment")
       .parallel("both", { charge, pack: { invoke: declines } })
       .machine();
     const order = reserved()
@@ -431,7 +449,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
 
   it("a child's pending call is reported and woken through its parent, and aborted with it", async () => {
     const { bank, charge, refund } = createSlowBank();
-    const payment = sagaBuilder("payment")
+    const payment = defineSaga("payment")
       .step("deposit", { ...charge, ...refund })
       .step("balance", charge)
       .machine();
@@ -501,7 +519,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("renews the deadline with a resume, which ends at once and sends nothing", async () => {
-      const { bank, ...shop } = await openOrder({ pauseOn: "retryable-error" });
+      const { bank, ...shop } = await openOrder();
       await shop.start();
       bank.onLookup = async () => ({ found: "nothing" });
       await shop.pass(14 * DAY_MS);
@@ -519,7 +537,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("undoes an expired charge with a refund that is pending, and the dead letter stays until it is paid", async () => {
-      const { bank, ...shop } = await openOrder();
+      const { bank, ...shop } = await openOrder({}, done, sagaBuilder);
       await shop.start();
       await shop.pass(14 * DAY_MS);
       bank.finish("applied");
@@ -538,7 +556,7 @@ export function pendingContract(openBackend: () => Promise<Backend>): void {
     });
 
     it("restarts after the answer kept, which does not send the key again", async () => {
-      const { bank, ...shop } = await openOrder();
+      const { bank, ...shop } = await openOrder({}, done, sagaBuilder);
       await shop.start();
       await shop.pass(14 * DAY_MS);
       await shop.onLetter("resolve", "kept");

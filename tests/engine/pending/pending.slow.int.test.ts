@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { createTestDatabase } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { startTestEngine } from "../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
@@ -17,7 +17,7 @@ describe("calls that finish later, on PostgreSQL", () =>
 
 it("a hint reaches a worker that does not poll, and client.step awaits its lookup", async () => {
   const { bank, charge } = createSlowBank();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", charge)
     .waitFor("pickUp", { event: "picked" })
     .machine();

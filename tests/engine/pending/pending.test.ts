@@ -1,15 +1,18 @@
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { parseChart } from "../../../packages/core/src/charts/parse-chart.ts";
 import { nextLookupInMs } from "../../../packages/core/src/effects/pending-calls.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { timeBudgetOf } from "../../../packages/core/src/ports/time-budget-of.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { addedOptionsOf } from "../../../packages/core/src/sagas/added-options.ts";
 import { findChangedStep } from "../../../packages/core/src/sagas/changed-steps.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { assertVerified } from "../../../packages/core/src/testing/kit/assert-verified.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import { openMemoryBackend } from "../simulation/memory-backend.ts";
 import { pendingContract } from "./pending.contract.ts";
 import { createSlowBank, DAY_MS, MINUTE_MS } from "./slow-bank.ts";
@@ -18,7 +21,7 @@ describe("calls that finish later, in memory", () => pendingContract(openMemoryB
 
 const { charge, refund } = createSlowBank();
 const orderWith = (options: object) =>
-  sagaBuilder("order")
+  defineSaga("order")
     .step("charge", { ...charge, ...refund, ...options })
     .machine();
 const PLAIN = { pendingMs: undefined, abort: undefined, compensatePendingMs: undefined };
@@ -67,7 +70,7 @@ it.each([
 
 it("the test kit waits for a step, awaits the lookup after a hint, and verifies the saga", async () => {
   const { bank, charge, refund } = createSlowBank();
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", { ...charge, ...refund })
     .step("ship", { invoke: async () => 1, pivot: true })
     .machine();
@@ -89,8 +92,9 @@ it.each(["refused", "expired", "aborted for a sibling"])(
     const { bank, charge } = createSlowBank();
     const retry = new RetryPolicy({ maxAttempts: 2 });
     const pack = async () =>
-      end === "aborted for a sibling" ? Promise.reject(new Error("jammed")) : 1;
-    const order = sagaBuilder("order")
+      end === "aborted for a sibling" ? Promise.reject(new NonRetryableError("jammed")) : 1;
+    const declare: DeclareSaga = end === "expired" ? sagaBuilder : defineSaga;
+    const order = declare("order")
       .parallel("both", {
         charge: { ...charge, retry, pendingMs: MINUTE_MS },
         pack: { invoke: pack },

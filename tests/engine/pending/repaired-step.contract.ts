@@ -2,8 +2,9 @@ import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { withAnswer } from "../../../packages/core/src/operations/diagnosis/advice.ts";
+import type { SagaBuilder } from "../../../packages/core/src/sagas/builder-types.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { openShop } from "./shop.ts";
 import { createSlowBank, DAY_MS } from "./slow-bank.ts";
@@ -14,9 +15,9 @@ const lost = () => Promise.reject(Object.assign(new Error("reset"), { code: "ECO
 
 /** Test what the money rules read from a store. `tests/engine/shapes` has the rules. Call this function inside a `describe` named after the stores. */
 export function repairedStepContract(openBackend: () => Promise<Backend>): void {
-  async function open(begin: (saga: ReturnType<typeof sagaBuilder>) => unknown) {
+  async function open(begin: (saga: SagaBuilder) => unknown) {
     const calls: string[] = [];
-    const saga = sagaBuilder("order");
+    const saga = defineSaga("order");
     begin(saga);
     saga
       .waitFor("packing", { event: "PACKED" })
@@ -64,8 +65,13 @@ export function repairedStepContract(openBackend: () => Promise<Backend>): void 
     it("that is a kept item is reported if a restart does not need it", async () => {
       let items = ["card"];
       const shop = await open((saga) =>
-        saga.forEach("charge", { invoke: lost, compensate: done, items: () => items }),
+        saga.forEach("charge", {
+          invoke: ({ attempt }) => (attempt === 1 ? lost() : declines()),
+          compensate: done,
+          items: () => items,
+        }),
       );
+      await shop.pass(1_000);
       await shop.onLetter("resolve", "kept");
       expect(await shop.letters()).toEqual([]);
       items = [];
@@ -84,8 +90,8 @@ export function repairedStepContract(openBackend: () => Promise<Backend>): void 
           compensate: async ({ result }: { readonly result?: unknown }) =>
             isDue ? declines() : void refunds.push(result),
         };
-        const child = sagaBuilder("payment").step("charge", charge).machine();
-        const order = sagaBuilder("order")
+        const child = defineSaga("payment").step("charge", charge).machine();
+        const order = defineSaga("order")
           .step("charge", {
             ...(shape === "call" ? charge : { invoke: child, input: () => ({}) }),
             when: () => isDue,
@@ -112,9 +118,7 @@ export function repairedStepContract(openBackend: () => Promise<Backend>): void 
 
     it("that is being retried offers no replay of its dead letter", async () => {
       const retry = new RetryPolicy({ maxAttempts: 2, baseMs: 10_000, jitter: "none" });
-      const shop = await open((saga) =>
-        saga.step("charge", { invoke: lost, retry, pauseOn: "any-error" }),
-      );
+      const shop = await open((saga) => saga.step("charge", { invoke: lost, retry }));
       await shop.pass(60_000);
       await shop.operate({ kind: "resume" });
 
