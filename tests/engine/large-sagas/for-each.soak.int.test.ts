@@ -1,6 +1,7 @@
 import type { Socket } from "node:net";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Client } from "../../../packages/core/src/client/client.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import type { Project } from "../../../packages/core/src/projects/define-project.ts";
 import type { MonitoredEngine } from "../../../packages/core/src/runtime/engine.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
@@ -53,7 +54,7 @@ it(
   "a forEach step's database traffic per item does not grow with the length of the list",
   async () => {
     const bank = createBank();
-    bank.beforeReport = () => Promise.reject(new Error("no printer"));
+    bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
     const { machine, project } = payroll(bank, { concurrency: 20 });
     const sockets = new Set<Socket>();
     await startEngine(project, {

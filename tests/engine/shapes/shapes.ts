@@ -1,8 +1,8 @@
 // One order, with its charge written in each shape that a step can have.
 
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
-import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import type { DeclareSaga } from "../sagas/forward-shop.ts";
 
 /** The shapes whose timer starts the second round. Only `dunning` also takes a new card meanwhile. */
 export const TIMED_ROUNDS = ["pause", "dunning", "child pause"] as const;
@@ -61,10 +61,6 @@ type Builder = { machine(): MachineDefinition } & {
   ) => Builder;
 };
 
-function builderOf(id: string, version = "usual"): Builder {
-  return sagaBuilder(id, { version }) as unknown as Builder;
-}
-
 function isFirstCardRefused({ context }: { readonly context: { failures?: object } }): boolean {
   return "firstCard" in (context.failures ?? {});
 }
@@ -78,9 +74,11 @@ export function hasSecondCard(shape: Shape): boolean {
 }
 
 /** The order's versions, and its child sagas from the outermost to the innermost. */
-export function machinesOf(shape: Shape, steps: Steps) {
+export function machinesOf(shape: Shape, steps: Steps, declare: DeclareSaga) {
   const { call, firstCard, between, request, isDue } = steps;
   const children: MachineDefinition[] = [];
+  const builderOf = (id: string, version = "usual") =>
+    declare(id, { version }) as unknown as Builder;
 
   function chargeOf([part = "", ...inner]: readonly string[]): (saga: Builder) => Builder {
     // The innermost step decides whether the card is charged.

@@ -7,6 +7,9 @@ import { NonRetryableError } from "../../../packages/core/src/kernel/retry-error
 import type { SuggestedRequest } from "../../../packages/core/src/operations/diagnosis/advice.ts";
 import type { CommandReport } from "../../../packages/core/src/operations/instances/instance-report.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
+import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
+import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { requestCommand } from "../../../packages/core/src/stores/memory/operations/request-command.ts";
 import { registerProject } from "../../../packages/core/src/stores/memory/projects/register-project.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
@@ -23,6 +26,7 @@ import {
 } from "./shapes.ts";
 
 const MINUTE_MS = 60_000;
+const ONCE = new RetryPolicy({ maxAttempts: 1 });
 const NEVER_MS = 30 * 24 * 60 * MINUTE_MS;
 export const CARD_WAIT_MS = 2 * 24 * 60 * MINUTE_MS;
 /** Longer than any other timeout, and than the gap between two lookups. */
@@ -32,7 +36,7 @@ const MOVE_MS = 70 * MINUTE_MS;
 export interface Settings {
   /** A held call responds late, instead of being pending, and there is no lookup. */
   readonly isSlow?: boolean;
-  /** An unknown outcome pauses the saga, instead of failing the step. */
+  /** An unknown outcome pauses the saga, as it does with `defineSaga`. Otherwise it fails the step of a `sagaBuilder` saga. */
   readonly pauses?: boolean;
   /** The charge's deadline never passes. */
   readonly isPatient?: boolean;
@@ -68,10 +72,7 @@ export async function openShop(shape: Shape, settings: Settings) {
   const wait = isSlow
     ? (signal: AbortSignal) => clock.sleep(NEVER_MS, signal).catch(() => undefined)
     : undefined;
-  const policy = {
-    ...(pauses && { pauseOn: "retryable-error" }),
-    ...(compensateOnFailure && { compensateOnFailure }),
-  };
+  const policy = compensateOnFailure ? { compensateOnFailure } : {};
   let wasDue = true;
   const isDue = (): boolean => {
     wasDue = world.isCardDue;
@@ -82,6 +83,8 @@ export async function openShop(shape: Shape, settings: Settings) {
   const cardOf = ({ round, received }: Call) => (round === 1 ? FIRST_CARD : received?.card);
   const call = {
     ...policy,
+    // A history scripts each attempt.
+    ...(pauses && { retry: ONCE, compensateRetry: ONCE }),
     invoke: callOf(bank, "charge", wait, cardOf),
     compensate: callOf(bank, "refund", wait),
     ...(isSlow
@@ -89,40 +92,48 @@ export async function openShop(shape: Shape, settings: Settings) {
       : { lookup, pendingMs: waitMs, compensateLookup: lookup, compensatePendingMs: MINUTE_MS }),
   };
   const pause = { notify: async () => undefined, timeoutMs: CARD_WAIT_MS };
-  const { orderOf, children } = machinesOf(shape, {
-    call,
-    firstCard: { ...call, invoke: callOf(bank, "charge", wait, () => FIRST_CARD) },
-    between: {
-      round: { ...pause, event: "NEW_CARD" },
-      pause,
-      dunning: { ...pause, event: "NEW_CARD", onTimeout: "continue" },
-    },
-    request: {
-      ...policy,
-      ...{ service: "bank", timeoutMs: waitMs },
-      ...{ command: "charge", success: "charged", failure: "declined" },
-      compensate: {
-        command: "refund",
-        success: "refunded",
-        failure: "notRefunded",
-        timeoutMs: MINUTE_MS,
+  const { orderOf, children } = machinesOf(
+    shape,
+    {
+      call,
+      firstCard: { ...call, invoke: callOf(bank, "charge", wait, () => FIRST_CARD) },
+      between: {
+        round: { ...pause, event: "NEW_CARD" },
+        pause,
+        dunning: { ...pause, event: "NEW_CARD", onTimeout: "continue" },
       },
-    },
-    wallet: {
-      invoke: async ({ idempotencyKey }: Keys) => void bank.payments.add(idempotencyKey),
-      compensate: async ({ stepIdempotencyKey }: Keys) => bank.refund(stepIdempotencyKey),
-    },
-    ship: {
-      async invoke({ idempotencyKey }: Keys) {
-        if (!world.canShip) throw new NonRetryableError("no such address");
-        world.shipments.set(idempotencyKey, bank.payments.size + Number(!!bank.findHeld("charge")));
+      request: {
+        ...policy,
+        ...(pauses && { pauseOn: "retryable-error" }),
+        ...{ service: "bank", timeoutMs: waitMs },
+        ...{ command: "charge", success: "charged", failure: "declined" },
+        compensate: {
+          command: "refund",
+          success: "refunded",
+          failure: "notRefunded",
+          timeoutMs: MINUTE_MS,
+        },
       },
-      compensate: async ({ stepIdempotencyKey }: Keys) =>
-        void world.shipments.delete(stepIdempotencyKey),
+      wallet: {
+        invoke: async ({ idempotencyKey }: Keys) => void bank.payments.add(idempotencyKey),
+        compensate: async ({ stepIdempotencyKey }: Keys) => bank.refund(stepIdempotencyKey),
+      },
+      ship: {
+        async invoke({ idempotencyKey }: Keys) {
+          if (!world.canShip) throw new NonRetryableError("no such address");
+          world.shipments.set(
+            idempotencyKey,
+            bank.payments.size + Number(!!bank.findHeld("charge")),
+          );
+        },
+        compensate: async ({ stepIdempotencyKey }: Keys) =>
+          void world.shipments.delete(stepIdempotencyKey),
+      },
+      isDue: settings.hasWallet ? isDue : undefined,
+      wasDue: () => wasDue,
     },
-    isDue: settings.hasWallet ? isDue : undefined,
-    wasDue: () => wasDue,
-  });
+    pauses ? defineSaga : sagaBuilder,
+  );
 
   const replies: Envelope[] = [];
   async function publish({ envelope }: { readonly envelope: string }): Promise<void> {
