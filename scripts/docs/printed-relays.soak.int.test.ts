@@ -143,7 +143,7 @@ describe("ten minutes of outage lose and reorder nothing", () => {
   it("in the relay that starts a machine, while its database is down", async () => {
     const database = await createTestDatabase();
     onTestFinished(() => database.drop());
-    const fulfil = sagascope.sagaBuilder("fulfil").step("ship", { invoke: async () => ({}) });
+    const fulfil = sagascope.defineSaga("fulfil").step("ship", { invoke: async () => ({}) });
     // Both messages of the outage have one key, and their bodies differ.
     const machines = [{ ...fulfil.machine(), secondStart: "ignore" as const }];
     const project = sagascope.defineProject({ name: "shop", machines });

@@ -6,6 +6,7 @@ import {
   type Client,
   createClient,
   defineProject,
+  defineSaga,
   type Engine,
   sagaBuilder,
 } from "@sagascope/core";
@@ -77,7 +78,7 @@ const trip = sagaBuilder<{ readonly fault?: string }, { type: "PAID" }>("trip", 
   .waitFor("payment", { event: "PAID" })
   .machine();
 
-const booking = sagaBuilder("booking", { unrecognizedErrors: "assume-no-effect" })
+const booking = defineSaga("booking")
   .request("book", {
     service: "hotel",
     command: "book",

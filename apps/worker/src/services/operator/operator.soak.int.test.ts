@@ -1,6 +1,7 @@
 import {
   createClient,
   defineProject,
+  defineSaga,
   RetryPolicy,
   sagaBuilder,
   silentLogger,
@@ -37,10 +38,10 @@ const order = sagaBuilder("order", { defaults: { retry: once, compensateRetry: o
   })
   .step("ship", { invoke: (call) => bank.perform("ship", call) })
   .machine();
-const parcel = sagaBuilder("parcel", { defaults: { retry: once } })
+const parcel = defineSaga("parcel")
   .step("ship", {
     keyLifetimeMs: 1,
-    pauseOn: "retryable-error",
+    retry: once,
     invoke: (call) => bank.perform("ship", call),
   })
   .machine();

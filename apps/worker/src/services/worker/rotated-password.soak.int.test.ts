@@ -2,13 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  createClient,
-  defineProject,
-  jsonLogger,
-  sagaBuilder,
-  silentLogger,
-} from "@sagascope/core";
+import { createClient, defineProject, defineSaga, jsonLogger, silentLogger } from "@sagascope/core";
 import { isPasswordRejected } from "@sagascope/core/internal";
 import { fromPgPool, openPool } from "@sagascope/core/postgres";
 import type pg from "pg";
@@ -20,7 +14,7 @@ import {
   startEmbeddedPostgres,
 } from "../embedded-postgres/start-embedded-postgres.ts";
 
-const order = sagaBuilder("order")
+const order = defineSaga("order")
   .step("charge", { invoke: async () => 1 })
   .machine();
 const project = defineProject({ name: "shop", machines: [order] });

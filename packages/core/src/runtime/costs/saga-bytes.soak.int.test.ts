@@ -4,6 +4,7 @@ import type { Client } from "../../client/client.ts";
 import type { EffectCall } from "../../ports/step-commit.ts";
 import { defineProject } from "../../projects/define-project.ts";
 import type { SagaBuilder } from "../../sagas/builder-types.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { createClient } from "../../stores/create-client.ts";
@@ -38,7 +39,7 @@ const long = Array.from({ length: STEPS })
   )
   .machine();
 
-const payroll = sagaBuilder<{ payees: string[] }>("payroll")
+const payroll = defineSaga<{ payees: string[] }>("payroll")
   .forEach("pay", {
     items: ({ context }) => context.input.payees,
     concurrency: 20,

@@ -1,4 +1,4 @@
-import { sagaBuilder } from "@sagascope/core";
+import { defineSaga } from "@sagascope/core";
 import { parseChart } from "@sagascope/core/charts";
 import { act, cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { useState } from "react";
@@ -175,7 +175,7 @@ describe("ActionDialog", () => {
 
   it("skips a saga's failed compensation, and names steps instead of generated states", async () => {
     const call = async (): Promise<null> => null;
-    const saga = sagaBuilder("payroll")
+    const saga = defineSaga("payroll")
       .forEach("pay", { items: () => [1], invoke: call, compensate: call })
       .step("book", { invoke: call, compensate: call })
       .step("notify", { invoke: call });
@@ -263,7 +263,7 @@ describe("ActionDialog", () => {
 });
 
 describe("cancelling a saga with a pivot", () => {
-  const { chart } = sagaBuilder("sale")
+  const { chart } = defineSaga("sale")
     .request("ship", {
       pivot: true,
       service: "carrier",
