@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
 import { DRAWN_BEHAVIOURS } from "./behaviours.ts";
+import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { findViolations } from "./oracle.ts";
 import { buildScenario } from "./scenario.ts";
@@ -65,7 +66,10 @@ export function simulationContract(
       let required = SITUATIONS;
       await fc.assert(
         fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
-          const scenario = withForwardSagas(buildScenario(seed, orders), Math.ceil(0.04 * orders));
+          const drawn = withForwardSagas(buildScenario(seed, orders), Math.ceil(0.04 * orders));
+          // Some required situations need `sagaBuilder`, and half of the sagas can miss them.
+          const needsAllBuilt = scenarios * orders >= ORDERS_FOR_ALL_SITUATIONS;
+          const scenario = needsAllBuilt ? drawn : withDefinedSagas(drawn);
           const backend = await openBackend();
           if (backend.clientWith) required = [...SITUATIONS, ...HAND_OVERS];
           const run = await simulate(scenario, backend);
