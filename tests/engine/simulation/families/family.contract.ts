@@ -34,6 +34,8 @@ export function familyContract(
   const shareOfSeed = (seed: number): Share | undefined =>
     hasShares && seed % 2 === 0 ? { index: 2, count: 4 } : undefined;
   const open = async (seed: number) => ({ ...(await openBackend()), share: shareOfSeed(seed) });
+  // The seed of a sample was chosen for families from `sagaBuilder`.
+  const mixesBuilders = sample === undefined;
   const chosen = env.SAGASCOPE_TEST_FAMILY_SEEDS?.split("-").map(Number);
   const start = Number(env.SAGASCOPE_TEST_SEED ?? sized(sample?.seed ?? 1, Date.now()));
   const startOf = (slice: number): number => start + Math.floor((slice * scenarios) / SLICE.count);
@@ -70,7 +72,11 @@ export function familyContract(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
     check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (seed) =>
       simulateAnyOperator(
-        buildFamilyScenario(seed, families, { forgetsKeys: true, share: shareOfSeed(seed) }),
+        buildFamilyScenario(seed, families, {
+          forgetsKeys: true,
+          mixesBuilders,
+          share: shareOfSeed(seed),
+        }),
         await open(seed),
       ),
     ),
