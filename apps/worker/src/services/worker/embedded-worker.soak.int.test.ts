@@ -3,10 +3,10 @@ import {
   createClient,
   createEnvelope,
   defineProject,
+  defineSaga,
   type Logger,
   type ProjectDefinition,
   redisStreamsBroker,
-  sagaBuilder,
   toBroker,
 } from "@sagascope/core";
 import { createTestDatabase } from "@sagascope/core/internal/testing";
@@ -32,7 +32,7 @@ async function setUp({
     await database.drop();
   });
   const charges: string[] = [];
-  const order = sagaBuilder("order")
+  const order = defineSaga("order")
     .step("charge", {
       invoke: async () => {
         charges.push("charged");
@@ -184,7 +184,7 @@ it.each([
 );
 
 it("a number above the safe integer range that the client sends reaches a saga step with type number", async () => {
-  const sum = sagaBuilder<{ n: number }>("sum")
+  const sum = defineSaga<{ n: number }>("sum")
     .step("double", { invoke: async ({ context }) => context.input.n + context.input.n })
     .machine();
   const { client, project, options } = await setUp({ more: { machines: [sum] } });

@@ -2,6 +2,7 @@ import type { Server } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import {
   defineProject,
+  defineSaga,
   type Engine,
   NonRetryableError,
   RetryAfterError,
@@ -42,12 +43,14 @@ async function invoke({ subject, idempotencyKey }: (typeof calls)[number]): Prom
   });
 }
 
-const saga = (name: string) =>
+const saga = (name: string) => defineSaga(name, { startEvent: name });
+/** A saga without default retries, which compensates after its last attempt. */
+const built = (name: string) =>
   sagaBuilder<{ readonly items: number[] }>(name, { startEvent: name });
 const machines = {
   step: saga("step").step("pay", { invoke, retry, timeoutMs: HOUR_MS }).machine(),
   service: {
-    ...saga("service").step("pay", { invoke }).machine(),
+    ...built("service").step("pay", { invoke }).machine(),
     services: { pay: { attemptsMax: 3 } },
   },
   both: saga("both").parallel("all", { pay: { invoke, retry }, tax: { invoke, retry } }).machine(),
@@ -59,14 +62,14 @@ const machines = {
     .step("ship", { invoke: () => Promise.reject(new NonRetryableError("sold out")) })
     .machine(),
   slow: withLastBackoff(
-    saga("slow")
+    built("slow")
       .step("pay", { invoke: () => new Promise(() => undefined), retry, timeoutMs: 50 })
       .machine(),
     "pay",
     HOUR_MS,
   ),
-  nap: saga("nap").sleep("payRetrying", { durationMs: HOUR_MS }).step("pay", { invoke }).machine(),
-  payout: saga("payout")
+  nap: built("nap").sleep("payRetrying", { durationMs: HOUR_MS }).step("pay", { invoke }).machine(),
+  payout: built("payout")
     .forEach("pay", { items: ({ context }) => context.input.items, concurrency: 4, invoke })
     .machine(),
 };
