@@ -13,7 +13,7 @@ import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated
 import { verifyProject } from "../../../packages/core/src/verify/verify-project.ts";
 import { createMortalEngine } from "../delivery/mortal-engine.ts";
 import { outage } from "../sagas/forward-shop.ts";
-import { createBank, failFor, type PayrollOptions, payees, payroll } from "./payroll.ts";
+import { createBank, failFor, type PayrollOptions, payees, payrollOf } from "./payroll.ts";
 
 const HOUR_MS = 3_600_000;
 const KEY = { machineId: "payroll", subject: "may" };
@@ -22,7 +22,7 @@ const hourly = new RetryPolicy({ maxAttempts: 3, baseMs: HOUR_MS, maxMs: HOUR_MS
 
 async function startPayroll(names: Iterable<string>, options?: PayrollOptions) {
   const bank = createBank();
-  const { machine, project } = payroll(bank, options);
+  const { machine, project } = payrollOf(bank, options);
   const engine = createMemoryEngine(project);
   await engine.client.start(machine, "may", payees(names));
   const after = (ms: number) => engine.clock.sleep(ms);
@@ -62,7 +62,7 @@ describe("a forEach step", () => {
   });
 
   it("fails if the items are not an array", async () => {
-    const { machine, project } = payroll(createBank(), { neverPauses: true });
+    const { machine, project } = payrollOf(createBank(), { neverPauses: true });
     const engine = createMemoryEngine(project);
     await engine.client.start(machine, "may", {} as never);
 
@@ -256,7 +256,7 @@ describe("a forEach step", () => {
     bank.beforePay = failFor(["b"], outage);
     await engine.advance(1_000);
     bank.beforePay = failFor([]);
-    const next = payroll(bank, { version: "2" }).machine;
+    const next = payrollOf(bank, { version: "2" }).machine;
     const deployed = createMemoryEngine(
       defineProject({ name: "hr", machines: [{ ...next, previous: [machine] }] }),
       { clock: engine.clock, database: engine.database },
@@ -336,7 +336,7 @@ describe("a forEach step", () => {
       for (let atCall = 1; !isAlive; atCall += 1) {
         const bank = createBank();
         bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
-        const { machine, project } = payroll(bank);
+        const { machine, project } = payrollOf(bank);
         const clock = simulatedClock();
         const mortal = createMortalEngine(project, { clock, workerId: "first" });
         await mortal.engine.client.start(machine, "may", payees("abc"));
@@ -353,7 +353,7 @@ describe("a forEach step", () => {
   it("is checked by verifyProject, which reports a compensation that has no retry policy", () => {
     const findingsOf = (options: PayrollOptions) => {
       const [report] = verifyProject(
-        payroll(createBank(), { ...options, neverPauses: true }).project,
+        payrollOf(createBank(), { ...options, neverPauses: true }).project,
       );
       return report?.findings
         .filter(({ id }) => !id.endsWith(":report"))

@@ -17,7 +17,7 @@ import {
   type TestEngineOptions,
 } from "../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
-import { createBank, failFor, payees, payroll } from "./payroll.ts";
+import { createBank, failFor, payees, payrollOf } from "./payroll.ts";
 
 const PATIENCE_MS = 300_000;
 const RUN_MS_MAX = sized(PATIENCE_MS, 1_800_000);
@@ -55,7 +55,7 @@ it(
   async () => {
     const bank = createBank();
     bank.beforeReport = () => Promise.reject(new NonRetryableError("no printer"));
-    const { machine, project } = payroll(bank, { concurrency: 20 });
+    const { machine, project } = payrollOf(bank, { concurrency: 20 });
     const sockets = new Set<Socket>();
     await startEngine(project, {
       ...PATIENT,
@@ -88,7 +88,7 @@ it("a forEach step reports its progress, and continues after a worker restart wi
   const bank = createBank();
   const names = namesOf(30);
   bank.afterPay = (name) => (names.indexOf(name) < 12 ? Promise.resolve() : new Promise(() => {}));
-  const { machine, project } = payroll(bank, { concurrency: 3 });
+  const { machine, project } = payrollOf(bank, { concurrency: 3 });
   const first = await startEngine(project);
   await client.start(machine, "may", payees(names));
   await eventually("three items to hang", async () => bank.requests.length === 15);
@@ -110,7 +110,7 @@ it("a forEach step reports its progress, and continues after a worker restart wi
 it("a forEach step respects a service's concurrency limit across several workers, and compensates each item once", async () => {
   const bank = createBank();
   bank.beforePay = failFor(["payee-80"]);
-  const { machine, project } = payroll(bank, {
+  const { machine, project } = payrollOf(bank, {
     concurrency: 20,
     services: { pay: { concurrency: 4 }, compensate_pay: { concurrency: 4 } },
   });

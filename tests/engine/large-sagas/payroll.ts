@@ -67,7 +67,7 @@ export function createBank() {
 export type Bank = ReturnType<typeof createBank>;
 
 /** A saga that pays each payee, then reports their names in the order of the payment results. */
-export function payroll(bank: Bank, options: PayrollOptions = {}) {
+export function payrollOf(bank: Bank, options: PayrollOptions = {}) {
   const {
     concurrency = 2,
     retry,
@@ -99,6 +99,11 @@ export function payroll(bank: Bank, options: PayrollOptions = {}) {
     })
     .machine();
   return { machine, project: defineProject({ name: "hr", machines: [{ ...machine, services }] }) };
+}
+
+/** The same saga from `sagaBuilder`, in which a lost response fails the step. */
+export function payroll(bank: Bank, options: PayrollOptions = {}) {
+  return payrollOf(bank, { ...options, neverPauses: true });
 }
 
 export function payees(names: Iterable<string>): Payees {
