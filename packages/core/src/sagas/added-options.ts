@@ -12,21 +12,25 @@ import {
 import { hasOneCall } from "./step-facts.ts";
 import type { OptionWith } from "./step-options.ts";
 
-/** A step or compensation in the current chart, and in the stored chart if that has it. */
-interface Versions<Part> {
+/** A step or compensation in the stored chart, and in the current one. */
+interface Versions<Part, Before> {
   readonly stored: Chart;
-  readonly before: Part | undefined;
+  readonly before: Before;
   readonly chart: Chart;
   readonly now: Part;
 }
 
 /** Names what the stored chart lacks of an option. Returns a falsy value if it lacks nothing. */
-type Rule<Part> = (versions: Versions<Part>) => string | readonly string[] | false | undefined;
+type Rule<Part, Before = Part> = (
+  versions: Versions<Part, Before>,
+) => string | readonly string[] | false | undefined;
 
 type Checked = OptionWith<"isCheckedWhenAdded">;
 type OfCompensation = Extract<Checked, `compensate${string}`>;
 
-const COMPENSATION_RULES: Readonly<Record<OfCompensation | "retry", Rule<ModelCompensation>>> = {
+const COMPENSATION_RULES: Readonly<
+  Record<OfCompensation | "retry", Rule<ModelCompensation, ModelCompensation | undefined>>
+> = {
   compensate: ({ before }) => before === undefined && "'compensate'",
   compensateOnFailure: ({ before, now }) =>
     now.isOnFailure && !before?.isOnFailure && "'compensateOnFailure'",
@@ -41,28 +45,27 @@ const COMPENSATION_RULES: Readonly<Record<OfCompensation | "retry", Rule<ModelCo
 };
 
 const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelStep>>> = {
-  readOnly: ({ before, now }) => now.isReadOnly && !before?.isReadOnly && "'readOnly'",
-  when: ({ before, now }) => now.choiceState && !before?.choiceState && "'when'",
+  readOnly: ({ before, now }) => now.isReadOnly && !before.isReadOnly && "'readOnly'",
+  when: ({ before, now }) => now.choiceState && !before.choiceState && "'when'",
   retry({ before, now }) {
     // The engine retries a step with one call by the policy of the current code.
-    const hasRetry =
-      before && (isRetried(before) || (before.kind === "call" && hasOneCall(before)));
+    const hasRetry = isRetried(before) || (before.kind === "call" && hasOneCall(before));
     return isRetried(now) && !hasRetry && "'retry'";
   },
-  pivot: ({ before, now }) => now.isPivot && !before?.isPivot && "'pivot'",
-  pendingMs: ({ before, now }) => before && now.canPend && !before.canPend && "'pendingMs'",
+  pivot: ({ before, now }) => now.isPivot && !before.isPivot && "'pivot'",
+  pendingMs: ({ before, now }) => now.canPend && !before.canPend && "'pendingMs'",
   onTimeout({ before, now }) {
-    if (before?.kind !== "wait" || now.kind !== "wait") return undefined;
+    if (before.kind !== "wait" || now.kind !== "wait") return undefined;
     return now.continuesOnTimeout && !before.continuesOnTimeout && "'onTimeout'";
   },
   event({ before, now }) {
-    if (before?.kind !== "wait" || now.kind !== "wait" || !now.namesEvent) return undefined;
+    if (before.kind !== "wait" || now.kind !== "wait" || !now.namesEvent) return undefined;
     return now.events
       .filter((one) => !before.events.includes(one))
       .map((one) => `the event '${one}'`);
   },
   pauseOn({ stored, before, chart, now }) {
-    if (before === undefined || (before.kind === "wait" && now.kind === "wait")) return undefined;
+    if (before.kind === "wait" && now.kind === "wait") return undefined;
     const isAddedByPivot =
       (now.isPivot && !before.isPivot) || (now.isAfterPivot && !before.isAfterPivot);
     if (isAddedByPivot) return undefined;
@@ -75,33 +78,38 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
     return hasChanged && "the change to 'pauseOn'";
   },
   continueOn: ({ before, now }) =>
-    before && now.continueOn && now.continueOn !== before.continueOn && "'continueOn'",
+    now.continueOn && now.continueOn !== before.continueOn && "'continueOn'",
   rounds({ stored, before, chart, now }) {
-    if (before === undefined || now.rounds === undefined) return undefined;
+    if (now.rounds === undefined) return undefined;
     if (before.rounds !== now.rounds) return before.rounds ? "the change to 'rounds'" : "'rounds'";
     return betweenOf(stored, now) !== betweenOf(chart, now) && "the change to 'between'";
   },
   tolerate: ({ before, now }) =>
-    before &&
-    JSON.stringify(before.tolerate) !== JSON.stringify(now.tolerate) &&
-    "the change to 'tolerate'",
+    JSON.stringify(before.tolerate) !== JSON.stringify(now.tolerate) && "the change to 'tolerate'",
 };
 
 /**
  * The options that a saga's current chart has and its stored chart lacks. These options are compiled into the
- * chart, so they do not apply to instances that run on the stored chart.
+ * chart, so they do not apply to instances that run on the stored chart. A step that it lacks altogether is not listed.
  */
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   const saga = sagaModelOf(stored);
   const { steps = [], compensations = [], publishResults } = sagaModelOf(chart) ?? {};
   const storedStep = (name: string) => saga && findStep(saga, name);
   const ofCompensations = compensations.flatMap((now) => {
-    const before = storedStep(now.step)?.compensation;
-    return applyRules(COMPENSATION_RULES, now.step, { stored, before, chart, now });
+    const step = storedStep(now.step);
+    if (step === undefined) return [];
+    return applyRules(COMPENSATION_RULES, now.step, {
+      stored,
+      before: step.compensation,
+      chart,
+      now,
+    });
   });
-  const ofSteps = namedStepsOf({ steps }).flatMap((now) =>
-    applyRules(STEP_RULES, now.name, { stored, before: storedStep(now.name), chart, now }),
-  );
+  const ofSteps = namedStepsOf({ steps }).flatMap((now) => {
+    const before = storedStep(now.name);
+    return before ? applyRules(STEP_RULES, now.name, { stored, before, chart, now }) : [];
+  });
   const addsEvents =
     saga && omittedEventsOf(stored).length > 0 && omittedEventsOf(chart).length === 0;
   const [was, now] = [saga?.publishResults, publishResults].map((names) =>
@@ -118,10 +126,10 @@ export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   ];
 }
 
-function applyRules<Part>(
-  rules: Readonly<Record<string, Rule<Part>>>,
+function applyRules<Part, Before>(
+  rules: Readonly<Record<string, Rule<Part, Before>>>,
   step: string,
-  versions: Versions<Part>,
+  versions: Versions<Part, Before>,
 ): readonly string[] {
   return Object.values(rules)
     .flatMap((rule) => rule(versions) || [])

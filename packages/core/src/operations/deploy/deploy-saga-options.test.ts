@@ -152,9 +152,18 @@ describe("project check", () => {
     expect(verdictOf(before, after)).toEqual({});
   });
 
+  it("says nothing of an appended step's options, because running instances lack that step", () => {
+    const longer = defineSaga("m")
+      .step("a", { invoke })
+      .step("b", { invoke })
+      .step("c", { invoke, compensate: invoke, when: () => true, retry })
+      .machine();
+    expect(verdictOf(step(), longer)).toEqual({});
+  });
+
   it("warns that running children will not give their parent a new result", () => {
-    const shorter = sagaBuilder("one").step("x", { invoke });
-    const longer = sagaBuilder("one").step("x", { invoke }).step("y", { invoke }).machine();
+    const shorter = defineSaga("one").step("x", { invoke });
+    const longer = defineSaga("one").step("x", { invoke }).step("y", { invoke }).machine();
     expect(verdictOf(shorter.machine(), step(child(one)), longer).warning).toMatch(
       /step 'y'.*parent 'm'/,
     );

@@ -3,6 +3,7 @@ import { assign, createMachine, fromPromise, setup } from "xstate";
 import { chartVersionOf } from "../../projects/chart-version.ts";
 import { fromXState } from "../../projects/from-xstate.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
+import { defineSaga } from "../../sagas/define-saga.ts";
 import { RetryPolicy } from "../../sagas/retry-policy.ts";
 import { sagaBuilder } from "../../sagas/saga-builder.ts";
 import { keyOf } from "../../stores/memory/table.ts";
@@ -168,7 +169,7 @@ describe("a machine whose version was raised before Sagascope itself was upgrade
 
 describe("deploying a changed saga definition", () => {
   function saga(version: string, steps: string, ledger: string[] = []) {
-    const builder = sagaBuilder("m", { version });
+    const builder = defineSaga("m", { version });
     for (const step of steps.split(" ")) {
       if (step === "approval") builder.waitFor(step, { event: "APPROVE" });
       else builder.step(step, { invoke: async () => void ledger.push(`${step} ${version}`) });
