@@ -25,10 +25,10 @@ test.describe("the instance and comparison pages", () => {
     await expect(instance.state("steps.ship")).toHaveAttribute("data-mark", "active");
 
     // A saga's timeouts are not in its chart, so the timer is that of an order's wait for its payment.
-    await till.placeOrder("order-707");
-    await instance.open("order", "order-707");
+    await till.placeOrder("order-717");
+    await instance.open("order", "order-717");
     await expect(instance.state("completed")).toHaveAttribute("data-mark", "done");
-    await instance.open("order", "order-707", "?rev=1");
+    await instance.open("order", "order-717", "?rev=1");
     await expect(instance.timers).toContainText("after 20 s");
     await expect(instance.timers).toContainText("due");
 

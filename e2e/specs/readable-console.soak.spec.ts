@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures/test.ts";
 
 const SUBJECT = "order-4710";
+const DESKTOP = { width: 1440, height: 900 };
 
 /** The rendered size of the smallest text in the page's graphs; 0 while there is none. */
 const SMALLEST_LABEL = `(() => {
@@ -59,10 +60,14 @@ test("drawings open whole, a chart's labels are at least 11 px on a desktop, and
     ]) {
       await page.goto(path);
       await expectWhole(page);
-      if (path.startsWith("/instances")) await expectReadable(page);
     }
     await expect(page.locator(".react-flow__node [data-place='machine:order']")).toBeInViewport();
     await expect(page.locator(".react-flow__edge [data-arrow]").first()).toBeAttached();
+
+    await page.setViewportSize(DESKTOP);
+    await page.goto(`/instances/order/${SUBJECT}`);
+    await expectWhole(page);
+    await expectReadable(page);
 
     await test.step("only the content area scrolls in a narrow window", async () => {
       await page.setViewportSize({ width: 800, height: 600 });

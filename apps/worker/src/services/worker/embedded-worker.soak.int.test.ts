@@ -205,7 +205,9 @@ it("the error logged for a broken idle connection does not include the pg client
       ([message]) => message === "an idle database connection broke",
     )?.[1].error;
   };
-  await expect.poll(breakIdle, WAIT).toBeInstanceOf(Error);
+  await expect
+    .poll(breakIdle, WAIT)
+    .toMatchObject({ message: expect.stringContaining("terminat") });
   const error = await breakIdle();
   await worker.stop();
   expect(error).not.toHaveProperty("client");

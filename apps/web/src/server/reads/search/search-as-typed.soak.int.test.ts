@@ -218,11 +218,18 @@ describe("search with free-form input", () => {
 });
 
 describe("searchable fields", () => {
+  const UNSEARCHED = {
+    field: "customer",
+    places: [{ kind: "machine", name: "payment", searchable: [] }],
+    hasLetters: false,
+  };
+
   it("are backfilled for existing instances, and search results list the fields that are still being indexed", async () => {
     await register({ searchable: ["customer", "note"] });
     expect(await search(database.prisma, "mara")).toEqual({
       groups: [],
       indexing: ["customer", "note"],
+      unsearched: { ...UNSEARCHED, hasLetters: true },
     });
     await index();
     expect((await search(database.prisma, "mara")).indexing).toBeUndefined();
@@ -252,7 +259,10 @@ describe("searchable fields", () => {
   it("are hidden from a role that is limited to other machines", async () => {
     const as = (machine: string) => narrowDatabase(database.pool, [machine]).prisma;
     expect(await found("lindqvist", "subject", as("order"))).toHaveLength(2);
-    expect(await search(as("payment"), "lindqvist")).toEqual({ groups: [] });
+    expect(await search(as("payment"), "lindqvist")).toEqual({
+      groups: [],
+      unsearched: UNSEARCHED,
+    });
   });
 
   it("never hold a masked value, and stop matching as soon as a new rule masks one", async () => {
