@@ -9,6 +9,7 @@ import { purgeLetters } from "../../../packages/core/src/stores/memory/dead-lett
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
 import { startKeyShop } from "../keys/key-shop.ts";
 import { CHARGE } from "../repairs/incident-shop.ts";
+import type { DeclareSaga } from "./forward-shop.ts";
 
 const HOUR_MS = 3_600_000;
 const slowRetry = new RetryPolicy({
@@ -52,21 +53,27 @@ async function start(machine: MachineDefinition) {
 }
 
 describe("a saga's ledger", () => {
-  it("follows a running saga, whose cancellation warns of an attempt that may have worked", async () => {
-    const saga = await start(
-      sagaBuilder("order")
-        .waitFor("deposit", { event: "PAID", compensate: succeed })
-        .step("charge", { invoke: lose, compensate: succeed, retry: slowRetry })
-        .machine(),
-    );
-    expect(await saga.ledger()).toEqual([]);
-    await saga.client.send("order", "o-1", { type: "PAID" });
-    expect(await saga.ledger()).toEqual(["deposit applied", "charge unknown pending"]);
-    expect(JSON.stringify(await saga.act({ kind: "compensate" }))).toContain(
-      "an attempt of step 'charge' may have taken effect",
-    );
-    expect(await saga.ledger()).toEqual(["deposit undone", "charge unknown"]);
-  });
+  it.each([
+    ["defineSaga", defineSaga],
+    ["sagaBuilder", sagaBuilder],
+  ] as [string, DeclareSaga][])(
+    "follows a running saga from %s, whose cancellation warns of an attempt that may have worked",
+    async (_name, declare) => {
+      const saga = await start(
+        declare("order")
+          .waitFor("deposit", { event: "PAID", compensate: succeed })
+          .step("charge", { invoke: lose, compensate: succeed, retry: slowRetry })
+          .machine(),
+      );
+      expect(await saga.ledger()).toEqual([]);
+      await saga.client.send("order", "o-1", { type: "PAID" });
+      expect(await saga.ledger()).toEqual(["deposit applied", "charge unknown pending"]);
+      const report = JSON.stringify(await saga.act({ kind: "compensate" }));
+      expect(report).toContain("an attempt of step 'charge' may have taken effect");
+      expect(report).not.toContain("if it succeeds");
+      expect(await saga.ledger()).toEqual(["deposit undone", "charge unknown"]);
+    },
+  );
 
   it("lets a restart repeat read-only steps, whatever their outcome", async () => {
     const saga = await start(

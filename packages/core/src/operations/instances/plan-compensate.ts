@@ -20,7 +20,7 @@ import { endingFindings } from "./family.ts";
 import type { CompensateAction } from "./instance-action.ts";
 import { planAbandonPivot } from "./plan-abandon-pivot.ts";
 import { planEvent } from "./plan-send.ts";
-import { type PredictedEnding, predictEnding } from "./predict-ending.ts";
+import { type PredictedEnding, predictEnding, predictWithdrawal } from "./predict-ending.ts";
 
 const ABANDON_ADVICE =
   "if the pivot is paused and had no effect, abandon it (the checkbox in the console's cancel dialog, or --abandon-pivot)";
@@ -65,7 +65,9 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
   const endings = new Map(
     situation.work.calls.flatMap((call) => {
       const isRevived = call.status === "dead" && (call.ref !== pivot?.name || endsInRefusal(call));
-      const ending = isRevived && predictEnding(runtime, read, call);
+      const ending = isRevived
+        ? predictEnding(runtime, read, call)
+        : predictWithdrawal(runtime, call);
       return ending ? [[call.ref, ending] as const] : [];
     }),
   );

@@ -1,3 +1,4 @@
+import { repeatsAttempt } from "../../effects/cancelled-while-queued.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { decideEnding, type EndingDecision } from "../../ledger/key-decision.ts";
 import { findKeyHistory } from "../../ledger/key-history.ts";
@@ -7,11 +8,11 @@ import { itemGroupOf, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
 import { unconfirmedBecause } from "../../planner/saga/unknown-outcome-letter.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import type { EffectRecord } from "../../ports/records.ts";
+import type { EffectRecord, OpenCall } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
 import { type Finding, finding } from "../findings.ts";
 
-/** How a dead-lettered call would end without being sent. */
+/** How a call would end without being sent. */
 export interface PredictedEnding {
   readonly finding: Finding;
   /** Whether the step may still get a result, and so be compensated. */
@@ -33,7 +34,7 @@ export function predictEnding(
 ): PredictedEnding | undefined {
   const history = read && findKeyHistory(read.records, call.idempotencyKey);
   if (!canEndDeadCall(runtime, call) || staysDead(runtime, call, history)) return undefined;
-  const ends = `'${callLabel(call.ref)}' ends without being sent again`;
+  const ends = endsText(call);
   const predict = (weight: "fine" | "warning", detail: string, maySucceed: boolean) => ({
     finding: finding("Running call", weight, detail),
     maySucceed,
@@ -53,4 +54,19 @@ export function predictEnding(
         `${ends}: it may have taken effect, which a new dead letter reports`,
         false,
       );
+}
+
+/** Predict how a cancellation ends a step's call that waits for its next attempt; undefined if the saga waits for that attempt. */
+export function predictWithdrawal(
+  { saga }: MachineRuntime,
+  call: OpenCall,
+): PredictedEnding | undefined {
+  const step = saga?.calls.get(call.ref);
+  if (!call.isInBackoff || step?.kind !== "call" || step.isPivot || step.child) return undefined;
+  if (repeatsAttempt({ ...call, attempts: call.attempts + 1 })) return undefined;
+  return { finding: finding("Running call", "fine", endsText(call)), maySucceed: false };
+}
+
+function endsText({ ref }: EffectRecord): string {
+  return `'${callLabel(ref)}' ends without being sent again`;
 }
