@@ -8,15 +8,19 @@ import {
   type Step,
 } from "./scenario.ts";
 
-/** Declare half of the sagas that have orders with `defineSaga`. The next seed takes the other half. */
-export function withDefinedSagas(scenario: Scenario): Scenario {
+/**
+ * Declare half of the sagas that have orders with `defineSaga`. By default, the next seed takes the other half: the turn
+ * shifts after every four, because the sagas with read-only steps are four apart.
+ */
+export function withDefinedSagas(
+  scenario: Scenario,
+  isChosen = (_saga: Saga, at: number): boolean =>
+    (scenario.seed + at + Math.floor(at / 4)) % 2 === 0,
+): Scenario {
   const roots = [...new Set(scenario.orders.map(({ saga }) => saga))].filter(
     ({ isXState }) => !isXState,
   );
-  // The turn shifts after every four, because the sagas with read-only steps are four apart.
-  const chosen = scenario.sagas
-    .filter((saga) => roots.includes(saga))
-    .filter((_, at) => (scenario.seed + at + Math.floor(at / 4)) % 2 === 0);
+  const chosen = scenario.sagas.filter((saga) => roots.includes(saga)).filter(isChosen);
   const defined = new Map(chosen.map((saga) => [saga, define(saga)]));
   return {
     ...scenario,

@@ -67,9 +67,11 @@ export function simulationContract(
       await fc.assert(
         fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), async (seed) => {
           const drawn = withForwardSagas(buildScenario(seed, orders), Math.ceil(0.04 * orders));
-          // Some required situations need `sagaBuilder`, and half of the sagas can miss them.
-          const needsAllBuilt = scenarios * orders >= ORDERS_FOR_ALL_SITUATIONS;
-          const scenario = needsAllBuilt ? drawn : withDefinedSagas(drawn);
+          // The other half assume that an unrecognised error had no effect, which some required situations need.
+          const scenario = withDefinedSagas(
+            drawn,
+            ({ distrustsErrors = false }) => distrustsErrors,
+          );
           const backend = await openBackend();
           if (backend.clientWith) required = [...SITUATIONS, ...HAND_OVERS];
           const run = await simulate(scenario, backend);
