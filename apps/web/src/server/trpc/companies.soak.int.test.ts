@@ -20,7 +20,9 @@ const RUNS = SAMPLE_SEEDS.flatMap((seed, at) =>
     .map((variant) => ({ seed, ...variant })),
 );
 
-const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
+/** A call's age is measured by each read, so only its presence is compared. */
+const asJson = (value: unknown): unknown =>
+  JSON.parse(JSON.stringify(value, (key, part) => (key === "ageMs" ? typeof part : part)));
 
 async function expectAgreement(database: WebTestDatabase, asked: Asked): Promise<void> {
   const caller = callerAs("viewer", database);
@@ -29,13 +31,10 @@ async function expectAgreement(database: WebTestDatabase, asked: Asked): Promise
   expect(diagnosis, label).toBeDefined();
 
   const map = await caller.choreography.path(asked);
-  expect([map.diagnosis, map.choices, map.subject, map.instances, map.letters], label).toEqual([
-    diagnosis,
-    choices,
-    story?.subject,
-    story?.instances,
-    story?.letters,
-  ]);
+  expect(
+    asJson([map.diagnosis, map.choices, map.subject, map.instances, map.letters]),
+    label,
+  ).toEqual(asJson([diagnosis, choices, story?.subject, story?.instances, story?.letters]));
 
   const machine = asked.machineId === undefined ? [] : ["--machine", asked.machineId];
   const argv = ["diagnose", asked.subject, ...machine, "--json"];
