@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { RetentionPolicy } from "@sagascope/core/internal";
 import { decodeFileText, NOT_UTF8 } from "@sagascope/core/internal/file-text";
 import { readShare, type Share, shareProblem } from "@sagascope/core/internal/share";
 import { followUrlFile } from "@sagascope/core/internal/url-files";
+import type { RetentionPolicy } from "@sagascope/core/internal/worker-types";
 import { z } from "zod";
 import { UsageError } from "./cli/errors.ts";
 import { isPostgresUrl } from "./postgres-url.ts";

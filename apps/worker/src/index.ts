@@ -1,5 +1,5 @@
 // `sagascope/worker`: run, migrate and repair a project inside an application.
-export type { DueWorkResult as RunOnceResult } from "@sagascope/core/internal";
+export type { DueWorkResult as RunOnceResult } from "@sagascope/core/internal/worker-types";
 export { createOperator } from "./services/operator/create-operator.ts";
 export type {
   ActionOptions,

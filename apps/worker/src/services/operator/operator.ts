@@ -1,5 +1,9 @@
 import type { Answer, CommandReport } from "@sagascope/core";
-import type { DiagnosedCause, Diagnosis, SuggestedAction } from "@sagascope/core/internal";
+import type {
+  DiagnosedCause,
+  Diagnosis,
+  SuggestedAction,
+} from "@sagascope/core/internal/worker-types";
 
 /** Diagnoses and repairs subjects, with the operator commands and guards of the CLI. Dry runs and repairs need a running worker. */
 export interface Operator {

@@ -1,6 +1,7 @@
 import type { Project } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
-import { type DueWorkResult, HAND_OVER, type HandOver, runDueWork } from "@sagascope/core/internal";
+import { HAND_OVER, runDueWork } from "@sagascope/core/internal";
+import type { DueWorkResult, HandOver } from "@sagascope/core/internal/worker-types";
 import { launchWorker, withWorkerContext } from "./launch-worker.ts";
 import { withSession } from "./run-engine.ts";
 import { readWorkerOptions, type WorkerOptions } from "./worker-options.ts";

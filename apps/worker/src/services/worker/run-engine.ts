@@ -5,7 +5,6 @@ import {
   createAlertSender,
   createEngineWith,
   endAbandonedSessions,
-  type HandOver,
   listTopicUses,
   noteRetention,
   postgresAlertStore,
@@ -19,6 +18,7 @@ import {
   waitAtMost,
   whenReleaseIsRefused,
 } from "@sagascope/core/internal";
+import type { HandOver } from "@sagascope/core/internal/worker-types";
 import {
   createServerPin,
   type DatabasePassword,
