@@ -184,7 +184,17 @@ describe("an instance's getters", () => {
     expect(warn).not.toHaveBeenCalled();
   });
 
-  it("are left out if they lead to other objects, and not run if a library added them", () => {
+  it("are followed into an instance of another class", () => {
+    class Quote {
+      readonly id = 1;
+      get gross(): Price {
+        return new Price();
+      }
+    }
+    expect(stored(new Quote())).toEqual([{ id: 1, gross: price }, []]);
+  });
+
+  it("are left out if they lead to their own class or a promise, and not run if a library added them", () => {
     class Entity extends Price {
       get negated(): Entity {
         return new Entity();

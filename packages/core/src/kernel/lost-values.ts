@@ -123,8 +123,16 @@ function storedPartOf(instance: object): object | undefined {
   throw new InvalidJsonError("value", `an instance of ${name} has no public fields`);
 }
 
-/** An instance's fields, and the values of its getters that are plain data. Undefined if it has only fields. */
-export function withGetters(instance: object, place: string): object | undefined {
+/**
+ * An instance's fields, and the values of its getters that are data. Undefined if it has only fields.
+ *
+ * @param outer - the prototypes of the instances whose getters have led to this one
+ */
+export function withGetters(
+  instance: object,
+  place: string,
+  outer: readonly unknown[] = [],
+): object | undefined {
   const prototype: object | null = Object.getPrototypeOf(instance);
   if (!hidesData(prototype)) return undefined;
   const { hasOther, getters } = hiddenDataOf(prototype);
@@ -135,7 +143,7 @@ export function withGetters(instance: object, place: string): object | undefined
   for (const key of getters) {
     const value = Object.hasOwn(fields, key) ? undefined : readMember(instance, key);
     if (value === undefined) continue;
-    const data = plainDataOf(value);
+    const data = dataOf(value, place, [...outer, prototype]);
     if (data === undefined) isLossy = true;
     else if (readMember(publicCopy, key) !== undefined) fields[key] = data;
     else {
@@ -149,12 +157,19 @@ export function withGetters(instance: object, place: string): object | undefined
   return fields;
 }
 
-/** Undefined for a value that JSON cannot hold, or would not keep whole. Following its getters might never end. */
-function plainDataOf(value: unknown): JsonValue | undefined {
+/** Undefined for a value that JSON cannot hold, or would not keep whole. Following the getters of an `outer` class again might never end. */
+function dataOf(value: unknown, place: string, outer: readonly unknown[]): JsonValue | undefined {
   try {
-    return copySafely(value, RESULT_DEPTH_MAX, (part): undefined => {
-      if (hidesData(Object.getPrototypeOf(part)) || Symbol.toStringTag in part || isDate(part))
+    return copySafely(value, RESULT_DEPTH_MAX, (part) => {
+      const prototype: object | null = Object.getPrototypeOf(part);
+      if (
+        outer.includes(prototype) ||
+        hiddenDataOf(prototype).hasOther ||
+        Symbol.toStringTag in part ||
+        isDate(part)
+      )
         throw new InvalidJsonError("value", "the value is not plain data");
+      return withGetters(part, place, outer);
     });
   } catch {
     return undefined;
