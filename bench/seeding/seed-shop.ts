@@ -31,6 +31,9 @@ const MODELS_REST = `
   SELECT WHERE EXISTS (SELECT FROM sagascope.saga_failure WHERE fingerprint IS NOT NULL)
     AND (SELECT count(*) FROM sagascope.instance WHERE status = 'done' OR states = '{steps.term}') = 3`;
 
+const UNMARKED_TABLES = `
+  SELECT FROM pg_class WHERE relnamespace = 'sagascope'::regnamespace AND relkind = 'r' AND relallvisible < relpages - 2`;
+
 /** Fill an empty database with `count` sagas of a healthy shop. The engine runs three, and SQL copies their rows. */
 export async function seedShop(databaseUrl: string, pool: pg.Pool, count: number): Promise<void> {
   await runModels(databaseUrl);
@@ -48,7 +51,13 @@ export async function seedShop(databaseUrl: string, pool: pg.Pool, count: number
            count(*) FILTER (WHERE phase = 'completed'), count(*) FILTER (WHERE phase = 'compensated')
     FROM sagascope.instance, unnest('{hour,minute}'::text[]) grain
     WHERE grain = 'hour' OR started_at > now() - interval '1 day' GROUP BY 1, 2, 3, 4 ON CONFLICT DO NOTHING`);
+  // A concurrent snapshot, such as autovacuum's, keeps pages from being marked as visible, which index-only scans need.
+  const signal = AbortSignal.timeout(60_000);
   await pool.query("VACUUM ANALYZE");
+  while ((await pool.query(UNMARKED_TABLES)).rowCount !== 0) {
+    await sleep(200, undefined, { signal });
+    await pool.query("VACUUM");
+  }
 }
 
 async function runModels(databaseUrl: string): Promise<void> {

@@ -95,6 +95,7 @@ const OUTCOMES = {
 /**
  * The sagas of the anchor's version and of the current one, by their start. Each branch reads `instance_list_idx` in order,
  * so the merge stops as soon as the sample is full. Its outer condition shows the planner that the rows need no sort.
+ * Its limit is hidden in a subquery, because the planner would sort a branch that it expects to read nearly whole.
  * $1 the machine, $2 and $3 the anchor, $4 the step.
  */
 function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): string {
@@ -106,7 +107,7 @@ function sampleSql(kind: keyof typeof OUTCOMES, side: "before" | "after"): strin
     PHASES.map(([status, phase]) => {
       const condition = `status = '${status}' AND phase = '${phase}' AND started_at ${isOnSide} $3::timestamptz`;
       return `
-      (SELECT * FROM (${byStartSql(chart, condition, order)} LIMIT ${EXAMINED_MAX}) own
+      (SELECT * FROM (${byStartSql(chart, condition, order)} LIMIT (SELECT ${EXAMINED_MAX})) own
        WHERE chart_id = ${chart} ORDER BY started_at ${order})`;
     }),
   );
