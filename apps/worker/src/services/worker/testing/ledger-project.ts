@@ -31,6 +31,7 @@ export default defineProject({
         context: { entries: [] },
         states: { open: { on: { ENTRY: { actions: ["append"] } } } },
       },
+      compatibleWith: Array.from({ length: release - 1 }, (_version, at) => String(at + 1)),
       logic: {
         actions: {
           append: assign(({ context, event }) => ({
