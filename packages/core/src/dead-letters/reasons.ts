@@ -110,7 +110,7 @@ export const REASON_TEXTS = {
     advice: {
       situation: "the step may have taken effect",
       action:
-        "check the downstream service first. If the call had no effect or is already undone, resolve this dead letter. If the step has no compensation, correct its effect in the service if needed, then resolve. Give an answer when you resolve it, so that the saga can be restarted",
+        "check the downstream service first. If the call had no effect or is already undone, resolve this dead letter. If the step has no compensation, correct its effect in the service if needed, then resolve. For a saga, give an answer when you resolve it, so that it can be restarted",
     },
     replay: "a replay runs the step's compensation, if it has one, and does not retry the call",
     resolving: {

@@ -8,7 +8,7 @@ import type { ChartRecord } from "../../ports/records.ts";
 import { machineIdOf } from "../../projects/define-project.ts";
 import type { MachineDefinition } from "../../projects/project.ts";
 import { candidatesFor, type StoredVersion } from "./choose-code.ts";
-import { earlierChartsOf, judgeCode, missingCodeText, raiseVersionText } from "./judge-code.ts";
+import { earlierChartsOf, judgeCode, missingCodeText } from "./judge-code.ts";
 import { buildMachineRuntime, type MachineCatalog, type MachineLookup } from "./machine-runtime.ts";
 import { findRenamedFields } from "./renamed-fields.ts";
 
@@ -98,7 +98,8 @@ export function compileVersion(
       const judgement = judgeCode(stored, candidate, candidates, record.fingerprints);
       const renamed = relation === "own" ? findRenamedFields(stored.chart, runtime) : undefined;
       const {
-        hold = renamed && `${renamed}: ${raiseVersionText(stored.chart)}`,
+        hold = renamed &&
+          `${renamed}: raise 'version', and list the definition that they started on under 'previous'`,
         risk,
         warning,
       } = judgement;
