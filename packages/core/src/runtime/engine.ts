@@ -333,7 +333,8 @@ export function createEngineWith(
     await bounded(effects.stop(deadline.leftMs()));
     await Promise.race([dispatcher.settled(), deadline.reached]);
     dispatcher.close();
-    await bounded(effects.stop(0)); // also release the calls that the last results created
+    await bounded(claims.stop());
+    await bounded(effects.stop(0)); // also release the calls of the last results, and of a claim that was in flight
     await Promise.race([sinks.settled(), deadline.reached]);
     await bounded(feedsStopped);
     await Promise.race([intakesStopped, deadline.reached]);
