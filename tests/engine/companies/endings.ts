@@ -36,6 +36,8 @@ export interface EndingTruth {
   readonly event?: string | undefined;
   /** The open dead letters that change nothing about its outcome. */
   readonly notes: readonly string[];
+  /** The notes of events that reached a part which was never started. A replay could still deliver those. */
+  readonly undelivered?: readonly string[];
   /** The dead letter of a payment that nothing has refunded. */
   readonly payment?: string | undefined;
   /** Its other instances that are still active. */
@@ -118,13 +120,20 @@ export async function playEndings(running: RunningCompany): Promise<EndingTruth[
     const isStray = ({ machineId }: Place): boolean => machineId === PREORDER.id;
     // Nothing ties order 42 to preorder 42.
     const hasStray = kind === "pestered" && variant.ids !== "serial";
-    const letters = rows.letters.filter((one) => isOwn(one) || (hasStray && isStray(one)));
+    const parts = company.machines.filter(({ role }) => role === "part" || role === "follower");
+    const undelivered = rows.letters.filter(
+      (one) => !isOwn(one) && parts.some((part) => isSamePlace(ids.placeOf(part, order), one)),
+    );
+    const letters = rows.letters.filter(
+      (one) => isOwn(one) || undelivered.includes(one) || (hasStray && isStray(one)),
+    );
     // Only a saga declares that the event of its wait must be compensated.
     const payment = letters.find(({ envelopeId }) => isSaga && envelopeId === "late-payment")?.id;
     const wasCalled = providers.books.some((one) => one.order === order && one.hasFailed);
     truths.push({
       ...{ kind, order, place, isSaga, event, payment },
       notes: letters.flatMap(({ id }) => (id === payment ? [] : id)),
+      undelivered: undelivered.map(({ id }) => id),
       waiting: rows.instances.filter((one) => one.isActive && isOwn(one)),
       callErrors: wasCalled ? await running.callErrorsOf(place) : [],
       ...(kind === "pestered" && {

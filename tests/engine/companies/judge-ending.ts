@@ -8,7 +8,7 @@ import type { Finding } from "./judge.ts";
 export function judgeEnding(truth: EndingTruth, answer: Answer): Finding[] {
   const { diagnosis } = answer;
   if (diagnosis === undefined) return [{ rule: "no diagnosis", detail: "" }];
-  const { kind, notes, strays, openingId, callErrors } = truth;
+  const { kind, notes, undelivered = [], strays, openingId, callErrors } = truth;
   const mentioned = shownOf(diagnosis).causes.flatMap(({ lateEvents = [] }) => lateEvents);
   const faults = {
     ...(truth.payment
@@ -18,7 +18,7 @@ export function judgeEnding(truth: EndingTruth, answer: Answer): Finding[] {
       `${mentioned.map(({ letterId }) => letterId).sort()}` !== `${notes.toSorted()}`,
     "a dead letter that can no longer change anything does not say so":
       kind !== "abandoned" &&
-      notes.length > 0 &&
+      notes.some((id) => !undelivered.includes(id)) &&
       !/replay would change nothing/.test(diagnosis.summary),
     "a dead letter is not resolved first":
       notes.length > 0 &&

@@ -80,14 +80,18 @@ export function writeSaga(
   return saga.machine();
 }
 
-/** The parent and the project get the same definition. */
+/** The parent and the project get the same definition. It can be undone, so that a cancelled parent ends. */
 export function writeChildSaga(machine: Machine, providers: Providers): AnySaga {
   const known = children.get(providers) ?? new Map<Machine, AnySaga>();
   const empty = defineSaga(machine.id) as unknown as Builder;
   const saga =
     known.get(machine) ??
     machine.steps
-      .reduce((all, step) => all.step(step.name, callOptions(step, providers)), empty)
+      .reduce(
+        (all, step) =>
+          all.step(step.name, { ...callOptions(step, providers), compensate: async () => null }),
+        empty,
+      )
       .machine();
   children.set(providers, known.set(machine, saga));
   return saga;

@@ -147,9 +147,12 @@ function search(read: SubjectFacts, late: readonly LetterFacts[]): SubjectDiagno
     (one) => one.subject !== subject && isConsequence(facts, one),
   );
   const reported = withOtherFailures(facts, mostUrgent(all), [...letters, ...consequences]);
+  // An instance that has the subject's number by chance may have started another instance of the subject's machine.
+  const isOfAnotherOrder = ({ machineId }: LetterFacts): boolean =>
+    Boolean(facts.story?.coincident?.length) && sources.some((one) => one.machineId === machineId);
   const isReported = (letter: LetterFacts): boolean =>
     isOwn(letter) ||
-    isConsequence(facts, letter) ||
+    (isConsequence(facts, letter) && !isOfAnotherOrder(letter)) ||
     sources.some((instance) => isBelow(facts, instance, letter));
   return {
     diagnosis:

@@ -121,6 +121,10 @@ function isStray(facts: Facts, { source, reason, machineId }: LetterFacts): bool
   // An event without a route may be a misspelling of any that is awaited.
   if (machineId === undefined) return reason === "unknown_event" && unfinished.length === 0;
   if (reason !== "no_instance") return false;
-  const linked = linkedMachines(facts, machineId, "either");
+  // A machine whose instance has ended passes nothing on.
+  const canAct = ({ machineId: id }: Pick<Position, "machineId">): boolean =>
+    unfinished.includes(id) || !own.some((one) => one.machineId === id);
+  const acting = { machines: facts.machines.filter(canAct), routes: facts.routes.filter(canAct) };
+  const linked = linkedMachines(acting, machineId, "either");
   return !unfinished.some((one) => linked.has(one));
 }
