@@ -35,6 +35,8 @@ interface Differences {
   readonly reaches: "payer" | "all" | "all, unnamed";
   /** What a bulk job detects. None applies to a machine or relay, which the replay itself calls. */
   readonly detects: readonly Obstacle[] | "nothing";
+  /** Whether the bench's signals, which share the first payout's subject, overtake it. Its replay then needs force. */
+  readonly isOvertaken?: true;
 }
 
 const BACKLOG: readonly Obstacle[] = ["stopped", "busy", "hung"];
@@ -42,8 +44,8 @@ const BACKLOG: readonly Obstacle[] = ["stopped", "busy", "hung"];
 /** Every intended difference between the sources. */
 // biome-ignore format: a table
 const DIFFERENCES = {
-  "a machine":              { changedBy: ["operator"],         whenGone: /was not kept/,      reaches: "payer",        detects: [] },
-  "a relay":                { changedBy: [],                   whenGone: "copy",              reaches: "payer",        detects: [] },
+  "a machine":              { changedBy: ["operator"],         whenGone: "copy",              reaches: "payer",        detects: [] },
+  "a relay":                { changedBy: [],                   whenGone: "copy",              reaches: "payer",        detects: [], isOvertaken: true },
   "an outbox table":        { changedBy: ["operator", "tool"], whenGone: "copy",              reaches: "payer",        detects: BACKLOG },
   BullMQ:                   { changedBy: ["operator", "tool"], whenGone: /does not exist/,    reaches: "payer",        detects: [...BACKLOG, "paused"] },
   RabbitMQ:                 { changedBy: ["operator"],         whenGone: /EasyNetQ's report/, reaches: "payer",        detects: ["stopped", "busy"] },
@@ -95,7 +97,14 @@ export function replayRulesContract(part: "sample" | "rest"): void {
         const title = `${source}: ${behaviour}`;
         if (SAMPLE.some((pattern) => pattern.test(title)) !== (part === "sample")) return;
         it.skipIf(isMissing)(isMissing ? `${title} (no server)` : title, async (context) =>
-          run(await openBench(database, context, start, differences.reaches === "all")),
+          run(
+            await openBench(
+              database,
+              context,
+              start,
+              differences.reaches === "all" || differences.isOvertaken === true,
+            ),
+          ),
         );
       };
       keepsLaterChanges(test, differences);
@@ -176,7 +185,7 @@ function sendsOnlyTheMessage(test: Test, { whenGone }: Differences): void {
   });
 }
 
-function namesReceivers(test: Test, { reaches }: Differences): void {
+function namesReceivers(test: Test, { reaches, isOvertaken }: Differences): void {
   test("names in the dry run everyone who then gets the message, or says that it cannot determine that", async (bench) => {
     const { expect, ops, service } = bench;
     const [id] = await bench.deadLetters(1);
@@ -188,9 +197,10 @@ function namesReceivers(test: Test, { reaches }: Differences): void {
     ].join();
     const { refusals } = await ops.actUnforced(id, true);
     const others = service.consumers.filter((name) => name !== "payer");
-    expect(refusals).toHaveLength(reaches === "all" ? 1 : 0);
+    expect(refusals).toHaveLength(reaches === "all" || isOvertaken ? 1 : 0);
     for (const refusal of refusals)
-      expect(service.consumers.filter((name) => refusal.includes(name))).toEqual(others);
+      if (isOvertaken) expect(refusal).toContain("later events of this subject");
+      else expect(service.consumers.filter((name) => refusal.includes(name))).toEqual(others);
     expect(await bench.handled()).toEqual({});
 
     await ops.act(id);
