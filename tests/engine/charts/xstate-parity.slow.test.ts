@@ -81,8 +81,8 @@ describe.each([
       const errors = [...new Set(letters.map((letter) => letter.errors.at(-1)?.message))];
       const deadLetter =
         sample.deadLetter ?? (isRestarted ? sample.deadLetterAfterRestart : undefined);
-      const isExcused = differs === "always" || (differs === "afterRestart" && isRestarted);
-      const isWarned = warning !== undefined && (differs === undefined || isExcused);
+      const isExcused = differs === "always";
+      const isWarned = warning !== undefined;
       expect(errors).toEqual(deadLetter === undefined ? [] : [expect.stringContaining(deadLetter)]);
       expect(warnings).toEqual(isWarned ? [expect.stringContaining(warning)] : []);
       if (deadLetter === undefined) {
