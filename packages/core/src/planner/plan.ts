@@ -1,5 +1,6 @@
 import type { DeadLetterReason } from "../dead-letters/letter.ts";
 import type { StepResult } from "../instances/step-result.ts";
+import type { EventAnswer } from "../ports/event-answer.ts";
 import type { StepCommit } from "../ports/step-commit.ts";
 
 /** The planned outcome of one work item. */
@@ -25,6 +26,8 @@ export interface Plan {
   readonly step?: StepResult;
   /** The chart's name for the event, if the step has neither used nor deferred it. */
   readonly droppedEvent?: string | undefined;
+  /** For an event that is not dead-lettered, retried or held: what its sender is told. A repeat gets the original's answer. */
+  readonly answer?: EventAnswer;
   readonly error?: { readonly name: string; readonly message: string };
   /** Why the work is held. */
   readonly why?: string;

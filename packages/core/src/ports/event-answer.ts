@@ -1,0 +1,7 @@
+/** What the sender of an event or cancellation is told, unless it became a dead letter. */
+export type EventAnswer =
+  | { readonly status: "taken" }
+  /** The event is kept for a later state, or a running step may still overrule the cancellation. */
+  | { readonly status: "pending" }
+  /** The instance ignored the event. `message` says why, and holds none of the event's data. */
+  | { readonly status: "refused"; readonly message: string };
