@@ -3,6 +3,7 @@ import { keepingNumbers } from "../envelope/data-text.ts";
 import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { type Envelope, MAX_ATTRIBUTE_CHARACTERS } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { GENERATED_ID_EXTENSION } from "../envelope/generated-id.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
 import { findActiveTraceparent } from "../kernel/caller-trace.ts";
@@ -96,9 +97,10 @@ export function createStoreClient(
     { id, correlationId, [REQUEST_TRACE]: traceparent }: TracedOptions = {},
   ): Envelope => {
     const correlationid = correlationId ?? defaultCorrelationIdOf({ machineId, subject });
-    const envelope = keepingNumbers(
-      createEnvelope({ type, data, id, subject, correlationid, source: CLIENT_SOURCE }, sources),
-    );
+    const extensions =
+      id === undefined && type !== START_EVENT ? { [GENERATED_ID_EXTENSION]: true } : {};
+    const fields = { type, data, id, subject, correlationid, extensions, source: CLIENT_SOURCE };
+    const envelope = keepingNumbers(createEnvelope(fields, sources));
     return withTraceparent(envelope, traceparent ?? findActiveTraceparent());
   };
 
