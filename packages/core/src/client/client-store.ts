@@ -3,12 +3,12 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import type { Share } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
-import type { FirstStart } from "../ports/first-start.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 import type { InstanceProgress, InstanceState } from "./client.ts";
+import type { StartStore } from "./start-store.ts";
 
 /** An open dead letter of an instance. Its message was masked when it was captured. */
 export interface LetterSummary {
@@ -121,26 +121,14 @@ export interface AcceptedCall {
 }
 
 /** The database operations that a client needs. */
-export interface ClientStore {
+export interface ClientStore extends StartStore {
   /**
    * @returns the database's share, if it has one
    * @throws {UnknownMachineError} if the machine is not registered
    */
   requireMachine(machineId: string): Promise<Share | undefined>;
-  /** Whether the instance exists or a start is pending. */
-  isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
-  /**
-   * The instance's first start or, if there is no instance yet, a client's start at the head of its lane. Undefined if there is
-   * neither, or if the machine ignores second starts.
-   */
-  findFirstStart(key: InstanceKey, transaction?: object): Promise<FirstStart | undefined>;
   /** Store an envelope on the machine's direct topic. */
   publish(machineId: string, envelope: Envelope, transaction?: object): Promise<void>;
-  /**
-   * Run `isKnown` and then `publish` in one round trip, and return the result of `isKnown`. Cannot join a caller's
-   * transaction.
-   */
-  publishStart(key: InstanceKey, envelope: Envelope): Promise<boolean>;
   /**
    * Read instances, and return one reading per key in the same order. With `settledOnly`, an instance that is not
    * settled (see {@link isSettled}) may be reported as missing.

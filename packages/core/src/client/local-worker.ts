@@ -18,7 +18,8 @@ export function handingStartsOver(
 ): ClientStore {
   return {
     ...store,
-    async publishStart(key, envelope) {
+    async publishStart(key, envelope, transaction) {
+      if (transaction !== undefined) return store.publishStart(key, envelope, transaction);
       checkIndexable(envelope);
       const outcome = await findWorker()?.(key, envelope);
       if (outcome?.kind === "started") return false;

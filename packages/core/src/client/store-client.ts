@@ -1,10 +1,8 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
-import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { type Envelope, MAX_ATTRIBUTE_CHARACTERS } from "../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { GENERATED_ID_EXTENSION } from "../envelope/generated-id.ts";
-import { readEnvelope } from "../envelope/read-envelope.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
 import { findActiveTraceparent } from "../kernel/caller-trace.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
@@ -12,12 +10,10 @@ import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
-import { isOtherInput } from "../ports/first-start.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
 import type { Client, SendOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
-import { StartConflictError } from "./errors.ts";
 import { outputOf, reportOf } from "./instance-outcome.ts";
 import {
   cancelJson,
@@ -31,6 +27,7 @@ import {
   startInputJson,
 } from "./requests.ts";
 import { sampleProgress } from "./sample-progress.ts";
+import { startInstance } from "./start-instance.ts";
 import { requireStep } from "./step-outcome.ts";
 import { readTimeout, retryingLedgers, throwFailure, waitForStep } from "./waits.ts";
 import { watchOf } from "./watching.ts";
@@ -120,32 +117,13 @@ export function createStoreClient(
     await store.publish(key.machineId, envelope, options?.transaction);
   };
 
-  /** @returns whether the subject was known before */
-  const publishStart = async (
-    key: InstanceKey,
-    envelope: Envelope,
-    transaction: object | undefined,
-  ): Promise<boolean> => {
-    if (transaction === undefined)
-      return inTurn(key, undefined, () => store.publishStart(key, envelope));
-    const isKnown = await inTurn(key, transaction, () => store.isKnown(key, transaction));
-    await store.publish(key.machineId, envelope, transaction);
-    return isKnown;
-  };
-
   return {
     async start(machine, subject, ...[input, options]) {
       requireOptions("start", options);
       const event = { type: START_EVENT, data: startInputJson(machine, input) };
       const key = await keyOf(machine, subject);
-      const envelope = envelopeOf(key, event, options);
-      const transaction = options?.transaction;
-      const alreadyKnown = await publishStart(key, envelope, transaction);
-      const first = alreadyKnown && (await store.findFirstStart(key, transaction));
-      // Read as the worker reads it, which keeps the digits of long numbers.
-      if (first && isOtherInput(first, readEnvelope(encodeEnvelope(envelope)).data))
-        throw new StartConflictError(key.machineId);
-      return { alreadyKnown } as never;
+      const start = { key, envelope: envelopeOf(key, event, options) };
+      return (await startInstance(store, inTurn, start, options?.transaction)) as never;
     },
 
     async send(machine, subject, event, options) {

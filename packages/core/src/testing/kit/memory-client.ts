@@ -20,7 +20,6 @@ import type { InstanceKey } from "../../ports/engine-store.ts";
 import { directTopicOf } from "../../projects/names.ts";
 import { hintCall } from "../../stores/memory/effects/pending-calls.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
-import { findFirstStart } from "../../stores/memory/lanes/first-start.ts";
 import { readLedger } from "../../stores/memory/lanes/read-ledger.ts";
 import { descendantsOf, readOpenCalls, readState } from "../../stores/memory/lanes/read-state.ts";
 import { insertEvents } from "../../stores/memory/outbox/publish-events.ts";
@@ -28,6 +27,7 @@ import type { LetterRow } from "../../stores/memory/rows.ts";
 import { keyOf } from "../../stores/memory/table.ts";
 import { drivenChanges } from "./driven-changes.ts";
 import type { DrivenEngine } from "./driven-engine.ts";
+import { memoryStartStore } from "./memory-start-store.ts";
 
 /** Real-time polling interval for an instance that a callback actor may advance. */
 const CALLBACK_POLL_MS = 5;
@@ -153,27 +153,9 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       if (db.machines.get(machineId) === undefined) throw new UnknownMachineError(machineId);
       return undefined;
     },
-    isKnown: async (key) =>
-      db.deliveries
-        .rows()
-        .some(
-          ({ sink, subject, type }) =>
-            sink === key.machineId && subject === key.subject && type === START_EVENT,
-        ) || (await instanceOf(key)) !== undefined,
-    async findFirstStart(key) {
-      const machine = db.machines.get(key.machineId);
-      if (machine?.ignoresSecondStart) return undefined;
-      if (await instanceOf(key)) return findFirstStart(db, key, machine?.startEvent);
-      const [head] = deliveriesOf(key);
-      return head?.type === START_EVENT ? { envelope: head.envelope, isStart: true } : undefined;
-    },
+    ...memoryStartStore(engine),
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
-    async publishStart(key, envelope) {
-      const wasKnown = await store.isKnown(key);
-      await store.publish(key.machineId, envelope);
-      return wasKnown;
-    },
     read: (keys) => Promise.all(keys.map(readOne)),
     readProgress: (requests) => Promise.all(requests.map(readChange)),
     readLedger: async (key) => readLedger(db, key),

@@ -1,4 +1,4 @@
-import type { ClientStore } from "../../../client/client-store.ts";
+import type { StartStore } from "../../../client/start-store.ts";
 import { START_EVENT } from "../../../envelope/event-names.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { escapedJson } from "../escaped-json.ts";
@@ -38,7 +38,9 @@ export const IS_FAILED_START = `(l.event_type = '${START_EVENT}' OR (l.reason <>
   SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)`;
 
 /** What a client reads about the earlier starts of a subject. */
-export function knownSubjects(sql: Sql): Pick<ClientStore, "isKnown" | "findFirstStart"> {
+export function knownSubjects(sql: Sql): Pick<StartStore, "findFirstStart"> & {
+  isKnown(key: InstanceKey, transaction?: object): Promise<boolean>;
+} {
   /**
    * Evaluate a text expression inside the caller's transaction, unless that is serializable: there the read would make the
    * starts of unrelated subjects conflict.

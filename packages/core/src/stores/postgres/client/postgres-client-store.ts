@@ -4,15 +4,12 @@ import type {
   LetterSummary,
   PendingWork,
 } from "../../../client/client-store.ts";
-import { ErasedStartError, UnknownMachineError } from "../../../client/errors.ts";
+import { UnknownMachineError } from "../../../client/errors.ts";
 import { isSaga } from "../../../client/instance-outcome.ts";
 import { wrongShareError } from "../../../client/listed-share.ts";
-import type { Envelope } from "../../../envelope/envelope.ts";
-import { START_EVENT } from "../../../envelope/event-names.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
 import { readShare, type Share, shareText } from "../../../kernel/share.ts";
-import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { directTopicOf } from "../../../projects/names.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
@@ -20,16 +17,16 @@ import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { readLedger } from "../instances/read-ledger.ts";
 import { IS_CANCELLATION } from "../operations/find-past.ts";
-import type { Published } from "../outbox/publish-and-wake.ts";
-import { lookUpAndInsert } from "../outbox/publish-events.ts";
+import { insertEvents } from "../outbox/publish-events.ts";
 import { sqlStateOf } from "../pg-errors.ts";
 import { parseWhole } from "../results/referring-text.ts";
 import { findShare, STORED_SHARE } from "../shares/find-share.ts";
 import type { Sql } from "../sql.ts";
 import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
-import { IS_FAILED_START, knownSubjects } from "./known-subjects.ts";
+import { IS_FAILED_START } from "./known-subjects.ts";
 import { postgresPendingCalls } from "./pending-calls.ts";
+import { postgresStartStore } from "./postgres-start-store.ts";
 import { progressReader } from "./read-progress.ts";
 import { stateReader } from "./read-state.ts";
 
@@ -140,21 +137,13 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
     );
   };
 
-  const publishOn = async (
-    on: Sql,
-    machineId: string,
-    envelope: Envelope,
-    lookUp?: InstanceKey,
-  ): Promise<Published> => {
-    const events = [{ topic: directTopicOf(machineId), envelope }];
-    const published = await lookUpAndInsert(on, events, "received", lookUp);
-    // No delivery may mean that the machine is unknown, or that this is a redelivery of an erased event, so look the
-    // machine up.
-    if (published.deliveries === 0) {
-      await findMachine(machineId, on);
-      if (envelope.type === START_EVENT) throw new ErasedStartError(machineId);
-    }
-    return published;
+  /** The caller's transaction, if there is one, or else the pool. */
+  const connectionFor = async (machineId: string, transaction?: object): Promise<Sql> => {
+    if (transaction === undefined) return sql;
+    const on = joinTransaction(transaction);
+    const share = await known.get(machineId);
+    if (share !== undefined) await requireSameShare(on, share);
+    return on;
   };
 
   const readState = stateReader(sql);
@@ -167,17 +156,14 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       return found;
     },
 
-    ...knownSubjects(sql),
+    ...postgresStartStore(sql, { connectionFor, findMachine }),
 
     async publish(machineId, envelope, transaction) {
-      const on = transaction === undefined ? sql : joinTransaction(transaction);
-      const share = transaction === undefined ? undefined : await known.get(machineId);
-      if (share !== undefined) await requireSameShare(on, share);
-      await publishOn(on, machineId, envelope);
-    },
-
-    async publishStart(key, envelope) {
-      return (await publishOn(sql, key.machineId, envelope, key)).wasKnown === true;
+      const on = await connectionFor(machineId, transaction);
+      const events = [{ topic: directTopicOf(machineId), envelope }];
+      const { deliveries } = await insertEvents(on, events, "received");
+      // No delivery may mean that the machine is unknown.
+      if (deliveries === 0) await findMachine(machineId, on);
     },
 
     async read(keys, settledOnly = false) {
