@@ -62,3 +62,24 @@ export const PAUSED_SUFFIX = ":paused";
 export function pausedRequestIdOf({ workKey }: { readonly workKey: string }): string | undefined {
   return new RegExp(`^effect:(.+)${PAUSED_SUFFIX}$`, "s").exec(workKey)?.[1];
 }
+
+/** An event that a saga's wait would have compensated, but did not take. */
+export interface MissedEvent {
+  readonly step: string;
+  /** Equal for events of one instance that have the same type and data. */
+  readonly dataDigest: string;
+  /** Distinguishes the event from every other one of its instance. */
+  readonly eventDigest: string;
+}
+
+/** The work key of a missed event's `unknown_outcome` dead letter. */
+export function missedEventWorkKey({ step, dataDigest, eventDigest }: MissedEvent): string {
+  return `wait:${step}/${dataDigest}/${eventDigest}`;
+}
+
+/** The event that a dead letter reports as missed by a wait; undefined for any other dead letter. */
+export function missedEventOf({ workKey }: Pick<LetterRecord, "workKey">): MissedEvent | undefined {
+  const [, step, dataDigest, eventDigest] =
+    /^wait:(?:.*\/)?(.+)\/(\w+)\/(\w+)$/s.exec(workKey) ?? [];
+  return step && dataDigest && eventDigest ? { step, dataDigest, eventDigest } : undefined;
+}
