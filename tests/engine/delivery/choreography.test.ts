@@ -183,7 +183,7 @@ describe("machines that trigger each other in a cycle", () => {
     const engine = createMemoryEngine(cyclicProject("off"));
     await engine.publish("events", first());
     await engine.runUntilQuiet({ maxRounds: 20 });
-    expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done" }]);
+    expect(await engine.openLetters()).toMatchObject([{ reason: "unused_event" }]);
   });
 
   it.each([0, -1, 1.5, Number.NaN, true, "5"])(

@@ -195,7 +195,7 @@ describe("a dead letter", () => {
       "dead_lettered:idempotency_mismatch",
       "dead_lettered:unknown_event",
       "dead_lettered:corrupt",
-      "dead_lettered:instance_done",
+      "dead_lettered:unused_event",
     ]);
     const reasons = (await engine.openLetters())
       .filter(({ source }) => source === "envelope")

@@ -36,13 +36,13 @@ describe("an event after the end", () => {
   const types = ["GO", CANCEL_EVENT];
 
   it("is a dead letter by default", async () => {
-    expect(await follow(chart, types).send("GO", "GO")).toEqual(["instance_done b"]);
+    expect(await follow(chart, types).send("GO", "GO")).toEqual(["unused_event b"]);
   });
 
   it("is ignored with afterEnd, unless it is a cancellation", async () => {
     const { send } = follow(chart, types, { afterEnd: "ignore" });
     expect(await send("GO", "GO")).toEqual([]);
-    expect(await send(CANCEL_EVENT)).toEqual(["instance_done b"]);
+    expect(await send(CANCEL_EVENT)).toEqual(["too_late b"]);
   });
 
   it("cannot be handled in an unknown way", () => {

@@ -71,17 +71,26 @@ export function receiptsContract(options: EngineContractOptions): void {
       expect(await find()).toMatchObject({ fingerprint: "second" });
     });
 
-    it("are found by their fingerprint, within their scope and until they expire", async () => {
-      const has = (scope: string, fingerprint: string) =>
-        bench().stores.lanes.hasFingerprint(scope, fingerprint);
-      await write("first");
-      expect([
-        await has(key.scope, "first"),
-        await has(key.scope, "other"),
-        await has("other", "first"),
-      ]).toEqual([true, false, false]);
+    it("are found by their event, newest first, within their scope and until they expire", async () => {
+      const { lanes } = bench().stores;
+      for (const [id, event] of [
+        ["e-1", "PAID"],
+        ["e-2", "NOTE"],
+        ["e-3", "PAID"],
+        ["e-4", undefined],
+      ] as const) {
+        const result = { revision: 1, states: [], event };
+        const receipt = receiptOf(id, { fingerprint: id, ttlMs: TTL_MS, result });
+        await lanes.commit([commitOf("o-1", [], { receipt })]);
+      }
+      const found = await lanes.findRecentReceipts(key.scope, "PAID");
+      expect(found).toMatchObject([
+        { fingerprint: "e-3", result: { event: "PAID" } },
+        { fingerprint: "e-1" },
+      ]);
+      expect(await lanes.findRecentReceipts("other", "PAID")).toEqual([]);
       await bench().under.passTime(TTL_MS);
-      expect(await has(key.scope, "first")).toBe(false);
+      expect(await lanes.findRecentReceipts(key.scope, "PAID")).toEqual([]);
     });
 
     it("are separate per scope and key", async () => {

@@ -78,15 +78,25 @@ export function liesBehindEvent(chart: Chart, states: readonly string[], event: 
   );
 }
 
-/**
- * Whether no active state has a transition for an event, but a state that may follow has one with an effect. A transition
- * without a target or an action only ignores its event.
- */
-export function isEarlyEvent(chart: Chart, states: readonly string[], event: string): boolean {
+/** What the transitions for an event would do in the states that may follow the given ones. See `EventOutlook`. */
+export function laterUseOf(
+  chart: Chart,
+  states: readonly string[],
+  event: string,
+): { readonly isTakenLater: boolean; readonly onlyRestoresState: boolean } {
   const index = indexStates(chart);
   const active = activeConfiguration(index, states);
-  if (isComplete(index.root, active) || hasTransitionOn(chart, event, states)) return false;
-  return [...enterable(chart, index, active)].some((state) => takes(chart, index, state, event));
+  const later = (isComplete(index.root, active) ? [] : [...enterable(chart, index, active)])
+    .flatMap((state) => graphTransitionsOf(chart, index, state))
+    .filter((one) => one.kind === "event" && matchesEvent(event, one.event));
+  const isActive = (state: IndexedState | undefined): boolean =>
+    state !== undefined && (state.kind === "history" ? isActive(state.parent) : active.has(state));
+  const restores = ({ to, actions, publishes }: GraphTransition): boolean =>
+    actions.length === 0 &&
+    publishes === undefined &&
+    to.every((path) => isActive(index.byPath.get(path)));
+  const isTakenLater = later.length > 0;
+  return { isTakenLater, onlyRestoresState: isTakenLater && later.every(restores) };
 }
 
 /** The states in which an event has an effect, in document order. */

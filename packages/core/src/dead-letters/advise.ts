@@ -167,6 +167,7 @@ export const REASON_TEXTS = {
     isFailure: true,
     advise: (letter, standing) => mistimed("arrived before the start", letter, standing),
   },
+  // Only releases before 0.12 have written `early_event` and `instance_done`.
   early_event: {
     ...MISTIMED,
     label: "the event arrived before the state that takes it",
@@ -192,9 +193,9 @@ export const REASON_TEXTS = {
   },
   unused_event: {
     ...MISTIMED,
-    label: "the event was deferred and never used",
+    label: "its instance did not use the event",
     advise: (letter, standing) => ({
-      ...mistimed("was deferred and never used", letter, standing),
+      ...mistimed("was not used", letter, standing),
       isUnused: standing.kind === "past",
     }),
   },
@@ -225,7 +226,7 @@ export const REASON_TEXTS = {
       situation: "the cancellation came too late",
       actions: {
         resolve:
-          "The saga has passed its point of no return, so first handle the request another way, such as a return.",
+          "The instance can no longer be cancelled, so first handle the request another way, such as a return.",
       },
       isUnused: true,
     }),

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 
 /** Top-level payload fields that identify the message rather than carry content. */
 const IDENTITY_FIELDS = new Set(["id", "idempotency_key"]);
@@ -23,6 +23,19 @@ export function fingerprintText(event: {
 }): string {
   const payload = withoutIdentity(event.payload ?? {});
   return canonicalJson({ payload, type: event.type }).replace(/[\u0080-\uffff]/g, escapeUnit);
+}
+
+/** A digest of the payload's fields that {@link fingerprintOf} omits; undefined if it has none. */
+export function identityDigestOf({
+  payload,
+}: {
+  readonly payload?: JsonValue;
+}): string | undefined {
+  if (!isJsonObject(payload)) return undefined;
+  const fields = [...IDENTITY_FIELDS].filter((key) => Object.hasOwn(payload, key));
+  if (fields.length === 0) return undefined;
+  const text = canonicalJson(Object.fromEntries(fields.map((key) => [key, payload[key] ?? null])));
+  return createHash("sha256").update(text).digest("base64url");
 }
 
 function withoutIdentity(payload: JsonValue): JsonValue {

@@ -17,7 +17,22 @@ export interface ReceiptResult {
   readonly revision: number;
   /** The paths of the states that were active after the step. */
   readonly states: readonly string[];
+  /** What the sender is told. Absent with `event` means taken. Releases before 0.12 wrote neither field. */
+  readonly answer?: "taken" | "pending" | "refused" | undefined;
+  /** The chart's name for the event. Set only if a later equal event may count as a repeat of this one. */
+  readonly event?: string;
+  /** See `identityDigestOf`. */
+  readonly identity?: string;
 }
+
+/** The part of a receipt that planning reads. */
+export type StoredReceipt = Pick<Receipt, "fingerprint" | "result">;
+
+/** A receipt, with the time since it was written. */
+export type RecentReceipt = StoredReceipt & { readonly ageMs: number };
+
+/** How many receipts of one event type are compared with a possible repeat. */
+export const RECENT_RECEIPTS_MAX = 100;
 
 /** The default deduplication window, for machines that do not set their own: 7 days. */
 export const DEFAULT_RECEIPT_TTL_MS = 7 * 24 * 60 * 60 * 1000;

@@ -4,7 +4,7 @@ import { indexStates, type StateIndex } from "../charts/state-index.ts";
 import { transitionGroupsOf } from "../charts/state-transitions.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { readJson } from "../kernel/read-json.ts";
-import { activeTreeCalls, activeTreeTimers } from "./actors/active-tree.ts";
+import { activeTreeActors, activeTreeCalls, activeTreeTimers } from "./actors/active-tree.ts";
 import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { leafPaths, type StateNodeFacts } from "./configuration.ts";
 import { StepFailedError } from "./errors.ts";
@@ -79,6 +79,29 @@ export function activeWorkOf(machine: CompiledMachine, snapshot: JsonValue): Act
   } catch (error) {
     throw new StepFailedError(machine.id, "operator", "threw", error);
   }
+}
+
+/** Whether a snapshot waits for a call's result. A callback does not count, because it never ends by itself. */
+export function hasOpenCall(
+  { internals: { tree } }: CompiledMachine,
+  snapshot: JsonValue,
+): boolean {
+  if (tree === undefined) return callsOf((snapshot as JsonObject).children).length > 0;
+  const actors = activeTreeActors(tree, snapshot as unknown as TreeSnapshot);
+  return actors.some(({ source }) => source?.kind === "promise");
+}
+
+/** Whether an active state has an `after`, or the snapshot has a delayed event. Evaluates no delay. */
+export function hasTimer(
+  { internals: { timers } }: CompiledMachine,
+  { states, snapshot }: Pick<ActiveWork, "states"> & { readonly snapshot: JsonValue },
+): boolean {
+  const isActive = (path: string): boolean =>
+    path === "" || states.some((state) => `${state}.`.startsWith(`${path}.`));
+  const { delayed = {} } = snapshot as unknown as TreeSnapshot;
+  return (
+    Object.keys(delayed).length > 0 || [...timers.values()].some(({ state }) => isActive(state))
+  );
 }
 
 type ActiveState = StateIndex["all"][number];

@@ -55,6 +55,24 @@ export function whyTooLate({ pivot, steps }: SagaModel, snapshot: JsonValue): st
   return kept && `the saga has completed, and its last step '${kept.name}' has no compensation`;
 }
 
+/** Whether the success of a running step would pass the pivot or complete the saga, in spite of its cancellation. */
+export function mayOverruleCancellation({ steps }: SagaModel, states: readonly string[]): boolean {
+  return steps.some((step, at) => {
+    const isRunning = [step.state, step.retryState].some((path) =>
+      states.some((state) => `${state}.`.startsWith(`${path}.`)),
+    );
+    const mayBeLast = steps
+      .slice(at + 1)
+      .every(
+        (later) =>
+          later.choiceState || later.betweenRoundsOf || (later.group && later.group === step.group),
+      );
+    // In a `parallel` group, the irreversible step may be one that has already succeeded.
+    const stage = steps.filter((one) => one === step || (one.group && one.group === step.group));
+    return isRunning && (step.isPivot || (mayBeLast && stage.some(isIrreversible)));
+  });
+}
+
 /**
  * Step a saga that is being cancelled, or that this event cancels; returns undefined otherwise. A saga that is already
  * compensating or cancelling, or has passed its pivot, ignores a cancel event.

@@ -47,9 +47,9 @@ describe.each([
     ]);
   });
 
-  it("are limited to 100, and one more fails the step instead of being dropped", () => {
+  it("are limited to 100, and the step leaves a further one for the planner to report", () => {
     const many = Array<string>(DEFERRED_MAX).fill("ADD");
     expect(deferredEventsOf(run(...many).snapshot)).toHaveLength(DEFERRED_MAX);
-    expect(() => run(...many, "ADD")).toThrow("has deferred 100 events already");
+    expect(run(...many, "ADD").snapshot).toEqual(run(...many).snapshot);
   });
 });

@@ -1,26 +1,29 @@
+import { isDeepStrictEqual } from "node:util";
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { isDeferred } from "../charts/deferrals.ts";
+import { eventOutlookOf } from "../charts/event-outlook.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
-import { joinSteps, type StepResult } from "./step-result.ts";
+import { joinSteps, type StepResult, type UnusedEvent } from "./step-result.ts";
 
-/** The maximum number of deferred events per instance. It is bounded because they are stored in every snapshot. */
+/** The maximum number of deferred and kept events per instance. It is bounded because they are stored in every snapshot. */
 export const DEFERRED_MAX = 100;
 
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
 
-/** The events that a snapshot has deferred, oldest first. */
+/** The events that a snapshot has deferred or kept, oldest first. */
 export function deferredEventsOf(snapshot: JsonValue): readonly MachineEvent[] {
   const deferred = (snapshot as JsonObject | null)?.deferred;
   return Array.isArray(deferred) ? (deferred as unknown as MachineEvent[]) : [];
 }
 
 /**
- * Step a chart that uses `meta.defer`. An unhandled event is kept if an active state defers it. After any transition
- * the deferred events are retried, oldest first, and each is kept until a transition handles it.
+ * Step a chart that uses `meta.defer`, or an instance that has kept events. An unhandled event is added to `deferred` if
+ * an active state defers it and there is room. After any transition, that list is offered again, oldest first.
  *
- * @throws {StepFailedError} if the step fails, or too many events are deferred
+ * @throws {StepFailedError} if the step of `event` fails
  */
 export function stepDeferring(
   machine: CompiledMachine,
@@ -28,37 +31,86 @@ export function stepDeferring(
   event: MachineEvent,
   step: Step,
 ): StepResult {
-  const kept = deferredEventsOf(snapshot);
-  const result = step(machine, snapshot, forChart(event));
-  if (result.transitions.length > 0) return offerAgain(machine, result, kept, step);
-  const isKept =
+  const waiting = deferredEventsOf(snapshot);
+  const result = step(machine, snapshot, event);
+  if (result.transitions.length > 0) return offerAgain(machine, result, waiting, step);
+  const isAdded =
     result.status === "active" &&
     !event.type.startsWith("xstate.") &&
+    waiting.length < DEFERRED_MAX &&
     isDeferred(machine.internals.deferrals, result.states, event.type);
-  if (isKept && kept.length >= DEFERRED_MAX) {
-    const error = new Error(`the instance has deferred ${DEFERRED_MAX} events already`);
-    throw new StepFailedError(machine.id, event.type, "threw", error);
-  }
-  return withDeferred(result, isKept ? [...kept, event] : kept);
+  return withDeferred(result, isAdded ? [...waiting, event] : waiting);
 }
 
 function offerAgain(
   machine: CompiledMachine,
   result: StepResult,
-  kept: readonly MachineEvent[],
+  waiting: readonly MachineEvent[],
   step: Step,
 ): StepResult {
-  for (const [at, event] of result.status === "active" ? kept.entries() : []) {
-    const next = step(machine, result.snapshot, forChart(event));
-    if (next.transitions.length === 0) continue;
-    const rest = kept.filter((_, other) => other !== at);
-    return offerAgain(machine, joinSteps(result, causedBy(event, next)), rest, step);
+  for (const [at, event] of result.status === "active" ? waiting.entries() : []) {
+    const rest = waiting.filter((_, other) => other !== at);
+    let next: StepResult;
+    try {
+      next = step(machine, result.snapshot, event);
+    } catch (error) {
+      if (!(error instanceof StepFailedError)) throw error;
+      // Failing the whole step would block every transition into this state.
+      return offerAgain(machine, withUnused(result, { event, error }), rest, step);
+    }
+    if (next.transitions.length > 0) {
+      const joined = joinSteps(result, causedBy(event, next));
+      return offerAgain(machine, joined, withoutRepeats(machine, next, event, rest), step);
+    }
+    if (isRejected(machine, result.states, event)) return offerAgain(machine, result, rest, step);
   }
-  return withDeferred(result, kept);
+  return withDeferred(result, waiting);
+}
+
+/** Whether a guard has refused a kept event, which is then ignored as if it had arrived in these states. */
+function isRejected(
+  { chart, internals }: CompiledMachine,
+  states: readonly string[],
+  { type, kept }: MachineEvent,
+): boolean {
+  if (kept === undefined || type === CANCEL_EVENT) return false;
+  return (
+    eventOutlookOf(chart, states, type).hasTransition &&
+    !isDeferred(internals.deferrals, states, type)
+  );
+}
+
+/** Treat the waiting copies of an event that was just taken as they would be treated if they arrived now. */
+function withoutRepeats(
+  { chart }: CompiledMachine,
+  { status, states }: StepResult,
+  taken: MachineEvent,
+  waiting: readonly MachineEvent[],
+): readonly MachineEvent[] {
+  if (status !== "active" || !waiting.some((event) => hasEqualData(taken, event))) return waiting;
+  const { hasTransition, isPrerequisite } = eventOutlookOf(chart, states, taken.type);
+  if (hasTransition || !isPrerequisite) return waiting;
+  return waiting.flatMap((event) => {
+    if (!hasEqualData(taken, event)) return event;
+    return event.kept ? [] : { ...event, isRepeat: true };
+  });
+}
+
+/** Whether two events have the same type and data. */
+export function hasEqualData(one: MachineEvent, other: MachineEvent): boolean {
+  return one.type === other.type && isDeepStrictEqual(one.payload, other.payload);
+}
+
+/** Add an event to those that a step reports. */
+export function withUnused(step: StepResult, unused: UnusedEvent): StepResult {
+  return { ...step, unusedEvents: [...(step.unusedEvents ?? []), unused] };
 }
 
 /** Attribute a step's work and publications to the deferred event, which may belong to another conversation. */
-function causedBy({ envelopeId, correlationId }: MachineEvent, step: StepResult): StepResult {
+export function causedBy(
+  { envelopeId, correlationId }: MachineEvent,
+  step: StepResult,
+): StepResult {
   if (envelopeId === undefined || correlationId === undefined) return step;
   const deferredCause = { causeEventId: envelopeId, correlationId };
   return {
@@ -69,16 +121,26 @@ function causedBy({ envelopeId, correlationId }: MachineEvent, step: StepResult)
   };
 }
 
-function forChart({
-  envelopeId: _id,
-  correlationId: _correlationId,
+/** A waiting event as it arrived. */
+export function withoutMarks({
+  kept: _kept,
+  isRepeat: _isRepeat,
   ...event
 }: MachineEvent): MachineEvent {
   return event;
 }
 
-function withDeferred(result: StepResult, deferred: readonly MachineEvent[]): StepResult {
-  if (deferred.length === 0) return result;
-  const snapshot = { ...(result.snapshot as JsonObject), deferred } as unknown as JsonValue;
+/** An event without the fields that only the engine may see. */
+export function forChart(event: MachineEvent): MachineEvent {
+  if (event.envelopeId === undefined && event.correlationId === undefined) return event;
+  const { envelopeId: _id, correlationId: _correlationId, ...visible } = withoutMarks(event);
+  return visible;
+}
+
+/** Replace the `deferred` list in a step's snapshot. */
+export function withDeferred(result: StepResult, deferred: readonly MachineEvent[]): StepResult {
+  if (deferred.length === 0 && deferredEventsOf(result.snapshot).length === 0) return result;
+  const { deferred: _replaced, ...rest } = result.snapshot as JsonObject;
+  const snapshot = deferred.length === 0 ? rest : ({ ...rest, deferred } as unknown as JsonValue);
   return { ...result, snapshot };
 }

@@ -13,12 +13,14 @@ export interface MachineEvent {
   readonly scope?: "undo" | "abandon-pivot";
   /** The actor that receives the event instead of the root. Only for XState machines. */
   readonly address?: ActorAddress;
-  /**
-   * The id of the envelope that carried the event. Set only for charts that defer events, and not visible to the chart.
-   */
+  /** The id of the envelope that carried the event. Not visible to the chart. */
   readonly envelopeId?: string;
   /** That envelope's correlation id. Not set for a saga, and not visible to the chart. */
   readonly correlationId?: string;
+  /** Set for an event in `deferred` that the engine keeps, although no state defers it. */
+  readonly kept?: KeptMark;
+  /** Set for an event in `deferred` that repeats another one. It is not reported if it is never used. */
+  readonly isRepeat?: true;
   /** How to restore the payload's non-JSON values. Set only together with `address`. */
   readonly revive?: readonly Revival[];
   /** Why the event's data could not be stored, which fails the step. Set only together with `address`. */
@@ -28,6 +30,15 @@ export interface MachineEvent {
    * together with `address`.
    */
   readonly origin?: { readonly serial: number; readonly id: string };
+}
+
+/** How long a kept event may still wait. */
+export interface KeptMark {
+  /** The ref of the timer that reports the event. */
+  readonly timerRef: string;
+  readonly leftMs: number;
+  /** The engine time from which `leftMs` counts; absent while the timer is paused. */
+  readonly runningSinceMs?: number;
 }
 
 /** An event that a promise or callback sent before its result. */

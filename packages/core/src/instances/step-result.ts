@@ -68,7 +68,7 @@ export interface Publication {
   readonly deferredCause?: DeferredCause;
 }
 
-/** The result of one step of an instance. Plain JSON, and a pure function of the machine, snapshot and event. */
+/** The result of one step of an instance, as a pure function of the machine, snapshot and event. */
 export interface StepResult {
   /** The snapshot to store and pass to the next step. */
   readonly snapshot: JsonValue;
@@ -98,6 +98,16 @@ export interface StepResult {
    * by id.
    */
   readonly publications: readonly Publication[];
+  /** The deferred or kept events that the step has removed without using them. Each becomes a dead letter. */
+  readonly unusedEvents?: readonly UnusedEvent[];
+}
+
+/** An event that its instance will not use, because no state can take it any more unless a field says otherwise. */
+export interface UnusedEvent {
+  readonly event: MachineEvent;
+  /** What the event's transition threw. */
+  readonly error?: Error;
+  readonly hasExpired?: true;
 }
 
 /** Merge two consecutive steps into one. Side-effect actions are renumbered, so that their refs stay unique. */
@@ -105,6 +115,9 @@ export function joinSteps(first: StepResult, second: StepResult): StepResult {
   const actions = first.effects.filter(({ kind }) => kind === "action").length;
   return {
     ...second,
+    ...(first.unusedEvents && {
+      unusedEvents: [...first.unusedEvents, ...(second.unusedEvents ?? [])],
+    }),
     transitions: [...first.transitions, ...second.transitions],
     entered: [...first.entered, ...second.entered],
     exited: [...first.exited, ...second.exited],

@@ -9,7 +9,7 @@ import type { TreeSnapshot } from "./actors/tree-snapshot.ts";
 import { withAddedContext } from "./added-context.ts";
 import { stepCancelling } from "./cancel-saga.ts";
 import { stepCacheOf } from "./configuration.ts";
-import { stepDeferring } from "./deferred-events.ts";
+import { deferredEventsOf, forChart, stepDeferring } from "./deferred-events.ts";
 import { StepFailedError, type StepFailure } from "./errors.ts";
 import { interpretStep, restore } from "./interpret-step.ts";
 import { chartEventName, type EngineEvent, type MachineEvent } from "./machine-events.ts";
@@ -80,12 +80,13 @@ export function stepInstance(
 }
 
 function stepChart(machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent): StepResult {
-  return machine.internals.deferrals.size === 0
+  return machine.internals.deferrals.size === 0 && deferredEventsOf(snapshot).length === 0
     ? stepOnce(machine, snapshot, event)
     : stepDeferring(machine, snapshot, event, stepOnce);
 }
 
-function stepOnce(machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent): StepResult {
+function stepOnce(machine: CompiledMachine, snapshot: JsonValue, given: MachineEvent): StepResult {
+  const event = forChart(given);
   return wrapStepErrors(machine, event, () => {
     const { tree } = machine.internals;
     if (tree !== undefined)

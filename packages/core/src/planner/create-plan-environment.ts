@@ -11,7 +11,7 @@ import type { RetentionPolicy } from "../ports/retention.ts";
 import { dataChecksOf, dataParsersOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
 import { ownRoutesOf } from "../projects/own-routes.ts";
-import { keepsEarlyOf, mayStartOf } from "../projects/subscriptions.ts";
+import { ignoresEarlyOf, mayStartOf } from "../projects/subscriptions.ts";
 import { DEFAULT_CAUSATION_DEPTH_MAX } from "./causation-depth.ts";
 import { backoffMs } from "./failures/settle-failure.ts";
 import { createMachineCatalog, type LazyMachineCatalog } from "./machines/machine-catalog.ts";
@@ -65,7 +65,9 @@ export function createPlanEnvironment(
     dataCheck: dataChecksOf(project),
     dataParser: dataParsersOf(project),
     mayStart: mayStartOf(project.routes),
-    keepsEarly: keepsEarlyOf(project.routes),
+    ignoresEarly: ignoresEarlyOf(project.routes),
+    ignoresUnknown: (topic) =>
+      project.topics.some(({ name, onUnknown }) => name === topic && onUnknown === "ignore"),
     ownRoutes: ownRoutesOf(project),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,

@@ -95,6 +95,8 @@ const instanceAfter = (result: Plan): InstanceRecord => {
   return { machineId: "counter", subject: "k", ...written };
 };
 
+const result = { revision: 1, states: [] };
+
 describe("planDelivery", () => {
   it("processes an envelope: receipt, instance and history in one commit [DSP-01]", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")));
@@ -112,7 +114,7 @@ describe("planDelivery", () => {
   it("treats a redelivery as a duplicate and only marks the delivery as done, even after the instance has finished [INB-05]", () => {
     const closing = encodeEnvelope(envelope("xsm.counter.CLOSE"));
     const instance = instanceAfter(plan(closing));
-    const receipt = { fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }) };
+    const receipt = { fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }), result };
 
     const again = plan(closing, { instance, receipt });
 
@@ -130,7 +132,7 @@ describe("planDelivery", () => {
 
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), { instance });
 
-    expect(result).toMatchObject({ outcome: "dead_lettered", reason: "instance_done" });
+    expect(result).toMatchObject({ outcome: "dead_lettered", reason: "unused_event" });
     expect(result.commit?.deadLetters).toMatchObject([
       { attempts: 1, workKey: envelopeWorkKey(envelope("xsm.counter.ADD")) },
     ]);
@@ -138,7 +140,7 @@ describe("planDelivery", () => {
 
   it("dead-letters a reused id with different content", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), {
-      receipt: { fingerprint: "another" },
+      receipt: { fingerprint: "another", result },
     });
     expect(result).toMatchObject({ outcome: "dead_lettered", reason: "idempotency_mismatch" });
   });
@@ -239,7 +241,7 @@ describe("a route with schema validation", () => {
   it("recognises a duplicate of an envelope that was handled before the schema was declared", () => {
     const text = add({ n: "one" });
     const event = { type: "ADD", payload: { n: "one" } };
-    const receipt = { fingerprint: fingerprintOf(event) };
+    const receipt = { fingerprint: fingerprintOf(event), result };
     expect(plan(text, { env: strict, receipt }).outcome).toBe("duplicate");
   });
 

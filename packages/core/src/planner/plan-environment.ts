@@ -29,8 +29,14 @@ export interface PlanEnvironment {
   readonly dataParser?: DataParserOf;
   /** Decides whether a route may start an instance. If absent, every route may. */
   readonly mayStart?: MayStart;
-  /** Decides whether a route dead-letters an event that only a later state takes. If absent, none does. */
-  readonly keepsEarly?: RouteTest;
+  /** Decides whether a route ignores an early event. If absent, none does. */
+  readonly ignoresEarly?: RouteTest;
+  /** Whether a topic has `onUnknown: "ignore"`. If absent, none has. */
+  readonly ignoresUnknown?: (topic: string) => boolean;
+  /** See `EngineStores.canKeepEvents`. If absent, an early event is reported at once. */
+  readonly canKeepEvents?: () => boolean;
+  /** Set by `verify` and the history preview, which judge for themselves an event that no state takes or defers. */
+  readonly ignoresUnusedEvents?: true;
   /** The routes whose machines get a published context unmasked. If absent, there are none. */
   readonly ownRoutes?: readonly OwnRoute[];
   /** Schema checks for data that an operator edited. */

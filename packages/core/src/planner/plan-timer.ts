@@ -4,9 +4,11 @@ import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { timerFired } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
+import { KEPT_TIMER_EVENT, type PreStartEvent } from "../ports/kept-events.ts";
 import type { InstanceRecord, TimerRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
+import { expiryStep, planPreStartExpiry } from "./events/plan-expiry.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "./failures/settle-failure.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
@@ -23,11 +25,12 @@ export function planTimer(
   env: PlanEnvironment,
   timer: TimerRecord,
   instance: InstanceRecord | undefined,
+  preStartEvents: readonly PreStartEvent[] = [],
 ): Plan {
   const settlements = [{ kind: "timer-fired" as const, ref: timer.ref, revision: timer.revision }];
-  if (instance === undefined || instance.status !== "active") {
+  if (instance === undefined) return planPreStartExpiry(env, timer, preStartEvents, settlements);
+  if (instance.status !== "active")
     return { outcome: "ignored", commit: settleOnly(timer, settlements) };
-  }
   const lookup = env.machines.version(timer.machineId, instance.chartId);
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   const { runtime } = lookup;
@@ -35,8 +38,10 @@ export function planTimer(
     return deadLetterTimer(env, timer, instance, runtime, workersDied(env, timer));
   }
   try {
-    const event = timerFired(timer);
-    const step = stepInstance(runtime.compiled, instance.snapshot, event);
+    const step =
+      timer.event === KEPT_TIMER_EVENT
+        ? expiryStep(runtime, instance, timer.ref)
+        : stepInstance(runtime.compiled, instance.snapshot, timerFired(timer));
     const cause = {
       kind: "timer" as const,
       id: timer.ref,

@@ -82,7 +82,12 @@ function planKindOfWork(
     case "relay-result":
       return planRelayResult(env, work.delivery, work.outcome);
     case "timer":
-      return planTimer(env, tracedTimer(prepared, work.timer), loaded.instance(work.timer));
+      return planTimer(
+        env,
+        tracedTimer(prepared, work.timer),
+        loaded.instance(lane),
+        loaded.preStartEvents(lane),
+      );
   }
 }
 
@@ -120,6 +125,8 @@ export function planWriteFailure(
     return withReopening(work.effect, plan(env, { ...failed, instance, mustGiveUp: true }));
   }
   if (work.kind === "timer") {
+    if (loaded.instance(work.timer) === undefined)
+      return { outcome: "held", why: errorMessage(error) };
     return planTimerFailure(env, work.timer, loaded.instance(work.timer), error);
   }
   return { outcome: "held", why: errorMessage(error) };
@@ -152,7 +159,8 @@ function deliveryWork(
     receipt: dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined,
     firstStart: instance && loaded.firstStart(instance),
     keyTag: instance ? undefined : loaded.keyTag(lane),
-    isRepeat: loaded.isRepeat(lane),
+    preStartEvents: instance ? undefined : loaded.preStartEvents(lane),
+    recentReceipts: loaded.recentReceipts(lane),
     ledger: instance && loaded.ledger(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove(instance),
     pastLetters: instance && loaded.pastLetters(instance),

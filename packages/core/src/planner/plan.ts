@@ -24,7 +24,7 @@ export interface Plan {
   readonly commit?: StepCommit;
   /** The step, if one was taken. A dry run shows it. */
   readonly step?: StepResult;
-  /** The chart's name for the event, if the step has neither used nor deferred it. */
+  /** For a replay: the chart's name for the event, if the instance neither takes nor defers it. */
   readonly droppedEvent?: string | undefined;
   /** For an event that is not dead-lettered, retried or held: what its sender is told. A repeat gets the original's answer. */
   readonly answer?: EventAnswer;
@@ -36,6 +36,6 @@ export interface Plan {
    * dropped from memory for a while.
    */
   readonly isElsewhere?: true;
-  /** Set if the work is held only until it is planned with `PlanningData.firstStart`. */
-  readonly needsFirstStart?: true;
+  /** Set if the work is held only until it is planned with data that is still `unread` in `PlanningData`. */
+  readonly needsFullRead?: true;
 }

@@ -1,3 +1,4 @@
+import type { RecentReceipt } from "../inbox/receipt.ts";
 import type { InstanceKey, LoadedWork } from "../ports/engine-store.ts";
 import type { FirstStart } from "../ports/first-start.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
@@ -5,8 +6,8 @@ import type { PastLetter, ReadMember } from "../ports/records.ts";
 
 /** What a batch is planned with: the store's load, and further reads for the lanes that need them. */
 export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
-  /** Whether an event that only a later state takes repeats the one that led to the current state, under another id. */
-  isRepeat(key: InstanceKey): boolean;
+  /** Loaded only for an event that may repeat another under a new id. If they are `unread`, the planner asks for them. */
+  recentReceipts(key: InstanceKey): readonly RecentReceipt[] | "unread" | undefined;
   /** Loaded only for an instance that may have received a second start. If it is `unread`, the planner asks for it. */
   firstStart(key: InstanceKey): FirstStart | "unread" | undefined;
   /** Loaded only for a saga that has received a reply which it does not wait for. */
@@ -23,7 +24,8 @@ export const NOTHING_LOADED: PlanningData = {
   instance: () => undefined,
   receipt: () => undefined,
   keyTag: () => undefined,
-  isRepeat: () => false,
+  preStartEvents: () => [],
+  recentReceipts: () => undefined,
   firstStart: () => undefined,
   ledger: () => undefined,
   isUndoneAbove: () => false,

@@ -1,29 +1,29 @@
 import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { START_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
 import { whyTooLate } from "../instances/cancel-saga.ts";
+import { DEFERRED_MAX } from "../instances/deferred-events.ts";
+import type { MachineEvent } from "../instances/machine-events.ts";
 import { machineOfTopic } from "../projects/names.ts";
+import { quotedStates } from "../sagas/saga-labels.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import { causationDepthOf } from "./causation-depth.ts";
 import type { Refusal } from "./failures/failure-plans.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import type { ResolvedHandling } from "./saga/reply.ts";
 import type { DeliveryWork } from "./work/delivery-work.ts";
 
 /**
- * Why a new, well-formed event must not reach the chart: its instance has finished, its data fails the route's schema,
- * or its causation chain is too long. Undefined if it is accepted.
+ * Why a new, well-formed event must not reach the chart: its data fails the route's schema, or its
+ * causation chain is too long. Undefined if it is accepted.
  */
 export function refuseEvent(
   env: PlanEnvironment,
-  { delivery, instance }: DeliveryWork,
+  { delivery }: DeliveryWork,
   envelope: Envelope,
   { definition }: MachineRuntime,
 ): Refusal | undefined {
-  if (instance !== undefined && instance.status !== "active") {
-    const error = new Error(`instance '${delivery.subject}' is ${instance.status}`);
-    return { reason: "instance_done", error };
-  }
   const check = env.dataCheck(delivery.sink, delivery.topic, envelope.type, definition);
   const mismatch = check?.(roundedDataOf(envelope) ?? {});
   if (mismatch !== undefined) {
@@ -38,20 +38,40 @@ export function refuseEvent(
   return { reason: "causation_depth", error };
 }
 
-/** Why an event may not create its instance. Undefined if it may, or if the instance exists. */
-export function refuseStart(
-  { mayStart }: PlanEnvironment,
-  { delivery, instance }: DeliveryWork,
-  { type }: Envelope,
-  { definition }: MachineRuntime,
-): Refusal | undefined {
-  if (instance !== undefined) return undefined;
-  const { sink, topic } = delivery;
-  const starts =
-    machineOfTopic(topic) === undefined
-      ? (mayStart?.(sink, topic, type) ?? true)
-      : type === START_EVENT || type === definition.logic.startEvent;
-  return starts ? undefined : noInstanceRefusal(sink, type);
+/** Whether an event's route lets it create its instance. A client creates one only with a start. */
+export function mayCreateInstance({ env, work, envelope, runtime }: ResolvedHandling): boolean {
+  const { sink, topic } = work.delivery;
+  const { type } = envelope;
+  return machineOfTopic(topic) === undefined
+    ? (env.mayStart?.(sink, topic, type) ?? true)
+    : type === START_EVENT || type === runtime.definition.logic.startEvent;
+}
+
+/** The reason and error for an event that is reported on its arrival, because its instance cannot use it. */
+export function unusedEventRefusal(
+  { work: { instance }, runtime, envelope }: ResolvedHandling,
+  { type }: MachineEvent,
+  isFull: boolean,
+): Refusal {
+  if (instance === undefined) return noInstanceRefusal(runtime.machineId, envelope.type);
+  const where = quotedStates(instance.states, runtime.saga);
+  const hasEnded = instance.status !== "active";
+  if (type === CANCEL_EVENT && hasEnded) {
+    const how = instance.status === "cancelled" ? "was terminated" : "has ended";
+    const error = new Error(`the cancellation came too late: the instance ${how} in ${where}`);
+    return { reason: "too_late", error };
+  }
+  if (type === CANCEL_EVENT) {
+    const problem = `machine '${runtime.machineId}' does not take '${type}' in ${where}, so it was not cancelled`;
+    return { reason: "unknown_event", error: new Error(problem) };
+  }
+  const why = hasEnded
+    ? `arrived after the instance had ended in ${where}`
+    : isFull
+      ? `arrived in ${where}, when the instance already held ${DEFERRED_MAX} unused events`
+      : `arrived in ${where}, which does not take it`;
+  const error = Object.assign(new Error(`event '${type}' ${why}`), { name: "UnusedEvent" });
+  return { reason: "unused_event", error };
 }
 
 export function noInstanceRefusal(machineId: string, type: string): Refusal {

@@ -25,7 +25,7 @@ export function planSecondStart(handling: StartHandling, event: MachineEvent): P
   const { firstStart } = work;
   if (firstStart === undefined || runtime.definition.secondStart === "ignore") return undefined;
   if (firstStart === "unread")
-    return { outcome: "held", why: "its first start has not been read", needsFirstStart: true };
+    return { outcome: "held", why: "its first start has not been read", needsFullRead: true };
   const isOther = isOtherInput(firstStart, envelope.data);
   if (isOther === false || (isOther === undefined && isKnownRepeat(handling, event)))
     return undefined;

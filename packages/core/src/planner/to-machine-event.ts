@@ -46,8 +46,7 @@ export function toMachineEvent(
       error: new Error(`machine '${machine.machineId}' has no transition on '${type}'`),
     };
   }
-  const mayDefer = machine.compiled.internals.deferrals.size > 0;
-  return { kind: "event", event: mayDefer ? { ...event, envelopeId: envelope.id } : event };
+  return { kind: "event", event };
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { LetterEvidence } from "../dead-letters/evidence.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import type { RecentReceipt, StoredReceipt } from "../inbox/receipt.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { ServiceLimit } from "../projects/service-limits.ts";
 import type { Subscription } from "../projects/subscriptions.ts";
@@ -11,6 +12,7 @@ import type { DueCalls } from "./due-calls.ts";
 import type { FirstStart } from "./first-start.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
+import type { PreStartEvent } from "./kept-events.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
 import type { LaterWork } from "./later-work.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
@@ -48,7 +50,9 @@ export interface ReceiptKey {
 /** The instances and receipts for a batch of work, read together. */
 export interface LoadedWork {
   instance(key: InstanceKey): InstanceRecord | undefined;
-  receipt(key: ReceiptKey): { readonly fingerprint: string } | undefined;
+  receipt(key: ReceiptKey): StoredReceipt | undefined;
+  /** For an instance that does not exist: the events that wait for it, oldest first. The commit that creates it checks them. */
+  preStartEvents(key: InstanceKey): readonly PreStartEvent[];
   /** For an instance that does not exist: the tag that its keys would get. The commit that creates it checks the tag. */
   keyTag(key: InstanceKey): string | undefined;
   /** Whether an instance exists but was not loaded, because of the size limit that the caller gave. */
@@ -167,8 +171,8 @@ export interface LaneStore {
    */
   findOvertakingTypes(letter: LetterRecord): Promise<readonly string[]>;
 
-  /** Whether any receipt of a scope has the fingerprint. */
-  hasFingerprint(scope: string, fingerprint: string): Promise<boolean>;
+  /** The latest receipts of a scope whose `result.event` is this name, newest first. */
+  findRecentReceipts(scope: string, event: string): Promise<readonly RecentReceipt[]>;
 
   /** The event that gave an existing instance its input. */
   findFirstStart(key: InstanceKey, startEvent: string | undefined): Promise<FirstStart>;

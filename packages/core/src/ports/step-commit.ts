@@ -9,6 +9,7 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { AbandonedEnding } from "./abandoned-ending.ts";
 import type { ChildSettlement } from "./child-calls.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
+import type { PreStartEvent } from "./kept-events.ts";
 import type { KeyNote } from "./key-notes.ts";
 import type { PendingSettlement } from "./pending-calls.ts";
 
@@ -344,6 +345,8 @@ export interface EffectCall {
 }
 
 export interface TimerWrite {
+  /** Set for the timer of an event that waits for its instance. A commit that creates the instance must settle the timer. */
+  readonly preStartEvent?: PreStartEvent;
   /**
    * The ref of the call whose timeout this timer is, if any. Such a timer pauses while the call waits to start. If the
    * call is in a queue, it restarts with each attempt.
@@ -415,6 +418,8 @@ export interface StepCommit {
   /** The event that starts the instance, if it is not stored yet. The commit checks the fence, as a settlement would. */
   readonly start?: EventWrite & { readonly text: string; readonly fence: ShardFence };
   readonly receipt?: Receipt;
+  /** The receipts of the events that arrived before the instance that this commit creates. */
+  readonly preStartReceipts?: readonly Receipt[];
   readonly instance?: InstanceWrite;
   readonly history?: HistoryWrite;
   /** The snapshot before the step, so that a store can keep only what changed. */

@@ -64,14 +64,9 @@ export function mayStartOf(routes: readonly Route[]): MayStart {
 /** A question about the route of a machine, topic and event type. */
 export type RouteTest = (machine: string, topic: string, type: string) => boolean;
 
-/** False for an event without a route, such as one that a client sends to its instance. */
-export function keepsEarlyOf(routes: readonly Route[]): RouteTest {
+/** Whether an event's route has `onEarly: "ignore"`. */
+export function ignoresEarlyOf(routes: readonly Route[]): RouteTest {
+  const ignoring = routes.filter(({ onEarly }) => onEarly === "ignore");
   return (machine, topic, type) =>
-    routes.some(
-      (route) =>
-        route.type === type &&
-        route.machine === machine &&
-        route.topic === topic &&
-        route.onEarly !== "ignore",
-    );
+    ignoring.some((one) => one.type === type && one.machine === machine && one.topic === topic);
 }

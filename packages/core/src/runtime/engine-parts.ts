@@ -63,7 +63,8 @@ export interface EngineParts {
  */
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { project, stores, keys, logger } = options;
-  const env = createPlanEnvironment(options, stores.charts);
+  const canKeepEvents = (): boolean => stores.canKeepEvents();
+  const env = { ...createPlanEnvironment(options, stores.charts), canKeepEvents };
   const nowMs = (): number => env.clock.now().getTime();
   const relays = new Map(
     project.relays?.map((relay) => [relay.name, { ...relay, busyWatch: watchBusyReplies(nowMs) }]),

@@ -64,6 +64,7 @@ export function modelOf(project: string, definition: MachineDefinition, isReduce
     capture: NO_CAPTURE,
     clock: { now: () => NOW },
     newId: () => "id",
+    ignoresUnusedEvents: true,
     dataCheck: () => undefined,
     declaredCheck: () => undefined,
     causationDepthMax: Number.POSITIVE_INFINITY,

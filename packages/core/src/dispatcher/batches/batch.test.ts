@@ -52,7 +52,9 @@ function smallStore() {
         receipt: ({ key }) => {
           const isAsked = receiptKeys.some((asking) => asking.key === key);
           const fingerprint = isAsked ? receipts.get(key) : undefined;
-          return fingerprint === undefined ? undefined : { fingerprint };
+          return fingerprint === undefined
+            ? undefined
+            : { fingerprint, result: { revision: 1, states: [] } };
         },
       };
     },

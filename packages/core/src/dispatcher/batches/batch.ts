@@ -131,7 +131,7 @@ async function commit(
 /**
  * Replan, on fresh data, each outcome that writes no instance and that relied on a cached instance or skipped the
  * inbox. Only a step's commit checks revisions and receipts, so stale data would go undetected for those outcomes.
- * A second start and an early event are replanned too, because only a fresh read includes what they may repeat.
+ * A second start and a possible repeat are replanned too, because only a fresh read includes what they may repeat.
  */
 async function replanUnverified(
   deps: BatchDependencies,
@@ -141,8 +141,7 @@ async function replanUnverified(
   const isDoubtful = ({ item, plan }: PlannedWork) =>
     plan.commit?.instance === undefined &&
     item.work.kind !== "relay-result" &&
-    (plan.needsFirstStart ||
-      plan.reason === "early_event" ||
+    (plan.needsFullRead ||
       fromCache.has(laneKey(laneOf(item.work))) ||
       (!askedInbox && receiptKeysOf(item.dedup).length > 0));
   const doubtful = planned.filter(isDoubtful).map(({ item }) => item);

@@ -1,4 +1,5 @@
-import { findRepeatQuery } from "../../planner/early-event.ts";
+import type { RecentReceipt } from "../../inbox/receipt.ts";
+import { findRepeatQuery } from "../../planner/events/repeats.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { PreparedWork } from "../../planner/plan-work.ts";
 import { NOTHING_LOADED, type PlanningData } from "../../planner/planning-data.ts";
@@ -29,7 +30,7 @@ export interface LoadDependencies {
     | "findPastLetters"
     | "findMembers"
     | "findFirstStart"
-    | "hasFingerprint"
+    | "findRecentReceipts"
   >;
   /** Load chart versions into the catalog before planning. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
@@ -79,7 +80,9 @@ export async function loadUnknown(
     ...NOTHING_LOADED,
     instance: instanceOf,
     receipt: (key) => stored?.receipt(key),
+    preStartEvents: (key) => stored?.preStartEvents(key) ?? [],
     firstStart: () => "unread",
+    recentReceipts: () => "unread",
     keyTag: (key) => (known.has(laneKey(key)) ? deps.store.firstKeyTag() : stored?.keyTag(key)),
   };
   await prepareChartsOf(deps, lanes, work);
@@ -101,7 +104,7 @@ export async function load(
   const work = { ...NOTHING_LOADED, ...stored };
   await prepareChartsOf(deps, lanes, work);
   const starts = new Map<string, FirstStart | undefined>();
-  const repeats = new Set<string>();
+  const recent = new Map<string, readonly RecentReceipt[]>();
   for (const { work: item, decoded, dedup } of prepared) {
     if (item.kind !== "delivery") continue;
     const lane = laneOf(item);
@@ -111,14 +114,14 @@ export async function load(
       decoded &&
       dedup &&
       findRepeatQuery(deps.env, { ...received, decoded, dedup, delivery: item.delivery });
-    if (query && (await deps.store.hasFingerprint(query.scope, query.fingerprint)))
-      repeats.add(laneKey(lane));
+    if (query)
+      recent.set(laneKey(lane), await deps.store.findRecentReceipts(query.scope, query.event));
   }
   const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work);
   return {
     ...whole,
     firstStart: (key) => starts.get(laneKey(key)),
-    isRepeat: (key) => repeats.has(laneKey(key)),
+    recentReceipts: (key) => recent.get(laneKey(key)),
   };
 }
 

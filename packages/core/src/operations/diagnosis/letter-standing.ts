@@ -50,7 +50,9 @@ export function standingOf(
         : hasEnded || !calls.some(({ id }) => id === effectId),
     );
   if (source !== "envelope" || reason === "foreign_subject") return pastIf(false);
-  if (reason === "too_late" || reason === "start_conflict") return pastIf(true);
+  if (reason === "start_conflict") return pastIf(true);
+  // Without a pivot, an instance that an operator has resumed can be cancelled again.
+  if (reason === "too_late") return pastIf(hasEnded || sagaModelOf(chart)?.pivot !== undefined);
   const { isMistimed = false } = reasonTextsOf(reason);
   const isConflict = reason === "idempotency_mismatch";
   // A saga acts on a reply, and a child on its parent's cancellation, even after its end.

@@ -1,8 +1,8 @@
 import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import { isNotSent, remainsInEffect } from "../../ledger/ledger-standing.ts";
+import { unusedEventLetters } from "../../planner/events/unused-events.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import { endRequestPause } from "../../planner/saga/paused-request.ts";
-import { unusedEventLetters } from "../../planner/unused-events.ts";
 import { parentOf, wakeParent } from "../../ports/child-calls.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -78,7 +78,7 @@ export function planCancel(situation: ActionContext<CancelAction>): InstancePlan
     deadLetters: unusedEventLetters(
       situation.env,
       lookup.kind === "found" ? lookup.runtime : instance,
-      { ...positionOf(instance), revision: next },
+      { ...positionOf(instance), revision: next, status: "cancelled" },
       deferredEventsOf(snapshot),
       "an operator terminated the instance",
     ),

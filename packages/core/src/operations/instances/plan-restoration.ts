@@ -3,13 +3,13 @@ import type { Chart } from "../../charts/chart.ts";
 import type { ActiveWork } from "../../instances/active-work.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { diffContext, snapshotContext } from "../../instances/context-diff.ts";
-import { deferredEventsOf } from "../../instances/deferred-events.ts";
+import { deferredEventsOf, withoutMarks } from "../../instances/deferred-events.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
+import { unusedEventLetters } from "../../planner/events/unused-events.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
-import { unusedEventLetters } from "../../planner/unused-events.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../../ports/records.ts";
 import type {
   EffectWrite,
@@ -211,12 +211,18 @@ function droppedEventLetters(
   { runtime, snapshot }: Restoration,
 ): StepCommit["deadLetters"] {
   if (instance.status !== "active") return [];
-  const restored = deferredEventsOf(snapshot);
+  const restored = deferredEventsOf(snapshot).map(withoutMarks);
   const dropped = deferredEventsOf(instance.snapshot).filter(
-    (event) => !restored.some((other) => isDeepStrictEqual(event, other)),
+    (event) => !restored.some((other) => isDeepStrictEqual(withoutMarks(event), other)),
   );
   const why = "an operator returned the instance to an earlier revision";
-  return unusedEventLetters(env, runtime, positionOf(instance), dropped, why);
+  return unusedEventLetters(
+    env,
+    runtime,
+    { ...positionOf(instance), status: "active" },
+    dropped,
+    why,
+  );
 }
 
 /** The fields that a call inherits from the earlier call that it replaces. */

@@ -2,6 +2,8 @@ import { isReservedEventName } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
+import { decideEvent } from "../../planner/events/decide-event.ts";
+import { chartFactsOf, responseOf } from "../../planner/events/event-facts.ts";
 import { type MachineRuntime, takesEvent } from "../../planner/machines/machine-runtime.ts";
 import { withoutCompensated } from "../../planner/saga/saga-events.ts";
 import { answeredRequest } from "../../planner/saga/saga-requests.ts";
@@ -24,9 +26,11 @@ import {
 } from "./action-context.ts";
 import type { SendAction } from "./instance-action.ts";
 
+const FROM_OPERATOR = { hasId: false, isRepeat: false, isOptedOut: false, mayKeep: false };
+
 /**
  * Send an event to an instance. Reserved engine events are refused, because they could complete a service call, and so
- * are events that no state of the chart handles. An event that the current state does not handle is ignored.
+ * are events that no state of the chart handles. An event that the current state neither takes nor defers is ignored.
  */
 export function planSend(situation: ActionContext<SendAction>): InstancePlan {
   const { action, instance, lookup, read } = situation;
@@ -71,7 +75,12 @@ export function planEvent(
         ? {}
         : { payload: env.capture.shown.redact(payload, machineId).value }),
     };
-    if (step.transitions.length === 0) {
+    // An operator's event has no id, and the operator waits for the answer, so nothing is left to report.
+    const response = responseOf(runtime.compiled, instance, event, step);
+    const facts = chartFactsOf(runtime.compiled, instance, event, response);
+    const decision = decideEvent({ ...facts, ...FROM_OPERATOR });
+    const isUsed = decision === "defer" || (decision === "take" && step.transitions.length > 0);
+    if (!isUsed) {
       const warning = `no transition handles '${type}' in ${statesText(situation, instance.states)}: nothing changes`;
       const ignored = { ...told, outcome: "ignored" as const, warnings: [warning] };
       return donePlan(command, ignored, settleOnly(instance, []), detail);

@@ -1,7 +1,7 @@
 // A rewind moves one instance. The machines that it exchanges events with stay where they are.
 
 import type { Chart } from "../../charts/chart.ts";
-import { hasTransitionOn, isEarlyEvent } from "../../charts/reachability.ts";
+import { hasTransitionOn, laterUseOf } from "../../charts/reachability.ts";
 import { defaultEventName } from "../../envelope/event-names.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { outboundTopicOf } from "../../projects/define-project.ts";
@@ -58,7 +58,7 @@ export function peerFindings(
 ): readonly Finding[] {
   const isNeeded = ({ consumes, produces = "" }: Peer): boolean =>
     consumes === undefined
-      ? hasTransitionOn(chart, produces, states) || isEarlyEvent(chart, states, produces)
+      ? hasTransitionOn(chart, produces, states) || laterUseOf(chart, states, produces).isTakenLater
       : canPublish(chart, states, consumes);
   const details = peers.filter(isNeeded).flatMap((peer) => {
     const isHidden = command.target.machines?.includes(peer.machineId) === false;

@@ -205,7 +205,13 @@ export async function planStoredReplay(
   const { keys } = deps;
   const event = target.kind === "machine" ? target.event : undefined;
   const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
-  const stored = { instance, receipt, firstStart, keyTag: loaded.keyTag(key) };
+  const stored = {
+    instance,
+    receipt,
+    firstStart,
+    keyTag: loaded.keyTag(key),
+    preStartEvents: loaded.preStartEvents(key),
+  };
   const replay = { command, letter, original, decoded, target, subject, ...stored, dedup, keys };
   const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger(key));
   const letters = ledger ? await deps.lanes.findPastLetters(key) : undefined;

@@ -2,6 +2,7 @@ import { redactEnvelope, wireOf } from "../../dead-letters/build-letter.ts";
 import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
 import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { MessageVersion } from "../../dead-letters/letter-edits.ts";
+import type { StoredReceipt } from "../../inbox/receipt.ts";
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import { versionOf } from "../../planner/machines/machine-runtime.ts";
 import type { Plan } from "../../planner/plan.ts";
@@ -9,6 +10,7 @@ import { planDelivery } from "../../planner/plan-delivery.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { DecodedEnvelope, Dedup } from "../../planner/work/delivery-work.ts";
 import type { FirstStart } from "../../ports/first-start.ts";
+import type { PreStartEvent } from "../../ports/kept-events.ts";
 import type { CommandRecord, InstanceRecord, LetterRecord } from "../../ports/records.ts";
 import type { Settlement, StepCommit } from "../../ports/step-commit.ts";
 import { describeStep } from "../describe-step.ts";
@@ -44,11 +46,13 @@ export interface EnvelopeReplay {
   /** The dead letter's subject, unless an edit has given a second start another. */
   readonly subject: string;
   readonly instance: InstanceRecord | undefined;
-  readonly receipt: { readonly fingerprint: string } | undefined;
+  readonly receipt: StoredReceipt | undefined;
   readonly firstStart?: FirstStart | undefined;
   readonly dedup: Dedup;
   /** See `LoadedWork.keyTag`. */
   readonly keyTag?: string | undefined;
+  /** See `LoadedWork.preStartEvents`. */
+  readonly preStartEvents?: readonly PreStartEvent[] | undefined;
   /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
   readonly keys: SealKeyRing | undefined;
@@ -116,6 +120,8 @@ function prepareStep(
       firstStart: replay.firstStart,
       dedup: replay.dedup,
       keyTag: replay.keyTag,
+      preStartEvents: replay.preStartEvents,
+      isReplay: true,
       attemptsMax: 1,
       allowsMasked: true,
     },
@@ -123,8 +129,13 @@ function prepareStep(
   );
   if (plan.droppedEvent !== undefined) {
     const lookup = versionOf(env.machines, { machineId: target.machine, ...replay.instance });
-    const where = statesText({ lookup }, replay.instance?.states ?? []);
-    const why = `the instance does not take '${plan.droppedEvent}' in ${where}, so a replay would drop the event: resolve the dead letter if the event is no longer needed`;
+    const { instance } = replay;
+    const problem = !instance
+      ? `'${subject}' has not been started, and '${plan.droppedEvent}' does not start it`
+      : instance.status === "active"
+        ? `the instance does not take '${plan.droppedEvent}' in ${statesText({ lookup }, instance.states)}`
+        : `the instance has ended, and no longer takes '${plan.droppedEvent}'`;
+    const why = `${problem}, so a replay would drop the event: resolve the dead letter if the event is no longer needed`;
     return refuseStep(target.machine, checks, why);
   }
   // The dead letter stays with its old subject, so it cannot record a failure under the new one.

@@ -1,3 +1,4 @@
+import type { StoredReceipt } from "../../inbox/receipt.ts";
 import type { SealKeyRing } from "../../kernel/seal/seal-key-ring.ts";
 import type { LoadedWork } from "../../ports/engine-store.ts";
 import type { CommandRecord, InstanceRecord } from "../../ports/records.ts";
@@ -71,7 +72,7 @@ export interface LettersReport extends Counts {
 interface Replayed {
   readonly subject: string;
   readonly instances: Map<string, InstanceRecord>;
-  readonly receipts: Map<string, { readonly fingerprint: string }>;
+  readonly receipts: Map<string, StoredReceipt>;
 }
 
 /**

@@ -1,7 +1,9 @@
 import { readEnvelope } from "../../envelope/read-envelope.ts";
+import { deferredEventsOf } from "../../instances/deferred-events.ts";
 import type { SentEvent } from "../../instances/machine-events.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { isKeyRefused } from "../../ledger/entries/call-attempts.ts";
+import { preStartEventsOf } from "../../planner/events/pre-start-events.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import type { Plan } from "../../planner/plan.ts";
 import { planDelivery } from "../../planner/plan-delivery.ts";
@@ -10,6 +12,7 @@ import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { planTimer } from "../../planner/plan-timer.ts";
 import { acceptedEventOf, timerEventOf } from "../../planner/recorded-cause.ts";
 import { decodeForPlan } from "../../planner/work/delivery-work.ts";
+import { KEPT_TIMER_EVENT, type PreStartEvent } from "../../ports/kept-events.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { instanceKeyOf } from "../../projects/instance-key.ts";
 import { machineOfTopic } from "../../projects/names.ts";
@@ -69,7 +72,7 @@ function sentEventsOf(
 
 function repeatDelivery(
   { env, runtime, routes }: NewVersion,
-  { subject }: RecordedStep,
+  { subject, snapshot }: RecordedStep,
   instance: InstanceRecord | undefined,
   { text, topic: stored }: RecordedEnvelope,
 ): Repeated {
@@ -98,13 +101,17 @@ function repeatDelivery(
     attempts: 0,
     errors: [],
   };
-  // The history holds only events that were accepted, so one that no state took was ignored.
+  const preStartEvents = preStartEventsOf(snapshot).map(
+    (event) => ({ event, topic, envelope: "" }) as PreStartEvent,
+  );
+  // The history holds only events that were accepted, so one that no state took was ignored or kept.
   return planDelivery(
-    { ...env, keepsEarly: undefined },
+    { ...env, ignoresUnusedEvents: true },
     {
       decoded,
       delivery,
       instance,
+      preStartEvents,
       receipt: undefined,
       dedup: { kind: "never" },
       attemptsMax: 1,
@@ -123,7 +130,10 @@ function repeatTimer(
   if (ref.startsWith("xstate.after.") && !compiled.internals.timers.has(ref)) {
     return { outcome: "unreachable", why: `would no longer have the timer '${label}'` };
   }
-  const event = timerEventOf(compiled, ref, label);
+  const isKept = deferredEventsOf(instance?.snapshot ?? null).some(
+    ({ kept }) => kept?.timerRef === ref,
+  );
+  const event = isKept ? KEPT_TIMER_EVENT : timerEventOf(compiled, ref, label);
   const timer = { machineId, subject, ref, revision, event, label };
   const counts = { causeEventId: ref, causeDepth: 0, deliveries: 1, attempts: 0 };
   return planTimer(env, { ...timer, ...counts }, instance);

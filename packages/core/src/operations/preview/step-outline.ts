@@ -75,7 +75,9 @@ export function outlineOf(
     phase,
     context,
     output,
-    deferred: deferredEventsOf(snapshot).map(({ type, payload }) => ({ type, payload })),
+    deferred: deferredEventsOf(snapshot)
+      .filter(({ kept }) => !kept)
+      .map(({ type, payload }) => ({ type, payload })),
     children: asTreeSnapshot(snapshot) === undefined ? undefined : children,
     delayed,
   };

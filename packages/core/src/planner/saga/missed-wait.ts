@@ -2,7 +2,7 @@
 // too, but the saga will never compensate it. So it is reported like a step that succeeded late.
 
 import { createHash } from "node:crypto";
-import { hasTransitionOn, isEarlyEvent } from "../../charts/reachability.ts";
+import { eventOutlookOf } from "../../charts/event-outlook.ts";
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import { UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
@@ -30,10 +30,8 @@ export function findMissedWait(
     return result === undefined || hasTimedOut(step, result);
   });
   if (wait === undefined || position.status !== "active") return wait;
-  const { states } = position;
-  const canBeTaken =
-    hasTransitionOn(chart, eventType, states) || isEarlyEvent(chart, states, eventType);
-  return canBeTaken ? undefined : wait;
+  const { hasTransition, isTakenLater } = eventOutlookOf(chart, position.states, eventType);
+  return hasTransition || isTakenLater ? undefined : wait;
 }
 
 /** The dead letter of an event that `wait` has missed. Its replay runs the wait's compensation with the event's data. */

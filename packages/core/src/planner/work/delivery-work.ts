@@ -1,8 +1,10 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
+import type { RecentReceipt, StoredReceipt } from "../../inbox/receipt.ts";
 import type { ReceiptKey } from "../../ports/engine-store.ts";
 import type { FirstStart } from "../../ports/first-start.ts";
+import type { PreStartEvent } from "../../ports/kept-events.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { DeliveryRecord, InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
@@ -30,15 +32,19 @@ export interface DeliveryWork {
     "sink" | "subject" | "topic" | "envelope" | "eventSeq" | "event" | "attempts" | "errors"
   >;
   readonly instance: InstanceRecord | undefined;
-  readonly receipt: { readonly fingerprint: string } | undefined;
+  readonly receipt: StoredReceipt | undefined;
   /** The key used both to look up `receipt` and to write the new receipt. */
   readonly dedup: Dedup;
   /** See `PlanningData.firstStart`. Without it, a second start is not compared with the first. */
   readonly firstStart?: FirstStart | "unread" | undefined;
   /** See `LoadedWork.keyTag`. */
   readonly keyTag?: string | undefined;
-  /** See `PlanningData.isRepeat`. */
-  readonly isRepeat?: boolean | undefined;
+  /** See `LoadedWork.preStartEvents`. */
+  readonly preStartEvents?: readonly PreStartEvent[] | undefined;
+  /** See `PlanningData.recentReceipts`. */
+  readonly recentReceipts?: readonly RecentReceipt[] | "unread" | undefined;
+  /** Set for the replay of a dead letter, which writes nothing unless the instance takes or defers the event. */
+  readonly isReplay?: boolean;
   /** See `PlanningData.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** See `PlanningData.isUndoneAbove`. */

@@ -104,6 +104,7 @@ export interface ReceiptRow {
   readonly key: string;
   readonly fingerprint: string;
   readonly result: string;
+  readonly recordedAtMs: number;
   readonly expiresAtMs: number;
   /** Set if it does not expire while this instance runs or has failed. */
   readonly instanceKey?: string | undefined;

@@ -1,4 +1,5 @@
 import { type Logger, redactingLogger } from "../../kernel/logger.ts";
+import { FORMAT_RELEASE, isReleaseBefore } from "../../kernel/release.ts";
 import type { DatabasePassword } from "../../ports/database-password.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
@@ -71,6 +72,8 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
   });
   return {
     name: "PostgreSQL",
+    canKeepEvents: () =>
+      switches !== undefined && !isReleaseBefore(switches.oldestRelease, FORMAT_RELEASE),
     predictShard,
     lanes: postgresLaneStore(sql, relaxed, announcer, owner, () => {
       hasCommitted = true;

@@ -4,7 +4,7 @@ import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { handledEarlyBy } from "../../instances/actors/sent-events.ts";
 import { type ContextChange, diffContext } from "../../instances/context-diff.ts";
-import { deferredEventsOf } from "../../instances/deferred-events.ts";
+import { deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
 import {
   type EngineEvent,
   type SentEvent,
@@ -17,6 +17,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { ABANDON_EVENT, abandonStep } from "../../operations/instances/plan-abandon-pivot.ts";
+import { preStartEventsOf, receivePreStartEvents } from "../../planner/events/pre-start-events.ts";
 import { acceptedEventOf, isCallFailure, timerEventOf } from "../../planner/recorded-cause.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import { isSecondFailure } from "../../planner/saga/stop-steps.ts";
@@ -80,17 +81,16 @@ export async function replayInstance(
     const step = atEngineTime(recorded.timeMs ?? engine.clock, (): StepResult | undefined => {
       if (recorded.causeKind === "command")
         return before && repeatCommand(engine, machine, recorded, before);
+      const isExpiry = deferredEventsOf(before?.snapshot ?? null).some(
+        ({ kept }) => kept?.timerRef === recorded.causeId,
+      );
+      if (isExpiry) return before;
       const event = eventOf(engine, machine, recorded, effects, before);
       const sent = sentWith(engine, machine, recorded, before?.snapshot);
-      return (
-        event &&
-        takeStep(
-          machine,
-          before,
-          sent.length === 0 ? event : ({ ...event, sent } as EngineEvent),
-          subject,
-        )
-      );
+      if (event === undefined) return undefined;
+      const whole = sent.length === 0 ? event : ({ ...event, sent } as EngineEvent);
+      const taken = takeStep(machine, before, whole, subject);
+      return receivePreStartEvents(machine, taken, preStartEventsOf(recorded.snapshot));
     });
     if (step === undefined) {
       const place = { machineId, subject, revision: recorded.revision };
@@ -99,7 +99,8 @@ export async function replayInstance(
         `'${recorded.event}' has no recorded event that caused it`,
       );
     }
-    before = step;
+    // The planner decides which events are kept, and for how long, so they come from the recording.
+    before = withDeferred(step, deferredEventsOf(recorded.snapshot));
     steps.push({
       revision: recorded.revision,
       event: recorded.event,
@@ -130,7 +131,7 @@ export async function assertReplayConsistent(
 
 /**
  * Remove what the planner adds to a snapshot: a saga's calls, run and answers, the links to its parent or children, the
- * error masks, and the correlation ids of deferred events.
+ * error masks, its kept events, and the envelope ids of deferred ones.
  */
 function withoutStepCalls(snapshot: JsonValue): JsonValue {
   const {
@@ -140,9 +141,12 @@ function withoutStepCalls(snapshot: JsonValue): JsonValue {
     errorMasks: _masks,
     parent: _parent,
     sagas: _sagas,
+    deferred: _deferred,
     ...stepped
   } = snapshot as JsonObject;
-  const deferred = deferredEventsOf(snapshot).map(({ correlationId: _id, ...event }) => event);
+  const deferred = deferredEventsOf(snapshot)
+    .filter(({ kept }) => !kept)
+    .map(({ type, payload = null }) => ({ type, payload }));
   return deferred.length === 0
     ? stepped
     : { ...stepped, deferred: deferred as unknown as JsonValue };

@@ -109,6 +109,7 @@ function writeStep(
   commit: StepCommit,
 ): { readonly effects: readonly EffectRecord[]; readonly projects: readonly string[] } {
   writeReceipt(db, commit);
+  for (const receipt of commit.preStartReceipts ?? []) writeReceipt(db, { ...commit, receipt });
   writeInstance(db, worker, commit);
   writeHistory(db, worker, commit);
   const projects = insertStepEvents(db, commit.events);

@@ -1,5 +1,6 @@
 import { CommitConflictError } from "../../../ports/errors.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
+import { findPreStartEvents } from "../lanes/load-work.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { keyOf } from "../table.ts";
@@ -7,7 +8,8 @@ import { keyOf } from "../table.ts";
 /**
  * Compare-and-set on the instance's revision.
  *
- * @throws {CommitConflictError} if the instance was changed or created concurrently
+ * @throws {CommitConflictError} if the instance was changed or created concurrently, or is new and has
+ *   events that the commit has not received
  */
 export function writeInstance(
   db: MemoryDatabase,
@@ -20,6 +22,8 @@ export function writeInstance(
   if ((before?.revision ?? 0) !== instance.expectedRevision) {
     throw new CommitConflictError("instance", 1, 0);
   }
+  if (before === undefined && findPreStartEvents(db, { machineId, subject }).length > 0)
+    throw new CommitConflictError("pre-start event", 0, 1);
   const { expectedRevision: _expected, snapshot, ...fields } = instance;
   const nowMs = db.nowMs();
   db.instances.put(key, {

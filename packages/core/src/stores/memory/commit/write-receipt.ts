@@ -25,6 +25,7 @@ export function writeReceipt(
     key,
     fingerprint,
     result: JSON.stringify(result),
+    recordedAtMs: nowMs,
     expiresAtMs: ttlMs === null ? Number.POSITIVE_INFINITY : nowMs + ttlMs,
     instanceKey: receipt.lastsWithInstance ? keyOf(machineId, subject) : undefined,
   });

@@ -1,7 +1,6 @@
 import type { LaneStore, TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
-import { hasExpired } from "../commit/write-receipt.ts";
 import { pauseTimeouts } from "../effects/step-timeouts.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
@@ -12,7 +11,7 @@ import { findEnvelope } from "./find-envelope.ts";
 import { findMember } from "./find-members.ts";
 import { findOvertakingTypes } from "./find-overtaking.ts";
 import { findFirstStart } from "./first-start.ts";
-import { loadWork, toInstanceRecord } from "./load-work.ts";
+import { findRecentReceipts, loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries, readEnvelopes } from "./read-deliveries.ts";
 import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
 import { readTimerOrder } from "./timer-order.ts";
@@ -43,12 +42,7 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     findOvertakingTypes: async (letter) => findOvertakingTypes(db, letter),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
     findFirstStart: async (key, startEvent) => findFirstStart(db, key, startEvent),
-    hasFingerprint: async (scope, fingerprint) =>
-      db.receipts
-        .rows()
-        .some(
-          (row) => row.scope === scope && row.fingerprint === fingerprint && !hasExpired(db, row),
-        ),
+    findRecentReceipts: async (scope, event) => findRecentReceipts(db, scope, event),
     findLedger: async (key) => readLedger(db, key)?.ledger,
     findPastLetters: async (key) => findPastLetters(db, key),
     findKeyCalls: async (key, idempotencyKeys) => findKeyCalls(db, key, idempotencyKeys),

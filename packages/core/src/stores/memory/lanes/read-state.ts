@@ -188,7 +188,7 @@ function awaitsDeadEvent(db: MemoryDatabase, own: Member): boolean {
     .filter(({ reason, revision }) =>
       reason === "max_attempts"
         ? revision === own.revision
-        : ["early_event", "no_instance", "corrupt"].includes(reason),
+        : ["unused_event", "early_event", "no_instance", "corrupt"].includes(reason),
     )
     .map(
       ({ topic = "", eventType }) =>

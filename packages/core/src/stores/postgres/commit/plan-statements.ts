@@ -76,7 +76,9 @@ export function planStatements(
     ...checkConditions(committer.project, commits),
     ...settleCauses(committer, commits, resultIds),
     ...writeReceipts(
-      commits.map(({ receipt }) => receipt).filter((receipt) => receipt !== undefined),
+      gather(commits, ({ receipt, preStartReceipts = [] }) =>
+        receipt ? [...preStartReceipts, receipt] : preStartReceipts,
+      ),
       replaceExpired,
     ),
     ...createInstances(committer.project, texts, commits),

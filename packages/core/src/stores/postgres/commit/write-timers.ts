@@ -13,16 +13,16 @@ const CALL_IS_QUEUED = `(
 const INSERT_TIMERS = `
   INSERT INTO sagascope.timer
     (machine_id, subject, ref, project, shard, revision, event, label, state, cause_event_id, cause_depth, traceparent,
-     correlation_id, call_ref, timeout_ms, due_at)
+     correlation_id, pre_start_event, call_ref, timeout_ms, due_at)
   SELECT t.machine_id, t.subject, t.ref, $11, sagascope.shard_of(t.subject), t.revision, t.event, t.label, t.state,
-         t.cause_event_id, t.cause_depth, t.traceparent, t.correlation_id, t.call_ref,
+         t.cause_event_id, t.cause_depth, t.traceparent, t.correlation_id, t.pre_start_event::json, t.call_ref,
          CASE WHEN t.call_ref IS NOT NULL THEN t.delay_ms END,
          CASE WHEN t.call_ref IS NOT NULL AND ${CALL_IS_QUEUED} THEN '${PAUSED_DUE_AT}'
               ELSE clock_timestamp() + t.delay_ms * interval '1 millisecond' END
   FROM unnest($1::text[], $2::text[], $3::text[], $4::int[], $5::text[], $6::text[], $7::text[], $8::text[],
-              $9::double precision[], $10::int[], $12::text[], $13::text[], $14::text[])
+              $9::double precision[], $10::int[], $12::text[], $13::text[], $14::text[], $15::text[])
     AS t (machine_id, subject, ref, revision, event, label, state, cause_event_id, delay_ms, cause_depth, traceparent, call_ref,
-          correlation_id)
+          correlation_id, pre_start_event)
   ON CONFLICT (machine_id, subject, ref) DO UPDATE
     SET revision = excluded.revision, event = excluded.event, label = excluded.label, state = excluded.state,
         cause_event_id = excluded.cause_event_id, cause_depth = excluded.cause_depth, traceparent = excluded.traceparent,
@@ -101,6 +101,7 @@ export function writeTimers(project: string, commits: readonly StepCommit[]): re
     timers.map(({ timer }) => timer.traceparent ?? null),
     timers.map(({ timer }) => timer.callRef ?? null),
     timers.map(({ timer }) => timer.correlationId ?? null),
+    timers.map(({ timer }) => (timer.preStartEvent ? JSON.stringify(timer.preStartEvent) : null)),
   ];
   return [{ operation: "set timers", text: INSERT_TIMERS, values }];
 }

@@ -101,7 +101,7 @@ const HAS_FAILED_START = `${MAY_HAVE_FAILED_STARTS} AND EXISTS (
 /** A query for `machine_id` and `subject` of the instances that may meet {@link awaitsDeadEvent}, or have a dead-lettered input. */
 export const DEAD_INPUT_KEYS = `
   SELECT machine_id, subject FROM sagascope.dead_letter
-  WHERE resolved_at IS NULL AND machine_id IS NOT NULL AND reason IN ('max_attempts', 'early_event', 'no_instance', 'corrupt')
+  WHERE resolved_at IS NULL AND machine_id IS NOT NULL AND reason IN ('max_attempts', 'unused_event', 'early_event', 'no_instance', 'corrupt')
   UNION SELECT i.machine_id, i.subject FROM sagascope.dead_letter l
   CROSS JOIN LATERAL (SELECT subject FROM sagascope.event e WHERE ${IS_FAILED_START} OFFSET 0) e
   CROSS JOIN LATERAL (SELECT machine_id, subject FROM sagascope.instance WHERE subject = e.subject OFFSET 0) i
@@ -116,7 +116,7 @@ export const awaitsDeadEvent = (traits: string): string => `
   ${HAS_NO_PENDING_CALL} AND (EXISTS (
     SELECT FROM sagascope.dead_letter l, unnest(i.states) AS state
     WHERE ${OWN("l")} AND l.resolved_at IS NULL AND l.source = 'envelope'
-      AND (l.reason IN ('early_event', 'no_instance', 'corrupt') OR (l.reason = 'max_attempts' AND l.revision = i.revision))
+      AND (l.reason IN ('unused_event', 'early_event', 'no_instance', 'corrupt') OR (l.reason = 'max_attempts' AND l.revision = i.revision))
       AND jsonb_exists(${traits} -> 'takenEvents' -> i.chart_id::text -> state, coalesce(
         (SELECT s.event FROM sagascope.subscription s WHERE s.topic = l.topic AND s.type = l.event_type AND s.sink = l.machine_id),
         regexp_replace(l.event_type, '^xsm[.][^.]*[.]', ''))) OFFSET 0)

@@ -1,10 +1,12 @@
 // The tag in a new instance's idempotency keys: the database's random id, followed by the number of deleted instances with the
 // same machine and subject, if there are any. A backup has both, so a start that is sent again after a restore gets the same keys.
+
 import { keyTagOf } from "../../../ports/key-tag.ts";
 import type { StepCommit } from "../../../ports/step-commit.ts";
 import { overRows } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import type { Statement } from "../statement.ts";
+import { preStartTimersOf } from "../timers/pre-start-timers.ts";
 
 /** The key of the setting with the database's id. Tests that assert whole keys set it to an empty string, which gives no tags. */
 export const INSTALLATION_SETTING = "keys.installation";
@@ -31,7 +33,8 @@ const check = overRows(
   "check key tags",
   { machine_id: "text", subject: "text", tag: "text" },
   (rows) => `
-  WITH created AS MATERIALIZED (SELECT ${digestOf("k")} AS digest, k.tag FROM ${rows} k), used AS (
+  WITH created AS MATERIALIZED (SELECT ${digestOf("k")} AS digest, k.tag FROM ${rows} k
+    WHERE NOT EXISTS (SELECT ${preStartTimersOf("k")} OFFSET 0)), used AS (
     UPDATE sagascope.deleted_instance SET expires_on = NULL WHERE digest = ANY (ARRAY(SELECT digest FROM created))
     RETURNING digest, count)
   SELECT sagascope.expect_rows('key tag', $4::int, count(*)::int) FROM created LEFT JOIN used USING (digest)
@@ -39,8 +42,8 @@ const check = overRows(
 );
 
 /**
- * The statement that fails unless new instances have the right tags. It must follow their insertion, which waits for the
- * deletion of an earlier instance, so that it sees that deletion's count.
+ * The statement that fails unless new instances have the right tags, and have received the events that arrived before them.
+ * It must follow their insertion, which waits for the deletion of an earlier instance, so that it sees that deletion's count.
  */
 export function checkKeyTags(created: readonly StepCommit[]): Statement {
   const rows = created.map(({ machineId, subject, instance }) => [

@@ -13,7 +13,7 @@ import type { SqlPool, SqlSession } from "../sql.ts";
 import { countTimerTry, dueTimers } from "../timers/due-timers.ts";
 import type { Announcer } from "./announcer.ts";
 import { createDeliveryFloor } from "./delivery-floor.ts";
-import { hasFingerprint } from "./has-fingerprint.ts";
+import { findRecentReceipts } from "./find-recent-receipts.ts";
 import { holdDeliveries } from "./hold-deliveries.ts";
 import { loadWork } from "./load-work.ts";
 import { readDeliveries } from "./read-deliveries.ts";
@@ -61,7 +61,7 @@ export function postgresLaneStore(
     findOvertakingTypes: (letter) => findOvertakingTypes(sql, letter),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),
     findFirstStart: (key, startEvent) => findFirstStart(sql, key, startEvent),
-    hasFingerprint: (scope, fingerprint) => hasFingerprint(sql, scope, fingerprint),
+    findRecentReceipts: (scope, event) => findRecentReceipts(sql, scope, event),
     findLedger: async (key) => (await readLedger(sql, key))?.ledger,
     findPastLetters: (key) => findPastLetters(sql, key),
     findKeyCalls: (key, idempotencyKeys) => findKeyCalls(sql, key, idempotencyKeys),

@@ -21,7 +21,8 @@ const REGISTER = `
 const HEARTBEAT = `
   UPDATE sagascope.worker SET heartbeat_at = clock_timestamp(), stopped_at = NULL, session_lost_at = NULL, stalled_on = NULL,
     progressed_at = CASE WHEN $2 THEN clock_timestamp() ELSE progressed_at END
-  WHERE id = $1 RETURNING ${REFERENCE_LENGTH_MIN} AS "lengthMin", ${FIRST_KEY_TAG} AS "firstKeyTag"`;
+  WHERE id = $1 RETURNING ${REFERENCE_LENGTH_MIN} AS "lengthMin", ${FIRST_KEY_TAG} AS "firstKeyTag",
+    (SELECT release FROM sagascope.oldest_release) AS "oldestRelease"`;
 
 const RELEASE_SHARDS = `
   UPDATE sagascope.lane_shard SET owner = NULL, leased_until = NULL
@@ -68,11 +69,12 @@ export const LEAVE = `
 /** Wakes the other workers, because shards may have become free or must be rebalanced for a new worker. */
 const NOTIFY_WORKERS = `SELECT pg_notify('${WORKERS_CHANNEL}', $1)`;
 
-/** How the database stores instances. A switch is null or false until its oldest release can read the new form. */
+/** The settings that decide how the database stores instances. */
 export interface ReleaseSwitches {
   /** The length of results from which the database takes references. */
   readonly lengthMin: number;
   readonly firstKeyTag: string | null;
+  readonly oldestRelease: string;
 }
 
 export interface WorkerStoreSettings {

@@ -1,0 +1,284 @@
+import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
+import { hasSenderId } from "../../envelope/generated-id.ts";
+import { identityDigestOf } from "../../inbox/fingerprint.ts";
+import { DEFAULT_RECEIPT_TTL_MS, type Receipt, type ReceiptResult } from "../../inbox/receipt.ts";
+import { DEFERRED_MAX, deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import type { StepResult } from "../../instances/step-result.ts";
+import { PRE_START_REVISION, type PreStartEvent } from "../../ports/kept-events.ts";
+import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
+import { requestsOf } from "../../sagas/chart-requests.ts";
+import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
+import { causationDepthOf } from "../causation-depth.ts";
+import { refusedPlan } from "../failures/failure-plans.ts";
+import { positionOf } from "../instance-letter.ts";
+import type { Plan } from "../plan.ts";
+import { mayCreateInstance, unusedEventRefusal } from "../refuse-event.ts";
+import { parentCommandOf } from "../saga/child-commands.ts";
+import { findMissedWait, missedWaitLetter } from "../saga/missed-wait.ts";
+import { withAwaitedReply } from "../saga/plan-reply.ts";
+import { type ResolvedHandling, settled } from "../saga/reply.ts";
+import { planSecondStart } from "../second-start.ts";
+import { takeStep } from "../take-step.ts";
+import { laneOfDelivery } from "../work/delivery-work.ts";
+import { type ChartResponse, decideEvent, type EventDecision } from "./decide-event.ts";
+import { answerOf, answerStatusOf } from "./event-answers.ts";
+import { chartFactsOf, responseOf } from "./event-facts.ts";
+import { KEEP_MS, keepIn, keptTimerOf, markKept } from "./kept-events.ts";
+import { receivePreStartEvents } from "./pre-start-events.ts";
+import { findOriginal, findRepeatQuery } from "./repeats.ts";
+
+/** A valid event whose id has not been processed, and the step that it would cause. */
+interface Arrival {
+  readonly handling: ResolvedHandling;
+  /** As it was sent. Receipts compare this form. */
+  readonly sent: MachineEvent;
+  readonly fingerprint: string;
+  /** After its route's schema has run, and with its cause. */
+  readonly event: MachineEvent;
+  readonly cause: StepCause;
+  /** Undefined if the instance has ended, or is missing and the event may not create it. */
+  readonly step: StepResult | undefined;
+}
+
+/**
+ * Offer an event to its instance, and plan what {@link decideEvent} decides.
+ *
+ * @throws if the route's schema or the machine's code throws
+ */
+export function planEvent(
+  handling: ResolvedHandling,
+  sent: MachineEvent,
+  fingerprint: string,
+): Plan {
+  const { env, work, runtime, envelope } = handling;
+  const { instance, delivery } = work;
+  const command = parentCommandOf(envelope, delivery.topic);
+  const cause = causeOf(handling, sent);
+  const missedWait = instance && findMissedWait(runtime, instance, sent.type);
+  const isOffered = instance
+    ? (instance.status === "active" && !missedWait) || command !== undefined
+    : mayCreateInstance(handling);
+  // The engine writes a parent's cancellation, so a route's schema does not apply to it.
+  const hasSchema =
+    (isOffered || !instance || missedWait) && !(command && sent.type === CANCEL_EVENT);
+  const parse = hasSchema
+    ? env.dataParser?.(delivery.sink, delivery.topic, envelope.type)
+    : undefined;
+  const parsed = parse ? { ...sent, payload: parse(sent.payload) } : sent;
+  // A saga's early event only waits for its step, so what follows it stays with the step before.
+  const event = {
+    ...parsed,
+    envelopeId: envelope.id,
+    ...(runtime.saga === undefined && { correlationId: cause.correlationId }),
+  };
+  const step = isOffered
+    ? takeStep(runtime.compiled, instance, event, delivery.subject)
+    : undefined;
+  const arrival = { handling, sent, fingerprint, event, cause, step };
+  const isCommand = command !== undefined && instance !== undefined;
+  const response =
+    step && !isCommand ? responseOf(runtime.compiled, instance, event, step) : "none";
+  if (isCommand || response === "takes") return planStep(arrival, "take", undefined);
+  if (step && env.ignoresUnusedEvents)
+    return planStep(arrival, response === "defers" ? "defer" : "ignore", undefined);
+  return planUntaken(arrival, response);
+}
+
+function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
+  const { handling, sent, event } = arrival;
+  const { env, work, runtime, envelope } = handling;
+  const { instance, delivery, recentReceipts = [], preStartEvents = [] } = work;
+  const isSecondStart = instance && event.type === runtime.compiled.logic.startEvent;
+  if (isSecondStart)
+    return (
+      planSecondStart(handling, sent) ?? {
+        ...settled(handling, "duplicate"),
+        answer: { status: "taken" },
+      }
+    );
+  if (recentReceipts === "unread" && findRepeatQuery(env, work))
+    return { outcome: "held", why: "its receipts have not been read", needsFullRead: true };
+  const hasId = hasSenderId(envelope);
+  const original =
+    recentReceipts === "unread" ? undefined : findOriginal(recentReceipts, sent, hasId);
+  const facts = chartFactsOf(runtime.compiled, instance, event, response);
+  const isFull = facts.isFull || preStartEvents.length >= DEFERRED_MAX;
+  const isOptedOut =
+    event.type !== CANCEL_EVENT &&
+    ((facts.instance !== "running" && runtime.definition.afterEnd === "ignore") ||
+      (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
+  const mayKeep =
+    !work.isReplay &&
+    parentCommandOf(envelope, delivery.topic) === undefined &&
+    env.canKeepEvents?.() === true;
+  const isRepeat = original !== undefined;
+  const decision = decideEvent({ ...facts, isFull, isOptedOut, isRepeat, hasId, mayKeep });
+  if (work.isReplay && decision !== "defer")
+    return { outcome: "ignored", droppedEvent: event.type };
+  if (decision === "report") return planReport(arrival, isFull);
+  if (instance === undefined && decision === "keep") return planPreStart(arrival);
+  // An initial state that defers or rejects an event still creates the instance.
+  const hasStep = arrival.step !== undefined && (instance !== undefined || response !== "none");
+  if (hasStep) return planStep(arrival, decision, original?.result);
+  const result = original?.result ?? { answer: "refused", states: instance?.states ?? [] };
+  const plan = settled(handling, decision === "repeat" ? "duplicate" : "ignored");
+  return { ...plan, answer: answerOf(runtime, event.type, result) };
+}
+
+/**
+ * Plan the step of an event. One that is ignored gets a step too, so that the history shows it.
+ *
+ * @param original - the receipt of the event that this one repeats
+ */
+function planStep(
+  arrival: Arrival,
+  decision: Exclude<EventDecision, "report">,
+  original: ReceiptResult | undefined,
+): Plan {
+  const { handling, sent, event, cause } = arrival;
+  const { env, work, settlements, runtime, envelope } = handling;
+  const { instance, delivery } = work;
+  const waiting = instance === undefined ? (work.preStartEvents ?? []) : [];
+  const own = markedStep(arrival, decision, original !== undefined);
+  const early = waiting.map((one) => one.event);
+  const step = receivePreStartEvents(runtime.compiled, own, early);
+  const answer =
+    decision === "repeat"
+      ? (original?.answer ?? "taken")
+      : answerStatusOf(runtime, decision, event.type, step);
+  const isOriginal = decision !== "ignore" && original === undefined;
+  const revision = (instance?.revision ?? 0) + 1;
+  const result = resultOf(sent, { revision, states: step.states }, answer, isOriginal);
+  const received = waiting.map(({ event: { kept } }) => ({
+    kind: "timer-fired" as const,
+    ref: kept.timerRef,
+    revision: PRE_START_REVISION,
+  }));
+  const built = buildStepCommit(
+    env,
+    runtime,
+    delivery.subject,
+    instance,
+    step,
+    cause,
+    received.length === 0 ? settlements.done : [...settlements.done, ...received],
+    {
+      // A reply that is repeated after a restart already has a receipt.
+      receipt: work.receipt ? undefined : receiptOf(arrival, result),
+      parent: parentCommandOf(envelope, delivery.topic)?.parent,
+      keyTag: work.keyTag,
+    },
+  );
+  const preStartReceipts = waiting.flatMap(({ receipt }) => receipt ?? []);
+  const commit: StepCommit = waiting.length === 0 ? built : { ...built, preStartReceipts };
+  const plan: Plan = {
+    outcome: "processed",
+    step,
+    commit,
+    answer: answerOf(runtime, event.type, result),
+  };
+  return withAwaitedReply(plan, handling, sent);
+}
+
+/** The event's step, with the event kept, or marked as a repeat if the chart has deferred it. */
+function markedStep(
+  { handling, event, step }: Arrival,
+  decision: EventDecision,
+  isRepeat: boolean,
+): StepResult {
+  if (step === undefined) throw new Error("the event has no step");
+  if (decision === "keep") return keepIn(step, markKept(event, handling.env.newId()));
+  if (decision !== "defer" || !isRepeat) return step;
+  const deferred = deferredEventsOf(step.snapshot);
+  return withDeferred(
+    step,
+    deferred.map((one) => (one === event ? { ...one, isRepeat } : one)),
+  );
+}
+
+function planPreStart(arrival: Arrival): Plan {
+  const { handling, sent, cause } = arrival;
+  const { env, work, settlements } = handling;
+  const kept = { timerRef: env.newId(), leftMs: KEEP_MS };
+  const event = { ...arrival.event, kept };
+  const { topic, envelope } = work.delivery;
+  const receipt = receiptOf(arrival, resultOf(sent, { revision: 1, states: [] }, "pending", true));
+  const preStartEvent: PreStartEvent = { event, receipt, topic, envelope };
+  const { causeEventId, causeDepth, correlationId } = cause;
+  const timer = {
+    ...keptTimerOf(event, kept),
+    ...{ revision: PRE_START_REVISION, causeEventId, causeDepth, correlationId, preStartEvent },
+  };
+  const commit = settleOnly(laneOfDelivery(work), settlements.done, { timers: [timer] });
+  return { outcome: "processed", commit, answer: { status: "pending" } };
+}
+
+function planReport(arrival: Arrival, isFull: boolean): Plan {
+  const { handling, sent, event } = arrival;
+  const { env, work, settlements, runtime } = handling;
+  const { instance } = work;
+  const wait = instance && findMissedWait(runtime, instance, event.type);
+  if (!instance || !wait) return refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
+  const letter = missedWaitLetter(env, runtime, positionOf(instance), wait, event);
+  // The receipt keeps a redelivery from reopening the dead letter after its refund.
+  const result = resultOf(sent, instance, "refused", true);
+  const writes = { deadLetters: [letter], receipt: receiptOf(arrival, result) };
+  return {
+    outcome: "dead_lettered",
+    reason: letter.reason,
+    error: letter.errors[0],
+    commit: settleOnly(instance, settlements.done, writes),
+    answer: answerOf(runtime, event.type, result),
+  };
+}
+
+function causeOf({ work, runtime, envelope }: ResolvedHandling, event: MachineEvent): StepCause {
+  // An event from the instance's own actor, or a reply to its request, inherits the instance's correlation id.
+  const isAnswer =
+    event.address !== undefined ||
+    requestsOf(runtime.compiled.chart).some(
+      ({ success, failure }) => event.type === success || event.type === failure,
+    );
+  const inherited = isAnswer ? work.instance?.correlationId : undefined;
+  const traceparent = work.traceparent ?? envelope.extensions.traceparent;
+  return {
+    kind: "event",
+    id: envelope.id,
+    seq: work.delivery.eventSeq,
+    event: event.type,
+    causeEventId: envelope.id,
+    causeDepth: causationDepthOf(envelope),
+    correlationId: envelope.correlationid ?? inherited ?? envelope.id,
+    ...(typeof traceparent === "string" ? { traceparent } : {}),
+  };
+}
+
+/** @param isOriginal - whether a later equal event may count as a repeat of this one */
+function resultOf(
+  sent: MachineEvent,
+  { revision, states }: Pick<ReceiptResult, "revision" | "states">,
+  answer: ReceiptResult["answer"],
+  isOriginal: boolean,
+): ReceiptResult {
+  if (sent.type === START_EVENT) return { revision, states };
+  const identity = isOriginal ? identityDigestOf(sent) : undefined;
+  return {
+    revision,
+    states,
+    ...(!(isOriginal && answer === "taken") && { answer }),
+    ...(isOriginal && { event: sent.type }),
+    ...(identity !== undefined && { identity }),
+  };
+}
+
+function receiptOf({ handling, fingerprint }: Arrival, result: ReceiptResult): Receipt | undefined {
+  const { env, work, runtime } = handling;
+  if (work.dedup.kind !== "key") return undefined;
+  const { scope, key } = work.dedup.key;
+  const { dedupKey = "id", receiptTtlMs: ttlMs = env.receiptTtlMs } = runtime.definition;
+  if (ttlMs !== undefined) return { scope, key, fingerprint, result, ttlMs };
+  // An id names one event forever, whereas a project's own key may be meant to recur.
+  const lastsWithInstance = dedupKey === "id";
+  return { scope, key, fingerprint, result, ttlMs: DEFAULT_RECEIPT_TTL_MS, lastsWithInstance };
+}

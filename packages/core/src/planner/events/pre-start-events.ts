@@ -1,0 +1,81 @@
+// Events that arrive before their instance wait in timers, until the instance's first step receives them.
+
+import type { CompiledMachine } from "../../charts/compile-chart.ts";
+import { eventOutlookOf } from "../../charts/event-outlook.ts";
+import {
+  causedBy,
+  deferredEventsOf,
+  hasEqualData,
+  withDeferred,
+  withoutMarks,
+  withUnused,
+} from "../../instances/deferred-events.ts";
+import { StepFailedError } from "../../instances/errors.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
+import { stepInstance } from "../../instances/step.ts";
+import { joinSteps, type StepResult } from "../../instances/step-result.ts";
+import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { decideEvent } from "./decide-event.ts";
+import { chartFactsOf, responseOf } from "./event-facts.ts";
+import { keepIn } from "./kept-events.ts";
+
+/** The events that arrived before an instance's start. Only the snapshot of its first step has them. */
+export function preStartEventsOf(snapshot: JsonValue): readonly MachineEvent[] {
+  return ((snapshot as JsonObject).preStartEvents ?? []) as unknown as readonly MachineEvent[];
+}
+
+/** Extend an instance's first step with the events that arrived before it, as if they arrived now, oldest first. */
+export function receivePreStartEvents(
+  machine: CompiledMachine,
+  first: StepResult,
+  events: readonly MachineEvent[],
+): StepResult {
+  if (events.length === 0) return first;
+  const step = events.reduce((before, event, at) => {
+    const previous = events.slice(0, at).findLast(({ type }) => type === event.type);
+    return receive(machine, before, event, previous);
+  }, first);
+  // The history needs them to repeat this step, because it records only the start as its cause.
+  const preStartEvents = events as unknown as JsonValue;
+  return { ...step, snapshot: { ...(step.snapshot as JsonObject), preStartEvents } };
+}
+
+/** @param previous - the latest earlier event of the same type */
+function receive(
+  machine: CompiledMachine,
+  before: StepResult,
+  kept: MachineEvent,
+  previous: MachineEvent | undefined,
+): StepResult {
+  const event = withoutMarks(kept);
+  const isRunning = before.status === "active";
+  let step: StepResult;
+  try {
+    step = stepInstance(machine, before.snapshot, event);
+  } catch (error) {
+    if (!(error instanceof StepFailedError)) throw error;
+    return withUnused(before, { event, error });
+  }
+  const response = isRunning ? responseOf(machine, before, event, step) : "none";
+  const isRepeat =
+    isRunning &&
+    previous !== undefined &&
+    hasEqualData(previous, event) &&
+    eventOutlookOf(machine.chart, before.states, event.type).isPrerequisite;
+  const facts = chartFactsOf(machine, before, event, response);
+  switch (decideEvent({ ...facts, isRepeat, isOptedOut: false, hasId: true, mayKeep: true })) {
+    case "take":
+      return joinSteps(before, causedBy(event, step));
+    case "defer":
+      return withDeferred(before, [
+        ...deferredEventsOf(before.snapshot),
+        isRepeat ? { ...event, isRepeat } : event,
+      ]);
+    case "keep":
+      return keepIn(before, kept);
+    case "report":
+      return withUnused(before, { event });
+    default:
+      return before;
+  }
+}

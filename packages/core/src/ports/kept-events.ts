@@ -1,0 +1,26 @@
+import type { Receipt } from "../inbox/receipt.ts";
+import type { MachineEvent } from "../instances/machine-events.ts";
+
+/** The `event` of a timer that reports a kept event. No chart receives it. */
+export const KEPT_TIMER_EVENT = "sagascope.kept";
+
+/** The label of that timer, which the history shows once it has fired. */
+export function keptTimerLabelOf(eventType: string): string {
+  return `expired.${eventType}`;
+}
+
+/**
+ * An event that has arrived before its instance. It is stored in the row of the timer that would report it, so it is
+ * ordered, sharded and erased like any timer of its subject.
+ */
+export interface PreStartEvent {
+  readonly event: MachineEvent & Required<Pick<MachineEvent, "kept">>;
+  /** Written only by the commit that creates the instance, so that the replay of an expired event is no duplicate. */
+  readonly receipt?: Receipt | undefined;
+  /** The topic and text of the envelope, for its dead letter. */
+  readonly topic: string;
+  readonly envelope: string;
+}
+
+/** The `revision` of the timer of a {@link PreStartEvent}. */
+export const PRE_START_REVISION = 0;

@@ -1,0 +1,7 @@
+/**
+ * The FROM and WHERE clauses for the timers `t` that hold the events which wait for the instance that `row` names. The
+ * range forces the primary key, even in a plan that was made for an empty table.
+ */
+export const preStartTimersOf = (row: string): string => `
+  FROM sagascope.timer t
+  WHERE t.machine_id = ${row}.machine_id AND t.subject BETWEEN ${row}.subject AND ${row}.subject AND t.pre_start_event IS NOT NULL`;
