@@ -1,13 +1,19 @@
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import type { MachineLogic } from "../../../packages/core/src/charts/logic.ts";
 import { adviceText, adviseOn } from "../../../packages/core/src/dead-letters/reasons.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
+import type {
+  MachineDefinition,
+  ProjectDefinition,
+  Route,
+} from "../../../packages/core/src/projects/project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 
+const MINUTE_MS = 60_000;
 const TYPES = ["placed", "reserved", "paid"];
 const ORDER = {
   new: { on: { placed: "reserving" } },
@@ -20,11 +26,13 @@ function openShop(
   states: object,
   route: Partial<Route> = {},
   machine: Partial<MachineDefinition> = {},
+  topics?: ProjectDefinition["topics"],
 ) {
   const chart = { id: "order", initial: "new", states };
   const engine = createMemoryEngine(
     defineProject({
       name: "shop",
+      topics,
       machines: [{ chart, logic: { guards: { never: () => false } }, ...machine }],
       routes: TYPES.map((type) => ({ topic: "bus", type, machine: "order", ...route })),
     }),
@@ -36,10 +44,11 @@ function openShop(
       await engine.publish("bus", createEnvelope(fields));
       await engine.runUntilQuiet();
     },
+    expire: () => engine.advance(15 * MINUTE_MS),
     state: async () => (await engine.findInstance("order", "o-1"))?.states[0],
     early: async () =>
       (await engine.openLetters()).filter(({ reason }) =>
-        ["early_event", "no_instance"].includes(reason),
+        ["unused_event", "no_instance"].includes(reason),
       ),
     async replay(letterId: string) {
       engine.request({ kind: "replay", letterId, reason: "test", dryRun: false });
@@ -49,56 +58,101 @@ function openShop(
 }
 
 describe("an event that only a later state takes", () => {
-  it("is kept until a replay in that state, in any order of events, repeats and replays", async () => {
-    const move = fc.oneof(
-      fc.record({ at: fc.nat(2), keepsId: fc.boolean() }),
-      fc.constant("replay" as const),
+  it("is used once that state is entered, also if it came before the start and came twice", async () => {
+    const shop = openShop(ORDER);
+    for (const type of ["paid", "reserved", "paid"]) await shop.send(type, 0, type);
+    await shop.engine.advance(14 * MINUTE_MS);
+    await shop.send("placed");
+    await shop.send("paid", 0, "paid");
+    await shop.expire();
+    expect([await shop.state(), await shop.engine.inspect.letters()]).toEqual(["done", []]);
+    expect(await shop.engine.inspect.timers()).toEqual([]);
+    await assertReplayConsistent(shop.engine, "order", "o-1");
+  });
+
+  it("is reported after 15 minutes, which do not run while a call is open", async () => {
+    const services: MachineLogic["services"] = {
+      hold: ({ signal }) => shop.engine.clock.sleep(60 * MINUTE_MS, signal),
+    };
+    const states = {
+      ...ORDER,
+      new: { on: { placed: "queued" } },
+      queued: { after: { [10 * MINUTE_MS]: "holding" } },
+      holding: { invoke: { src: "hold", onDone: "reserving" } },
+    };
+    const shop = openShop(
+      states,
+      {},
+      { logic: { services }, services: { hold: { timeoutMs: 120 * MINUTE_MS } } },
     );
-    await fc.assert(
-      fc.asyncProperty(fc.array(move, { minLength: 1 }), async (moves) => {
-        const shop = openShop({ ...ORDER, done: {} });
-        // The model: how many of `TYPES` the order has taken, and the early events by id.
-        let taken = 0;
-        const takenIds: string[] = [];
-        const kept = new Map<string, number>();
-        const arrive = (id: string, at: number): void => {
-          if (at === taken) taken = takenIds.push(id);
-          else if (at > taken) kept.set(id, at);
-        };
-        for (const [n, one] of moves.entries()) {
-          if (one === "replay") {
-            for (const { id, envelopeId = "" } of await shop.early()) {
-              const at = kept.get(envelopeId) ?? 0;
-              // A replay that the order has passed is refused, unless it is a duplicate.
-              if (at === taken || takenIds.includes(envelopeId)) kept.delete(envelopeId);
-              arrive(envelopeId, at);
-              await shop.replay(id);
-            }
-          } else {
-            const id = `${one.at}-${one.keepsId ? "same" : n}`;
-            arrive(id, one.at);
-            await shop.send(TYPES[one.at] ?? "", 0, id);
-          }
-          expect(await shop.state()).toBe(taken === 0 ? undefined : Object.keys(ORDER)[taken]);
-          const open = (await shop.early()).map(({ envelopeId }) => envelopeId);
-          expect(open.toSorted()).toEqual([...kept.keys()].toSorted());
-        }
-      }),
-      { numRuns: 40 },
-    );
+    for (const type of ["placed", "paid"]) await shop.send(type);
+    await shop.engine.advance(75 * MINUTE_MS - 1);
+    expect([await shop.state(), await shop.early()]).toEqual(["reserving", []]);
+    await shop.engine.advance(1);
+    expect(await shop.early()).toMatchObject([{ reason: "unused_event", eventType: "paid" }]);
+    await shop.send("reserved");
+    expect(await shop.state()).toBe("paying");
+    await assertReplayConsistent(shop.engine, "order", "o-1");
+  });
+
+  it("is reported alone if its transition throws, and holds up neither that state nor later events", async () => {
+    const guards: MachineLogic["guards"] = {
+      isValid: ({ event }) => event.payload.n > 0 || JSON.parse("{"),
+    };
+    const paying = { on: { paid: { guard: "isValid", target: "done" } } };
+    const shop = openShop({ ...ORDER, paying }, {}, { logic: { guards } });
+    await shop.send("placed");
+    for (const n of [0, 1]) await shop.send("paid", n);
+    await shop.send("reserved");
+    expect(await shop.state()).toBe("done");
+    expect(await shop.engine.openLetters()).toMatchObject([
+      { reason: "max_attempts", eventType: "paid", errors: [{ name: "SyntaxError" }] },
+    ]);
+  });
+
+  it.each([["paid"], ["placed", "paid"]])(
+    "is reported at once if 100 are already kept, after %s",
+    async (...types) => {
+      const shop = openShop(ORDER);
+      for (const type of types) await shop.send(type);
+      for (let n = 1; n <= 100; n++) await shop.send("paid", n);
+      expect(await shop.early()).toMatchObject([{ attempts: 1 }]);
+    },
+  );
+
+  it("still expires after a rewind, which ends the instance's timers", async () => {
+    const shop = openShop({
+      ...ORDER,
+      reserving: { on: { reserved: "checking" } },
+      checking: { on: { placed: "paying" } },
+    });
+    for (const type of ["placed", "paid", "reserved"]) await shop.send(type);
+    const action = { kind: "rewind", revision: 2 } as const;
+    shop.engine.request({
+      action,
+      machineId: "order",
+      subject: "o-1",
+      reason: "test",
+      dryRun: false,
+    });
+    await shop.engine.runUntilQuiet();
+    expect([await shop.state(), await shop.early()]).toEqual(["reserving", []]);
+    await shop.expire();
+    expect(await shop.early()).toMatchObject([{ eventType: "paid" }]);
   });
 
   it("is replayed by the diagnosis's first action, which is offered only in that state", async () => {
     const shop = openShop(ORDER);
     const diagnose = () => diagnoseInMemory(shop.engine.database, "o-1").diagnosis;
     for (const type of ["placed", "paid"]) await shop.send(type);
+    await shop.expire();
     const [{ id: letterId = "" } = {}] = await shop.early();
     expect(diagnose()?.lead).toContain(
-      "early, and needs a replay in the state paying, which the instance can still reach",
+      "not used, and needs a replay in the state paying, which the instance can still reach",
     );
     expect(diagnose()?.causes).toMatchObject([{ letterId, actions: [] }]);
     await shop.send("reserved");
-    expect(diagnose()?.lead).toContain("early, and can be replayed now");
+    expect(diagnose()?.lead).toContain("not used, and can be replayed now");
     expect(diagnose()?.causes[0]?.actions[0]).toMatchObject({
       request: { kind: "replay", target: { letterId } },
     });
@@ -112,7 +166,9 @@ describe("an event that only a later state takes", () => {
       paying: { on: { paid: "done", placed: "expired" } },
       expired: { type: "final" },
     });
-    for (const type of ["placed", "paid", "reserved"]) await shop.send(type);
+    for (const type of ["placed", "paid"]) await shop.send(type);
+    await shop.expire();
+    await shop.send("reserved");
     const { revision = 0 } = (await shop.engine.findInstance("order", "o-1")) ?? {};
     await shop.send("placed", 1);
     expect(await shop.state()).toBe("expired");
@@ -139,7 +195,6 @@ describe("an event that only a later state takes", () => {
   const reserving = (more: object) => ({ ...ORDER, reserving: { ...ORDER.reserving, ...more } });
   it.each([
     ["its route opts out", () => openShop(ORDER, { onEarly: "ignore" })],
-    ["its machine ignores late events", () => openShop(ORDER, {}, { afterEnd: "ignore" })],
     [
       "a guard rejects it",
       () =>
@@ -156,6 +211,7 @@ describe("an event that only a later state takes", () => {
   ])("opens no dead letter if %s", async (_why, open) => {
     const shop = open();
     for (const type of ["placed", "paid"]) await shop.send(type);
+    await shop.expire();
     expect([await shop.state(), await shop.engine.openLetters()]).toEqual(["reserving", []]);
   });
 
@@ -167,9 +223,11 @@ describe("an event that only a later state takes", () => {
     await shop.send("reserved");
     await shop.send("placed");
     await shop.send("placed", 1);
-    expect((await shop.early()).map(({ eventType }) => eventType).toSorted()).toEqual([
-      "placed",
-      "reserved",
+    await shop.expire();
+    // The equal `reserved` belongs to the second pass, and the `placed` with other data to a third.
+    expect([await shop.state(), await shop.early()]).toMatchObject([
+      "paying",
+      [{ eventType: "placed" }],
     ]);
   });
 
@@ -206,15 +264,30 @@ describe("a routed event without an instance", () => {
   ])("if %s", async (_why, open, state, reasons) => {
     const shop = open();
     for (const _delivery of [1, 2]) await shop.send("paid", 0, "p-1");
+    await shop.expire();
     const letters = await shop.engine.openLetters();
     expect([await shop.state(), letters.map(({ reason }) => reason)]).toEqual([state, reasons]);
+  });
+
+  it("is recorded as resolved if its topic ignores unknown events, and used if it is sent again after the start", async () => {
+    const shop = openShop(ORDER, {}, {}, [{ name: "bus", onUnknown: "ignore" }]);
+    await shop.send("reserved", 0, "r-1");
+    await shop.expire();
+    expect(await shop.engine.inspect.letters()).toMatchObject([
+      { reason: "no_instance", resolution: "never started" },
+    ]);
+    await shop.send("placed");
+    await shop.send("reserved", 0, "r-1");
+    expect([await shop.state(), await shop.early()]).toEqual(["paying", []]);
   });
 
   it("is offered for a replay only once its instance has reached the state that takes it", async () => {
     const shop = openShop(ORDER);
     const actions = () =>
       diagnoseInMemory(shop.engine.database, "o-1").diagnosis?.causes[0]?.actions;
-    for (const type of ["paid", "placed"]) await shop.send(type);
+    await shop.send("paid");
+    await shop.expire();
+    await shop.send("placed");
     expect(actions()).toEqual([]);
     await shop.send("reserved");
     expect(actions()).toMatchObject([{ kind: "replay" }, { kind: "resolve" }]);

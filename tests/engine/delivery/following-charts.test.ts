@@ -72,7 +72,7 @@ describe("the dead letter of a missed deadline", () => {
 
   it("stays open through events that leave the instance there, and is resolved by one that moves it on", async () => {
     const { engine, send } = await missDeadline(chart, types);
-    expect(await send("NOTE", "FAIL")).toEqual(open);
+    expect(await send("NOTE", "NOTE")).toEqual(open);
     expect(await send("GO")).toEqual([]);
     expect(await engine.inspect.letters()).toMatchObject([{ resolution: "moved on" }]);
   });

@@ -95,7 +95,7 @@ const instanceAfter = (result: Plan): InstanceRecord => {
   return { machineId: "counter", subject: "k", ...written };
 };
 
-const result = { revision: 1, states: [] };
+const RECEIPT_RESULT = { revision: 1, states: [] };
 
 describe("planDelivery", () => {
   it("processes an envelope: receipt, instance and history in one commit [DSP-01]", () => {
@@ -114,7 +114,10 @@ describe("planDelivery", () => {
   it("treats a redelivery as a duplicate and only marks the delivery as done, even after the instance has finished [INB-05]", () => {
     const closing = encodeEnvelope(envelope("xsm.counter.CLOSE"));
     const instance = instanceAfter(plan(closing));
-    const receipt = { fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }), result };
+    const receipt = {
+      fingerprint: fingerprintOf({ type: "CLOSE", payload: { n: 1 } }),
+      result: RECEIPT_RESULT,
+    };
 
     const again = plan(closing, { instance, receipt });
 
@@ -140,7 +143,7 @@ describe("planDelivery", () => {
 
   it("dead-letters a reused id with different content", () => {
     const result = plan(encodeEnvelope(envelope("xsm.counter.ADD")), {
-      receipt: { fingerprint: "another", result },
+      receipt: { fingerprint: "another", result: RECEIPT_RESULT },
     });
     expect(result).toMatchObject({ outcome: "dead_lettered", reason: "idempotency_mismatch" });
   });
@@ -241,7 +244,7 @@ describe("a route with schema validation", () => {
   it("recognises a duplicate of an envelope that was handled before the schema was declared", () => {
     const text = add({ n: "one" });
     const event = { type: "ADD", payload: { n: "one" } };
-    const receipt = { fingerprint: fingerprintOf(event), result };
+    const receipt = { fingerprint: fingerprintOf(event), result: RECEIPT_RESULT };
     expect(plan(text, { env: strict, receipt }).outcome).toBe("duplicate");
   });
 
