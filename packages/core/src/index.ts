@@ -107,6 +107,7 @@ export type {
   InstanceState,
   ResultOptions,
   SendOptions,
+  SendResult,
   StartResult,
   StepOutcome,
   WakeOptions,
@@ -115,6 +116,7 @@ export type {
 } from "./client/client.ts";
 export {
   ClientRequestError,
+  EventRefusedError,
   InvalidInputError,
   NoResultError,
   type NoResultReason,
@@ -276,6 +278,7 @@ export type { EngineStores } from "./ports/engine-stores.ts";
 export type { Answer, LedgerEntry } from "./ports/ledger-entry.ts";
 export type { ChartRecord } from "./ports/records.ts";
 export type { ScheduledEvent, ScheduleTime } from "./ports/schedule-store.ts";
+export type { RefusalReason } from "./ports/stored-answer.ts";
 export type { CauseFacts, CauseRule, RuledCause } from "./projects/cause-rule.ts";
 export type { DeadLetterSourceDefinition } from "./projects/dead-letter-source.ts";
 export { defineMachine } from "./projects/define-machine.ts";

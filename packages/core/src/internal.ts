@@ -94,6 +94,7 @@ export { unnamedObservers } from "./choreography/unnamed-observers.ts";
 export { answerJson } from "./client/answer-json.ts";
 export { EVENT_STREAM, eventStream } from "./client/event-stream.ts";
 export { HTTP_WAIT_MAX_MS } from "./client/http-client.ts";
+export { SERVED_REQUEST, type ServedRequest } from "./client/send-event.ts";
 export { STEP_STATUSES } from "./client/step-status.ts";
 export { REQUEST_TRACE } from "./client/store-client.ts";
 export { stoppable } from "./client/watching.ts";

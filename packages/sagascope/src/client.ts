@@ -6,6 +6,7 @@ export type {
   InstanceState,
   ResultOptions,
   SendOptions,
+  SendResult,
   StartResult,
   StepOutcome,
   WakeOptions,
@@ -14,6 +15,7 @@ export type {
 } from "../../core/src/client/client.ts";
 export {
   ClientRequestError,
+  EventRefusedError,
   InvalidInputError,
   NoResultError,
   type NoResultReason,
@@ -24,3 +26,4 @@ export { createConsoleClient as createClient } from "../../core/src/client/share
 export type { StepStatus } from "../../core/src/client/step-status.ts";
 export { SagascopeError } from "../../core/src/kernel/errors.ts";
 export { shareOf } from "../../core/src/kernel/share.ts";
+export type { RefusalReason } from "../../core/src/ports/stored-answer.ts";

@@ -15,6 +15,7 @@ export type {
   NewEnvelope,
   Project,
   ProjectDefinition,
+  RefusalReason,
   RetryPolicyOptions,
   Route,
   SagaBuilder,
@@ -22,6 +23,7 @@ export type {
   SagaContext,
   SagaMachine,
   SagaStepOptions,
+  SendResult,
   Service,
   ServiceCall,
   StartResult,
@@ -35,6 +37,7 @@ export type { CallLimit } from "../../core/src/charts/call-limit.ts";
 export { InvalidChartError } from "../../core/src/charts/errors.ts";
 export {
   ClientRequestError,
+  EventRefusedError,
   InvalidInputError,
   NoResultError,
   UnknownMachineError,

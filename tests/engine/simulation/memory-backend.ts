@@ -30,6 +30,7 @@ export async function openMemoryBackend(): Promise<
       lanes: memoryEngineStores(database, reader).lanes,
       advance: async () => undefined,
       runPass: async () => false,
+      runEnvelopes: async () => false,
       skipToNextWork: () => undefined,
       hasCallbacks: () => false,
       heldBecause: () => undefined,

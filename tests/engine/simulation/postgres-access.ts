@@ -32,6 +32,7 @@ export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
         if (change === undefined) throw new Error("the simulation does not wait");
         return change;
       },
+      waitForAnswer: async (request) => (await store.readAnswers([request]))[0],
       close: async () => undefined,
     }),
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,

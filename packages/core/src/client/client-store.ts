@@ -6,7 +6,9 @@ import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../ports/records.ts";
+import type { StoredAnswer } from "../ports/stored-answer.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
+import type { AnswerRequest, AnswerStore } from "./answer-store.ts";
 import type { InstanceProgress, InstanceState } from "./client.ts";
 import type { StartStore } from "./start-store.ts";
 
@@ -121,7 +123,7 @@ export interface AcceptedCall {
 }
 
 /** The database operations that a client needs. */
-export interface ClientStore extends StartStore {
+export interface ClientStore extends StartStore, AnswerStore {
   /**
    * @returns the database's share, if it has one
    * @throws {UnknownMachineError} if the machine is not registered
@@ -167,6 +169,12 @@ export interface Settling {
   ): Promise<InstanceReading>;
   /** Wait, through outages and without a time limit, until {@link ClientStore.readProgress} reports a change. */
   waitForChange(request: ProgressRequest, signal: AbortSignal): Promise<ProgressReading>;
+  /** Wait for the answer to a stored event. Undefined if the time ran out, the signal aborted or the client was closed. */
+  waitForAnswer(
+    request: AnswerRequest,
+    waitMs: number,
+    signal?: AbortSignal,
+  ): Promise<StoredAnswer | undefined>;
   close(): Promise<void>;
 }
 

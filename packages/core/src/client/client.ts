@@ -61,6 +61,20 @@ export interface SendOptions extends WriteOptions {
    * other data becomes a dead letter.
    */
   readonly id?: string;
+  /**
+   * How long to wait for a worker's answer; default 0 for `send` and 5,000 ms for `cancel`. Over HTTP, at most 25,000 ms.
+   * Nothing waits in a `transaction`, or while no worker runs.
+   */
+  readonly waitMs?: number;
+}
+
+/** What `send` and `cancel` report. */
+export interface SendResult {
+  /**
+   * `taken`: the instance has used the event, or an earlier copy of it. `pending`: the event is stored, and its outcome is not
+   * known yet. No worker has answered, the event is kept for a later state, or a running step may overrule the cancellation.
+   */
+  readonly status: "taken" | "pending";
 }
 
 /** Options of `cancel`. */
@@ -159,9 +173,10 @@ export interface Client {
     // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
   ): Promise<StartResult & void>;
   /**
-   * Send an event to an instance, ordered after everything sent to it before. Resolves once the event is stored. If the
-   * instance does not exist or is done, the event becomes a dead letter.
+   * Send an event to an instance, ordered after everything sent to it before. Resolves once the event is stored or, with
+   * `waitMs`, once a worker has answered.
    *
+   * @throws {EventRefusedError} if the instance refuses the event within `waitMs`
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   send<Ref extends MachineRef = string>(
@@ -169,16 +184,23 @@ export interface Client {
     subject: string,
     event: TypesOf<Ref>["event"],
     options?: SendOptions,
-  ): Promise<void>;
+    // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
+  ): Promise<SendResult & void>;
   /**
-   * Cancel an instance, ordered after everything sent to it before. Resolves once the request is stored. A saga lets
-   * its running calls settle, compensates in reverse and ends as cancelled. Any other machine receives the event
-   * `sagascope.cancel`. If the instance does not exist, has completed or does not handle that event, the request
-   * becomes a dead letter.
+   * Cancel an instance, ordered after everything sent to it before. Resolves once a worker has answered, or after
+   * `waitMs`. A saga lets its running calls settle, compensates in reverse and ends as cancelled. Any other machine
+   * receives the event `sagascope.cancel`.
    *
+   * @throws {EventRefusedError} if a saga has completed; or if a worker finds within `waitMs` that the instance does not
+   *   exist, has ended, has passed its pivot or does not handle that event
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
-  cancel(machine: MachineRef, subject: string, options?: CancelOptions): Promise<void>;
+  cancel(
+    machine: MachineRef,
+    subject: string,
+    options?: CancelOptions,
+    // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
+  ): Promise<SendResult & void>;
   /** The committed state of an instance; undefined until a worker has started it. */
   get<Ref extends MachineRef = string>(
     machine: Ref | string,
@@ -232,6 +254,6 @@ export interface Client {
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   wake(machine: MachineRef, subject: string, options?: WakeOptions): Promise<void>;
-  /** Release the connections. A waiting `result`, `step` or `watch` is rejected. */
+  /** Release the connections. A waiting `result`, `step` or `watch` is rejected, and a waiting `send` or `cancel` is `pending`. */
   close(): Promise<void>;
 }

@@ -1,5 +1,6 @@
 import { InvalidConfigError, SagascopeError } from "../kernel/errors.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
+import type { RefusalReason } from "../ports/stored-answer.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 
 /** A client named a machine that is not registered. */
@@ -36,6 +37,18 @@ export class StartConflictError extends SagascopeError {
     super(
       `machine '${machineId}' was already started for this subject with another input; for a new request, use another subject`,
     );
+  }
+}
+
+/** An instance refused an event or a cancellation, which has changed nothing. */
+export class EventRefusedError extends SagascopeError {
+  readonly code = "EVENT_REFUSED";
+  readonly fault = "caller";
+  readonly reason: RefusalReason;
+
+  constructor(message: string, reason: RefusalReason) {
+    super(message);
+    this.reason = reason;
   }
 }
 

@@ -9,11 +9,13 @@ import {
   type Share,
   shareText,
 } from "../kernel/share.ts";
+import type { RefusalReason } from "../ports/stored-answer.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
-import type { Client, ResultOptions, WriteOptions } from "./client.ts";
+import type { Client, ResultOptions, SendOptions, WriteOptions } from "./client.ts";
 import {
   ClientRequestError,
   ErasedStartError,
+  EventRefusedError,
   InstanceDeletedError,
   type NoResult,
   NoResultError,
@@ -34,6 +36,7 @@ import {
   requireOptions,
   requireSubject,
   requireTimeout,
+  requireWait,
   startInputJson,
 } from "./requests.ts";
 import { watchOf } from "./watching.ts";
@@ -158,6 +161,15 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
     throw refusalOf(call, response.status, answer);
   };
 
+  const sendEvent = async (call: Call, options: SendOptions = {}) => {
+    requireWait(options.waitMs);
+    const waitMs = options.waitMs && Math.ceil(Math.min(options.waitMs, HTTP_WAIT_MAX_MS));
+    const body = { ...call.body, id: options.id, waitMs, ...bodyOptions(options) };
+    // A console of release 0.11 sends no status.
+    const { status = "pending" } = await request({ ...call, body });
+    return { status } as never;
+  };
+
   /**
    * Sleep between retries. An abort or `close` ends the sleep early, and the next request then throws the matching
    * error.
@@ -235,14 +247,14 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
     async send(machine, subject, event, options) {
       requireOptions("send", options);
       const { type, data } = eventJson(event);
-      const body = { event: { ...data, type }, id: options?.id, ...bodyOptions(options) };
-      await request({ machine, subject, path: "/events", body });
+      const body = { event: { ...data, type } };
+      return sendEvent({ machine, subject, path: "/events", body }, options);
     },
 
     async cancel(machine, subject, options) {
       requireOptions("cancel", options);
-      const body = { ...cancelJson(options?.reason), id: options?.id, ...bodyOptions(options) };
-      await request({ machine, subject, path: "/cancel", body });
+      const body = cancelJson(options?.reason);
+      return sendEvent({ machine, subject, path: "/cancel", body }, options);
     },
 
     async get(machine, subject) {
@@ -338,12 +350,14 @@ function errorOf(
   machineId: string,
   subject: string,
   status: number,
-  { code, message, causeCode, share, deadLetterId }: JsonObject,
+  { code, message, causeCode, share, deadLetterId, reason }: JsonObject,
 ): Error {
   const held = code === "FOREIGN_SUBJECT" ? readShare(share) : undefined;
   if (held !== undefined) return new ForeignSubjectError(subject, held);
   if (code === "START_ERASED") return new ErasedStartError(machineId);
   if (code === "START_CONFLICT") return new StartConflictError(machineId);
+  if (code === "EVENT_REFUSED")
+    return new EventRefusedError(String(message), reason as RefusalReason);
   if (code === "NO_RESULT") return startFailureOf({ machineId }, String(deadLetterId));
   if (code === "INSTANCE_DELETED") return new InstanceDeletedError(machineId);
   if (code === "UNKNOWN_MACHINE") return new UnknownMachineError(machineId);

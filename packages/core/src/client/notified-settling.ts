@@ -1,6 +1,7 @@
 import { StoreClosedError } from "../kernel/store-closed.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { HandOver } from "../ports/hand-over.ts";
+import { createAnswerPoller, TIMER_MAX_MS } from "./answer-poller.ts";
 import { createChangeWaiters } from "./change-waiters.ts";
 import {
   type ClientStore,
@@ -16,8 +17,6 @@ import { isOutage } from "./waits.ts";
  * connection pooler in transaction mode.
  */
 const POLL_MS = 1_000;
-/** The longest delay of a Node timer. */
-const TIMER_MAX_MS = 2 ** 31 - 1;
 
 /**
  * Subscribe to instance changes. `onChange` receives the changed instances as `<machine>/<subject>`, or undefined if
@@ -40,7 +39,7 @@ interface Waiter {
  * A read that fails because the database is unavailable is retried until the caller's timeout.
  */
 export function notifiedSettling(
-  store: Pick<ClientStore, "read" | "readProgress">,
+  store: Pick<ClientStore, "read" | "readProgress" | "readAnswers">,
   subscribe: Subscribe,
   handOver?: HandOver,
 ): Settling {
@@ -125,6 +124,7 @@ export function notifiedSettling(
   };
 
   const watchers = createChangeWaiters(store, keepAwake);
+  const answers = createAnswerPoller(store);
 
   const remove = (waiter: Waiter): void => {
     const group = waiters.get(waiter.name);
@@ -166,11 +166,13 @@ export function notifiedSettling(
       }),
 
     waitForChange: watchers.wait,
+    waitForAnswer: answers.waitForAnswer,
 
     async close() {
       isClosed = true;
       local?.close();
       watchers.close();
+      answers.close();
       for (const waiter of all()) waiter.end({ error: new StoreClosedError("wait for a result") });
       await (await subscription)?.close();
     },

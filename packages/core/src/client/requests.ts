@@ -18,13 +18,15 @@ import type {
 import { InvalidInputError } from "./errors.ts";
 
 export const DEFAULT_RESULT_TIMEOUT_MS = 30_000;
+export const DEFAULT_CANCEL_WAIT_MS = 5_000;
 
 const WRITE_OPTIONS = { transaction: true, correlationId: true } as const;
+const SEND_OPTIONS = { ...WRITE_OPTIONS, id: true, waitMs: true } as const;
 const WAIT_OPTIONS = fieldsOf<ResultOptions>({ timeoutMs: true, signal: true });
 const OPTIONS = {
   start: fieldsOf<WriteOptions>(WRITE_OPTIONS),
-  send: fieldsOf<SendOptions>({ ...WRITE_OPTIONS, id: true }),
-  cancel: fieldsOf<CancelOptions>({ ...WRITE_OPTIONS, id: true, reason: true }),
+  send: fieldsOf<SendOptions>(SEND_OPTIONS),
+  cancel: fieldsOf<CancelOptions>({ ...SEND_OPTIONS, reason: true }),
   wake: fieldsOf<WakeOptions>({ key: true }),
   result: WAIT_OPTIONS,
   step: WAIT_OPTIONS,
@@ -64,9 +66,14 @@ export function requireSubject(subject: unknown): void {
 }
 
 /** @throws {InvalidConfigError} if `timeoutMs` is negative or not a number */
-export function requireTimeout(timeoutMs: number): void {
+export function requireTimeout(timeoutMs: number, setting = "timeoutMs"): void {
   if (typeof timeoutMs === "number" && timeoutMs >= 0) return;
-  throw new InvalidConfigError("timeoutMs", `must be at least 0, got ${timeoutMs}`);
+  throw new InvalidConfigError(setting, `must be at least 0, got ${timeoutMs}`);
+}
+
+/** Like {@link requireTimeout}, for the optional `waitMs` of `send` and `cancel`. */
+export function requireWait(waitMs: number | undefined): void {
+  if (waitMs !== undefined) requireTimeout(waitMs, "waitMs");
 }
 
 /**

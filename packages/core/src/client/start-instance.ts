@@ -7,7 +7,7 @@ import { StartConflictError } from "./errors.ts";
 import type { StartStore } from "./start-store.ts";
 
 /** Runs `task` after the earlier requests for the instance in the same transaction. */
-type InTurn = <Result>(
+export type InTurn = <Result>(
   key: InstanceKey,
   transaction: object | undefined,
   task: () => Promise<Result>,

@@ -24,9 +24,11 @@ import {
   requireOptions,
   requireSubject,
   requireTimeout,
+  requireWait,
   startInputJson,
 } from "./requests.ts";
 import { sampleProgress } from "./sample-progress.ts";
+import { sendEvent } from "./send-event.ts";
 import { startInstance } from "./start-instance.ts";
 import { requireStep } from "./step-outcome.ts";
 import { readTimeout, retryingLedgers, throwFailure, waitForStep } from "./waits.ts";
@@ -111,10 +113,10 @@ export function createStoreClient(
     event: ClientEvent,
     options?: SendOptions,
   ) => {
+    requireWait(options?.waitMs);
     const key = await keyOf(machine, subject);
     const envelope = envelopeOf(key, event, options);
-    await inTurn(key, options?.transaction, async () => undefined);
-    await store.publish(key.machineId, envelope, options?.transaction);
+    return (await sendEvent({ store, settling, inTurn }, key, envelope, options)) as never;
   };
 
   return {

@@ -5,6 +5,7 @@ import { errorMessage } from "../kernel/thrown.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
 import type { DeliveryRecord, TimerRecord } from "../ports/records.ts";
 import { isReferring, RESULT_IS_MISSING } from "../ports/referring-form.ts";
+import { withStoredAnswer } from "./answer-sender.ts";
 import { withReopening } from "./conclude-call.ts";
 import { failedPlan } from "./failures/failure-plans.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
@@ -54,11 +55,9 @@ function planKindOfWork(
   switch (work.kind) {
     case "delivery": {
       if (prepared.hasNewerRoute) return { outcome: "held", why: NEWER_ROUTE, isElsewhere: true };
-      const plan = planDelivery(
-        env,
-        deliveryWork(env, prepared, work.delivery, loaded),
-        settlementsOf(work.delivery),
-      );
+      const handled = deliveryWork(env, prepared, work.delivery, loaded);
+      const decided = planDelivery(env, handled, settlementsOf(work.delivery));
+      const plan = withStoredAnswer(env, handled, decided);
       const line = plan.commit && loaded.line(plan.commit);
       if (plan.commit && line) return { ...plan, commit: ifUnchanged(plan.commit, line) };
       const { unstored } = work.delivery;

@@ -12,6 +12,7 @@ import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 import type { PreStartEvent } from "./kept-events.ts";
 import type { KeyNote } from "./key-notes.ts";
 import type { PendingSettlement } from "./pending-calls.ts";
+import type { AnswerWrite } from "./stored-answer.ts";
 
 /** An instance's lifecycle phase, for lists and counts. */
 export type InstancePhase =
@@ -420,6 +421,8 @@ export interface StepCommit {
   readonly receipt?: Receipt;
   /** The receipts of the events that arrived before the instance that this commit creates. */
   readonly preStartReceipts?: readonly Receipt[];
+  /** Set if a client waits for the answer to the delivery that the commit settles. */
+  readonly answer?: AnswerWrite;
   readonly instance?: InstanceWrite;
   readonly history?: HistoryWrite;
   /** The snapshot before the step, so that a store can keep only what changed. */

@@ -26,6 +26,7 @@ const RESOLUTIONS: Readonly<Record<string, string>> = {
   "never started": "its instance never started, and its topic ignores unknown events",
   "moved on": "an event moved its instance out of the dead-letter state",
   cancelled: "its instance was terminated",
+  refused: "its sender received the refusal",
   skipped: "an operator supplied the result",
 };
 

@@ -1,19 +1,17 @@
-import type { Client } from "@sagascope/core";
-import { appendAudit, clientOn, instanceTarget, type TokenGrant } from "@sagascope/core/internal";
-import { fromPgPool } from "@sagascope/core/postgres";
+import { appendAudit, instanceTarget, type TokenGrant } from "@sagascope/core/internal";
+import { fromPgPool, type Sql } from "@sagascope/core/postgres";
 import type pg from "pg";
 import { REASON_MAX } from "../../lib/reason-length.ts";
 
 /** A request of the client API that changes an instance. Its payload is not audited. */
-export interface ClientWrite<Result> {
+export interface AuditedRequest {
   readonly action: "start" | "send" | "cancel" | "wake";
   readonly reason: string | undefined;
   /** The type of the event that is sent. */
   readonly event?: string;
-  readonly run: (client: Client) => Promise<Result>;
 }
 
-/** Store the event and its audit entry in one transaction. */
+/** Run `store` and append the request's audit entry, in one transaction. */
 export function auditedWrite<Result>(
   pool: pg.Pool,
   {
@@ -21,12 +19,11 @@ export function auditedWrite<Result>(
     machine,
     subject,
   }: { readonly token: TokenGrant; readonly machine: string; readonly subject: string },
-  { action, reason, event, run }: ClientWrite<Result>,
+  { action, reason, event }: AuditedRequest,
+  store: (transaction: Sql) => Promise<Result>,
 ): Promise<Result> {
   return fromPgPool(pool).transaction("audit client request", async (sql) => {
-    // Use a client on this transaction, because the process's shared client would need a second connection while this
-    // one is held. The subscription is a stub, because writes never subscribe.
-    const result = await run(clientOn(sql, async () => ({ close: async () => {} })));
+    const result = await store(sql);
     await appendAudit(sql, [
       {
         actor: `token:${token.name}`,

@@ -1,4 +1,9 @@
-import { EnvelopeCorruptError, EnvelopeTooLargeError, UnknownMachineError } from "@sagascope/core";
+import {
+  EnvelopeCorruptError,
+  EnvelopeTooLargeError,
+  EventRefusedError,
+  UnknownMachineError,
+} from "@sagascope/core";
 import { SagascopeError, StoreUnavailableError } from "@sagascope/core/errors";
 import { ForeignSubjectError } from "@sagascope/core/internal/share";
 import { z } from "zod";
@@ -31,6 +36,10 @@ export function refusalOf(error: unknown): JsonAnswer {
   if (error instanceof UnknownMachineError) return refuse(404, error.code, error.message);
   if (error instanceof SagascopeError && ["START_CONFLICT", "START_ERASED"].includes(error.code))
     return refuse(409, error.code, error.message);
+  if (error instanceof EventRefusedError) {
+    const { code, message, reason } = error;
+    return { status: 409, body: { code, message, reason } };
+  }
   if (error instanceof ForeignSubjectError) {
     const { code, message, owner, share } = error;
     return { status: 409, body: { code, message, owner, share } };

@@ -7,12 +7,14 @@ import {
   instanceProgress,
   instanceResult,
   instanceState,
+  pending,
   refusal,
   resultQuery,
   sendBody,
   startBody,
   started,
   stepResult,
+  taken,
   wakeBody,
   watchFailure,
   watchQuery,
@@ -45,12 +47,17 @@ export function clientOpenApi(): object {
           "startInstance",
           "Start an instance. Nothing happens if it exists.",
           startBody,
-          started,
+          {
+            202: stored(started),
+            ...conflict(
+              "`START_CONFLICT`: the subject was started with another input. `START_ERASED`: a start with this subject and input was recently erased.",
+            ),
+          },
         ),
       },
-      [`${path}/events`]: { post: write("sendEvent", "Send an event to an instance.", sendBody) },
+      [`${path}/events`]: { post: send("sendEvent", "Send an event to an instance.", sendBody) },
       [`${path}/cancel`]: {
-        post: write(
+        post: send(
           "cancelInstance",
           "Cancel an instance: a saga compensates, and any other machine receives the event sagascope.cancel.",
           cancelBody,
@@ -105,11 +112,27 @@ function watch(): object {
   };
 }
 
+function send(operationId: string, summary: string, body: z.ZodType): object {
+  return write(operationId, summary, body, {
+    200: { description: "The instance has taken it.", content: contentOf(taken) },
+    202: { description: "Stored; its outcome is not known yet.", content: contentOf(pending) },
+    ...conflict("`EVENT_REFUSED`: the instance has refused it; see `reason`."),
+  });
+}
+
+function stored(answer: z.ZodType): object {
+  return { description: "Stored; a worker will run it.", content: contentOf(answer) };
+}
+
+function conflict(codes: string): object {
+  return { 409: { description: `${codes} ${SHARE_REFUSALS}`, content: contentOf(refusal) } };
+}
+
 function write(
   operationId: string,
   summary: string,
   body: z.ZodType,
-  answer: z.ZodType = accepted,
+  responses: object = { 202: stored(accepted) },
 ): object {
   return {
     operationId,
@@ -118,16 +141,11 @@ function write(
     parameters: pathParameters(),
     requestBody: { required: true, content: contentOf(body) },
     responses: {
-      202: { description: "Stored; a worker will run it.", content: contentOf(answer) },
       ...refusals({
-        ...(operationId === "startInstance"
-          ? {
-              409: `\`START_CONFLICT\`: the subject was started with another input. \`START_ERASED\`: a start with this subject and input was recently erased. ${SHARE_REFUSALS}`,
-            }
-          : ({} as Readonly<Record<number, string>>)),
         413: "The body is larger than 1 MiB.",
         429: "The token's rate limit is used up; see Retry-After.",
       }),
+      ...responses,
     },
   };
 }

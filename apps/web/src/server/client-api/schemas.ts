@@ -28,12 +28,23 @@ const id = z
   .optional()
   .describe("Another event with this id for this instance is a duplicate.");
 
+const waitMs = z
+  .number()
+  .int()
+  .min(0)
+  .max(HTTP_WAIT_MAX_MS)
+  .optional()
+  .describe(
+    "How long to wait for a worker's answer. Default: 0 for an event, 5000 for a cancellation.",
+  );
+
 export const sendBody = z.strictObject({
   event: z
     .looseObject({ type: z.string().min(1) })
     .describe("The event, with its fields beside its type."),
   reason,
   id,
+  waitMs,
   correlationId,
 });
 
@@ -45,6 +56,7 @@ export const cancelBody = z.strictObject({
       "A saga keeps it in context.cancellation; any other machine receives it with the event.",
     ),
   id,
+  waitMs,
   correlationId,
 });
 
@@ -72,8 +84,12 @@ export const watchQuery = z.strictObject({
     .describe("End the stream after this time, for a proxy that buffers responses."),
 });
 
-/** The response to a send, cancel or wake. */
+/** The response to a wake. */
 export const accepted = z.object({ accepted: z.literal(true) });
+
+/** The responses to a send or cancel. */
+export const taken = accepted.extend({ status: z.literal("taken") });
+export const pending = accepted.extend({ status: z.literal("pending") });
 
 /** The response to a start. */
 export const started = accepted.extend({
@@ -259,6 +275,7 @@ export const refusal = z.object({
     .string()
     .optional()
     .describe("ENVELOPE_TOO_LARGE or ENVELOPE_CORRUPT, if the event was refused."),
+  reason: z.string().optional().describe("With EVENT_REFUSED: why, such as too_late."),
   owner: z
     .string()
     .optional()

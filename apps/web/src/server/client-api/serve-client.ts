@@ -1,9 +1,12 @@
-import { NoResultError, type ResultOptions } from "@sagascope/core";
+import { type Client, NoResultError, type ResultOptions, type SendResult } from "@sagascope/core";
 import { InvalidConfigError } from "@sagascope/core/errors";
 import {
+  clientOn,
   findRequestTraceparent,
   fromPgPrepared,
   REQUEST_TRACE,
+  SERVED_REQUEST,
+  type ServedRequest,
   type TokenGrant,
 } from "@sagascope/core/internal";
 import { parseExact } from "@sagascope/core/internal/json-text";
@@ -15,7 +18,7 @@ import { type ApiRequest, type JsonAnswer, queryOf, responseOf } from "../http/a
 import { readBody } from "../http/read-body.ts";
 import { EVENT_BYTES_MAX } from "../ingest/check-envelopes.ts";
 import { countIngestRequest } from "../limits/limits.ts";
-import { auditedWrite, type ClientWrite } from "./audited-write.ts";
+import { type AuditedRequest, auditedWrite } from "./audited-write.ts";
 import { checkShare } from "./check-share.ts";
 import { refusalOf, refuse } from "./client-refusal.ts";
 import { type InstanceReader, readerFor } from "./instance-reader.ts";
@@ -51,6 +54,10 @@ interface Operation extends InstanceName {
   readonly token: TokenGrant;
 }
 
+interface ClientWrite<Result> extends AuditedRequest {
+  readonly run: (client: Client) => Promise<Result>;
+}
+
 const ACCEPTED: JsonAnswer = { status: 202, body: { accepted: true } };
 
 /** `POST …/start` */
@@ -68,24 +75,17 @@ export const answerStart: Answer = operation("/start", async (call) => {
 /** `POST …/events` */
 export const answerSend: Answer = operation("/events", async (call) => {
   const { event, reason, ...options } = await bodyOf(call, sendBody);
-  await write(call, {
-    action: "send",
-    reason,
-    event: event.type,
-    run: (client) => client.send(call.machine, call.subject, event, traced(call, options)),
-  });
-  return ACCEPTED;
+  const sending = served(call, { action: "send", reason, event: event.type }, options);
+  const { display } = processClients(database().pool);
+  return answerOf(await display.send(call.machine, call.subject, event, sending));
 });
 
 /** `POST …/cancel` */
 export const answerCancel: Answer = operation("/cancel", async (call) => {
   const options = await bodyOf(call, cancelBody);
-  await write(call, {
-    action: "cancel",
-    reason: options.reason,
-    run: (client) => client.cancel(call.machine, call.subject, traced(call, options)),
-  });
-  return ACCEPTED;
+  const cancelling = served(call, { action: "cancel", reason: options.reason }, options);
+  const { display } = processClients(database().pool);
+  return answerOf(await display.cancel(call.machine, call.subject, cancelling));
 });
 
 /** `POST …/wake` */
@@ -152,14 +152,42 @@ function forNext(answer: Answer<Response | JsonAnswer>): Serve {
   };
 }
 
-/**
- * Run a change, and audit it if the token has the `operate` scope, because such a token acts for an operator. A
- * service's `client` token skips the cost of auditing.
- */
-function write<Result>(call: Operation, change: ClientWrite<Result>): Promise<Result> {
-  return call.token.scopes.includes("operate")
-    ? auditedWrite(database().pool, call, change)
-    : change.run(processClients(database().pool).display);
+/** A token with the `operate` scope acts for an operator. A service's `client` token skips the cost of auditing. */
+function isAudited({ token }: Operation): boolean {
+  return token.scopes.includes("operate");
+}
+
+/** Run a change that does not wait, and audit it if necessary. */
+function write<Result>(call: Operation, { run, ...audited }: ClientWrite<Result>): Promise<Result> {
+  const { pool } = database();
+  if (!isAudited(call)) return run(processClients(pool).display);
+  // Use a client on the transaction, because the process's shared client would need a second connection while this
+  // one is held. The subscription is a stub, because writes never subscribe.
+  return auditedWrite(pool, call, audited, (sql) =>
+    run(clientOn(sql, async () => ({ close: async () => {} }))),
+  );
+}
+
+/** The options of a `send` or `cancel`, whose audit entry must commit before it waits for its answer. */
+function served<Options extends object>(
+  call: Operation,
+  audited: AuditedRequest,
+  options: Options,
+): Options {
+  const request: ServedRequest = {
+    // A getter, because the request creates its signal on demand, at a cost.
+    get signal() {
+      return call.request.signal;
+    },
+    inTransaction: isAudited(call)
+      ? (publish) => auditedWrite(database().pool, call, audited, publish)
+      : undefined,
+  };
+  return traced(call, { ...options, [SERVED_REQUEST]: request });
+}
+
+function answerOf({ status }: SendResult): JsonAnswer {
+  return { status: status === "taken" ? 200 : 202, body: { accepted: true, status } };
 }
 
 /** Add the request's trace to the options of a write. */

@@ -56,8 +56,14 @@ export interface RoundContext extends EngineAssembly {
 
 /**
  * Run one round: the work that exists when it begins, and all follow-up work except the envelopes that it publishes.
+ *
+ * @param awaitsCalls - if false, the round ends once only service calls are left. A later round commits their results.
  */
-export async function runRound(context: RoundContext, tally: Tally): Promise<void> {
+export async function runRound(
+  context: RoundContext,
+  tally: Tally,
+  awaitsCalls = true,
+): Promise<void> {
   const shards = await loadDueWork(context, tally);
   let room = context.deliveriesMax;
   let roomAtTimerRead = room;
@@ -82,6 +88,8 @@ export async function runRound(context: RoundContext, tally: Tally): Promise<voi
     room -= works.filter(({ kind }) => kind === "delivery").length;
     if (works.length > 0) {
       if (!(await perform(context, tally, works))) return;
+    } else if (!awaitsCalls) {
+      if (!(await context.stock.refill()) && !(await readWaitingTimers())) return;
     } else if (context.isAwaitingCalls()) {
       await (context.effects.shouldClaim() ? context.claimCalls(shards) : context.changes.wait());
     } else if (

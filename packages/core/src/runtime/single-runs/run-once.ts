@@ -115,15 +115,22 @@ export function createOnceRunner(options: OnceRunnerOptions): OnceRunner {
 export function assembleOnceRunner(options: OnceRunnerOptions): {
   readonly runner: OnceRunner;
   readonly context: RoundContext;
+  /** Like `runOnce`, but without waiting for service calls. It does nothing while another run waits for one. */
+  runEnvelopes(): Promise<RunResult>;
 } {
   const sinks = createProjectSinks(options.project, options.logger, options.onResult);
   const context = createRoundContext(options, sinks.onResult);
   let last: Promise<unknown> = Promise.resolve();
+  let isAwaitingRun = false;
 
-  const round = async (): Promise<RunResult> => {
+  const round = async (awaitsCalls = true): Promise<RunResult> => {
     const tally = createTally();
     for (const id of options.takeIgnored?.() ?? []) tally.ignore(id);
-    await runRound(context, tally).finally(context.parts.sources.close);
+    isAwaitingRun = awaitsCalls;
+    await runRound(context, tally, awaitsCalls).finally(() => {
+      isAwaitingRun = false;
+      return context.parts.sources.close();
+    });
     if (options.project.machines.some(({ searchable }) => searchable?.length)) {
       await context.stores.upkeep.indexFields().catch((error: unknown) => {
         options.logger.warn("searchable fields could not be indexed", { error });
@@ -143,7 +150,10 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
     last = next;
     return next;
   };
-  const runOnce = () => serially(round);
+  const runOnce = () => serially(() => round());
+  // The caller may be the service call that the current run waits for, or a test that holds up that call.
+  const runEnvelopes = async (): Promise<RunResult> =>
+    isAwaitingRun && context.isAwaitingCalls() ? EMPTY_RESULT : serially(() => round(false));
 
   const { parts, stores } = context;
   const handling = {
@@ -170,7 +180,7 @@ export function assembleOnceRunner(options: OnceRunnerOptions): {
     hasCallbacks: context.effects.hasCallbacks,
     nextDueMs: () => context.lanes.nextDueMs(context.nowMs()),
   };
-  return { runner, context };
+  return { runner, context, runEnvelopes };
 }
 
 /** Create the state that persists across rounds. */

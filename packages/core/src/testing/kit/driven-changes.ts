@@ -14,7 +14,10 @@ const IDLE_POLL_MS = 5;
  * retries and sleeps. Otherwise it advances no further than for `result`, so that a wait does not time out before the test
  * has sent its event.
  */
-export function drivenChanges(engine: DrivenEngine, store: ClientStore): Omit<Settling, "wait"> {
+export function drivenChanges(
+  engine: DrivenEngine,
+  store: ClientStore,
+): Pick<Settling, "waitForChange" | "close"> {
   // Closing ends only the waits in progress, because an engine's one client stays usable.
   let closings = 0;
   const waitForChange: Settling["waitForChange"] = async (request, signal) => {

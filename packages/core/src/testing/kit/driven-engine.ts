@@ -11,6 +11,8 @@ export interface DrivenEngine {
   advance(ms: number, isOver: () => Promise<boolean>): Promise<unknown>;
   /** Process what is due now, once, and return whether there was any work. */
   runPass(): Promise<boolean>;
+  /** Like `runPass`, but without waiting for service calls. It does nothing while another run waits for one. */
+  runEnvelopes(): Promise<boolean>;
   /** Advance simulated time to the next work, unless there is none until then. */
   skipToNextWork(untilMs: number): void;
   hasCallbacks(): boolean;

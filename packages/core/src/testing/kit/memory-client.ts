@@ -27,12 +27,13 @@ import type { LetterRow } from "../../stores/memory/rows.ts";
 import { keyOf } from "../../stores/memory/table.ts";
 import { drivenChanges } from "./driven-changes.ts";
 import type { DrivenEngine } from "./driven-engine.ts";
+import { drivenAnswers, memoryAnswerStore } from "./memory-answers.ts";
 import { memoryStartStore } from "./memory-start-store.ts";
 
 /** Real-time polling interval for an instance that a callback actor may advance. */
 const CALLBACK_POLL_MS = 5;
 
-/** The client of an in-memory engine. Only `result`, `step` and `watch` run the engine, and a timeout is simulated time. */
+/** The client of an in-memory engine. Only a call that waits runs the engine, and a timeout is simulated time. */
 export function createMemoryClient(engine: DrivenEngine): Client {
   const { clock } = engine;
   const store = memoryClientStore(engine);
@@ -63,6 +64,7 @@ function drivingSettling(engine: DrivenEngine, store: ClientStore): Settling {
       return last;
     },
     ...drivenChanges(engine, store),
+    waitForAnswer: drivenAnswers(engine, store),
   };
 }
 
@@ -154,6 +156,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
       return undefined;
     },
     ...memoryStartStore(engine),
+    ...memoryAnswerStore(engine),
     publish: async (machineId, envelope) =>
       void insertEvents(db, [{ topic: directTopicOf(machineId), envelope }], "received"),
     read: (keys) => Promise.all(keys.map(readOne)),

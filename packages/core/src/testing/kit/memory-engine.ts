@@ -23,9 +23,10 @@ import type { EngineStores } from "../../ports/engine-stores.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import type { ScheduledEvent } from "../../ports/schedule-store.ts";
 import type { Project } from "../../projects/define-project.ts";
+import { withRedactedLog } from "../../projects/redaction-rules.ts";
 import { topicFor } from "../../runtime/single-runs/handle-envelope.ts";
 import { runForever } from "../../runtime/single-runs/run-forever.ts";
-import { createOnceRunner } from "../../runtime/single-runs/run-once.ts";
+import { assembleOnceRunner, type OnceRunnerOptions } from "../../runtime/single-runs/run-once.ts";
 import {
   type HandleOutcome,
   isQuiet,
@@ -97,7 +98,8 @@ export interface MemoryEngine {
   readonly inspect: EngineInspection;
   /**
    * A client for this engine. `start` and `send` only store the event; `result`, `step` and `watch` run the engine, and a
-   * timeout is simulated time.
+   * timeout is simulated time. `cancel`, and `send` with `waitMs`, handle pending envelopes without advancing time or waiting
+   * for service calls.
    */
   readonly client: Client;
   /** Publish envelopes to a topic, as an application would. They are not handled until the next run. */
@@ -176,7 +178,7 @@ export function createMemoryEngine(
   const stores = options.wrapStores?.(own) ?? own;
   const inspect = memoryInspection(database);
   const missingVersions = new Map<number, string>();
-  const runner = createOnceRunner({
+  const settings: OnceRunnerOptions = {
     onMissingVersion: (chartId, why) => missingVersions.set(chartId, why),
     project,
     charts,
@@ -193,7 +195,8 @@ export function createMemoryEngine(
     ...(options.concurrency === undefined ? {} : { concurrency: options.concurrency }),
     ...(options.deliveriesMax === undefined ? {} : { deliveriesMax: options.deliveriesMax }),
     ...(options.onResult === undefined ? {} : { onResult: options.onResult }),
-  });
+  };
+  const { runner, runEnvelopes } = assembleOnceRunner(withRedactedLog(settings));
   const feeds = createFeedRunner({
     project,
     clock,
@@ -250,6 +253,7 @@ export function createMemoryEngine(
       clock,
       advance,
       runPass: async () => !isQuiet(await runner.runOnce()),
+      runEnvelopes: async () => !isQuiet(await runEnvelopes()),
       skipToNextWork(untilMs) {
         const dueMs = nextDueMs(database, clock, worker, runner.nextDueMs());
         if (dueMs !== undefined && dueMs <= untilMs) clock.advance(dueMs - clock.now().getTime());

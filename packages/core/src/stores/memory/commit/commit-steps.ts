@@ -31,6 +31,7 @@ import {
   withdrawEffects,
 } from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
+import { writeAnswer } from "./write-answer.ts";
 import { writeEffects } from "./write-effects.ts";
 import { isUnchanged, writeHistory, writeInstance } from "./write-instance.ts";
 import {
@@ -110,6 +111,7 @@ function writeStep(
 ): { readonly effects: readonly EffectRecord[]; readonly projects: readonly string[] } {
   writeReceipt(db, commit);
   for (const receipt of commit.preStartReceipts ?? []) writeReceipt(db, { ...commit, receipt });
+  writeAnswer(db, commit);
   writeInstance(db, worker, commit);
   writeHistory(db, worker, commit);
   const projects = insertStepEvents(db, commit.events);

@@ -26,6 +26,7 @@ import { joinTransaction } from "../transactions/transaction.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { IS_FAILED_START } from "./known-subjects.ts";
 import { postgresPendingCalls } from "./pending-calls.ts";
+import { hasWorker, postgresAnswerStore } from "./postgres-answer-store.ts";
 import { postgresStartStore } from "./postgres-start-store.ts";
 import { progressReader } from "./read-progress.ts";
 import { stateReader } from "./read-state.ts";
@@ -47,10 +48,6 @@ const BLOCKER_BELOW = `
     WHERE machine_id = d.machine_id AND subject = d.subject AND resolved_at IS NULL
       AND (reason = 'unknown_outcome' OR (source = 'state' AND d.phase = 'failed')) OFFSET 0) l
   ORDER BY l.source = 'state' DESC, l.last_seen_at DESC LIMIT 1`;
-
-const hasWorker = (machineId: string): string => `EXISTS (
-  SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
-  WHERE m.machine_id = ${machineId} AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp())`;
 
 /** Whether a worker is about to process a cancellation of instance `k`. For `OFFSET 0`, see `isKnownSubject`. */
 const AWAITS_CANCELLATION = `EXISTS (
@@ -157,6 +154,8 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
     },
 
     ...postgresStartStore(sql, { connectionFor, findMachine }),
+
+    ...postgresAnswerStore(sql),
 
     async publish(machineId, envelope, transaction) {
       const on = await connectionFor(machineId, transaction);

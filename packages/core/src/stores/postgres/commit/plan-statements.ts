@@ -27,6 +27,7 @@ import {
 } from "./settle-effects.ts";
 import { settleItems } from "./settle-items.ts";
 import { createSharedTexts } from "./shared-texts.ts";
+import { writeAnswers } from "./write-answers.ts";
 import { writeCounts } from "./write-counts.ts";
 import {
   markLettersSent,
@@ -81,6 +82,7 @@ export function planStatements(
       ),
       replaceExpired,
     ),
+    ...writeAnswers(commits),
     ...createInstances(committer.project, texts, commits),
     ...writeStarts(committer, texts, commits),
     ...advanceInstances(texts, commits),

@@ -1,0 +1,21 @@
+import type { InstanceKey } from "../ports/engine-store.ts";
+import type { RefusalLetter, StoredAnswer } from "../ports/stored-answer.ts";
+
+/** Names the answer to one stored event. */
+export interface AnswerRequest {
+  readonly key: InstanceKey;
+  readonly answerId: string;
+}
+
+/** The database operations with which `send` and `cancel` get their answers. */
+export interface AnswerStore {
+  /**
+   * One answer per request, in the same order; undefined where it may still come. It is `pending` if none will come soon: no
+   * worker runs, or the instance has no delivery left, as when a worker of release 0.11 has handled the event.
+   */
+  readAnswers(requests: readonly AnswerRequest[]): Promise<readonly (StoredAnswer | undefined)[]>;
+  /** Resolve a refused event's dead letter, unless it has been resolved, or reopened for another reason. */
+  resolveRefusal(key: InstanceKey, letter: RefusalLetter): Promise<void>;
+  /** Whether the instance is a saga that has completed. */
+  isCompletedSaga(key: InstanceKey, transaction?: object): Promise<boolean>;
+}

@@ -1,0 +1,89 @@
+import type { DeadLetterReason } from "../dead-letters/letter.ts";
+import type { Envelope } from "../envelope/envelope.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { hasSenderId } from "../envelope/generated-id.ts";
+import {
+  ANSWER_ID_EXTENSION,
+  type RefusalReason,
+  type StoredAnswer,
+} from "../ports/stored-answer.ts";
+import { versionOf } from "./machines/machine-runtime.ts";
+import type { Plan } from "./plan.ts";
+import type { PlanEnvironment } from "./plan-environment.ts";
+import type { DeliveryWork } from "./work/delivery-work.ts";
+
+/** Any producer can set an extension, and the id becomes part of a primary key. */
+const ANSWER_ID = /^[\w-]{1,64}$/;
+
+/** The dead letters that refuse their event. Any other is a failure, whose event may still run when it is replayed. */
+const REFUSALS: Partial<Record<DeadLetterReason, RefusalReason>> = {
+  too_late: "too_late",
+  instance_done: "too_late",
+  unused_event: "unused_event",
+  early_event: "unused_event",
+  no_instance: "no_instance",
+  unknown_event: "unknown_event",
+  start_conflict: "start_conflict",
+  idempotency_mismatch: "idempotency_mismatch",
+  corrupt: "corrupt",
+};
+
+const PENDING: StoredAnswer = { status: "pending" };
+
+/** Make the commit that settles a delivery also write its answer, if a client waits for one. */
+export function withStoredAnswer(env: PlanEnvironment, work: DeliveryWork, plan: Plan): Plan {
+  if (work.decoded.kind !== "decoded") return plan;
+  const { envelope } = work.decoded;
+  const answerId = envelope.extensions[ANSWER_ID_EXTENSION];
+  if (typeof answerId !== "string" || !ANSWER_ID.test(answerId)) return plan;
+  const { commit } = plan;
+  // The repeat of an erased event must leave no row that names its subject.
+  if (!commit?.settlements.some((one) => one.kind === "delivery-done" && !one.isErased))
+    return plan;
+  const answer =
+    plan.outcome === "dead_lettered" ? answerOfLetter(env, work, envelope, plan) : answerOf(plan);
+  return { ...plan, commit: { ...commit, answer: { answerId, answer } } };
+}
+
+function answerOf({ answer, commit }: Plan): StoredAnswer {
+  if (answer?.status !== "refused") return answer ?? PENDING;
+  // A late event for a wait with a compensation is reported as an unknown outcome of that step.
+  const isLate = commit?.deadLetters.some(({ reason }) => reason === "unknown_outcome");
+  return { reason: isLate ? "too_late" : "ignored", ...answer };
+}
+
+function answerOfLetter(
+  env: PlanEnvironment,
+  work: DeliveryWork,
+  envelope: Envelope,
+  { commit }: Plan,
+): StoredAnswer {
+  const letter = commit?.deadLetters.find(({ envelopeId }) => envelopeId === envelope.id);
+  const reason = letter && REFUSALS[letter.reason];
+  if (letter === undefined || reason === undefined) return PENDING;
+  const message = letter.errors.at(-1)?.message ?? reason;
+  const needsOperator =
+    envelope.type !== CANCEL_EVENT &&
+    (hasSenderId(envelope) || endsCompensatedWait(env, work, envelope.type));
+  if (needsOperator) return { status: "refused", reason, message };
+  const { workKey, eventType } = letter;
+  return {
+    status: "refused",
+    reason,
+    message,
+    letter: { workKey, eventType, reason: letter.reason },
+  };
+}
+
+/** Whether the event reports an effect that a saga declares a compensation for, such as a payment. */
+function endsCompensatedWait(
+  { machines }: PlanEnvironment,
+  { delivery, instance }: DeliveryWork,
+  type: string,
+): boolean {
+  const lookup = versionOf(machines, { machineId: delivery.sink, chartId: instance?.chartId });
+  const steps = lookup.kind === "found" ? (lookup.runtime.saga?.steps ?? []) : [];
+  return steps.some(
+    (step) => step.kind === "wait" && step.compensation !== undefined && step.events.includes(type),
+  );
+}

@@ -1,0 +1,14 @@
+import type { StepCommit } from "../../../ports/step-commit.ts";
+import { ANSWER_TTL_MS, answerScope } from "../../../ports/stored-answer.ts";
+import type { MemoryDatabase } from "../memory-database.ts";
+import { keyOf } from "../table.ts";
+
+/** Store the answer for which a client waits. An envelope that is delivered again leaves its first answer. */
+export function writeAnswer(db: MemoryDatabase, commit: StepCommit): void {
+  if (commit.answer === undefined) return;
+  const [scope, key] = [answerScope(commit), commit.answer.answerId];
+  if (db.receipts.get(keyOf(scope, key)) !== undefined) return;
+  const result = JSON.stringify(commit.answer.answer);
+  const expiresAtMs = db.nowMs() + ANSWER_TTL_MS;
+  db.receipts.put(keyOf(scope, key), { scope, key, fingerprint: "", result, expiresAtMs });
+}
