@@ -158,12 +158,14 @@ describe("an order in the backup", () => {
 
   it.each([
     ["before", REFUNDED],
-    ["after", { ...SHIPPED, letters: ["too_late"] }],
+    ["after", SHIPPED],
   ])("whose cancellation is sent again %s the workers start", async (when, books) => {
     const { shop, restore } = await restorePendingDebit(cancel);
     restore();
-    if (when === "after") await runWorkers(shop);
-    await cancel(shop);
+    if (when === "after") {
+      await runWorkers(shop);
+      await expect(cancel(shop)).rejects.toMatchObject({ reason: "too_late" });
+    } else await cancel(shop);
     expect(await runWorkers(shop)).toEqual(books);
   });
 

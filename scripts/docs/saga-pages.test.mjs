@@ -95,7 +95,8 @@ it.each([
   await bench.client.start("order", "o-1", {});
   if (isDelivered) await bench.client.send("order", "o-1", { type: "DELIVERED" });
   await bench.advance(HOUR_MS);
-  await bench.client.cancel("order", "o-1");
+  const answer = await bench.client.cancel("order", "o-1").catch(({ reason }) => reason);
+  expect(answer).toEqual(isDelivered ? "too_late" : { status: "taken" });
   await bench.advance(HOUR_MS);
   expect(await bench.client.get("order", "o-1")).toMatchObject({ shownStatus });
   expect(restores).toHaveLength(restored);

@@ -73,7 +73,7 @@ it.for(TAKEOVERS)(
     await client.start("order", "large", { lines: "x".repeat(900_000) });
     await client.start("group", "branch", {});
     await client.start("order", "cancelled", {});
-    await client.cancel("order", "cancelled");
+    await client.cancel("order", "cancelled", { waitMs: 0 });
     await until(0, "delivery");
     if (how === "stops") worker.terminate();
     await until(5, "effect WHERE leased_by IS NULL AND subject <> 'sent'");

@@ -130,7 +130,7 @@ it(`300 payments finish later under kills and a deploy, and nobody is asked anyt
       status: "pending",
       data: { url: expect.stringContaining(order) },
     });
-    if (fateOf(order) === "cancels") await client.cancel("order", order);
+    if (fateOf(order) === "cancels") await client.cancel("order", order, { waitMs: 0 });
   };
   const faults = [
     () => workers[0]?.kill().then(() => addWorker("1")),

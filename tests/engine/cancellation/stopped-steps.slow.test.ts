@@ -30,7 +30,7 @@ async function cancel(bench: SagaBench): Promise<string> {
   await bench.client.start("order", "o-1");
   await bench.advance(MINUTE_MS);
   const before = await reasons();
-  await bench.client.cancel("order", "o-1");
+  await bench.client.cancel("order", "o-1", { waitMs: 0 });
   await bench.advance(MINUTE_MS);
   await assertReplayConsistent(bench, "order", "o-1");
   return `${before} > ${await reasons()} > ${(await bench.client.get("order", "o-1"))?.status}`;

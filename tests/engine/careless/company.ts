@@ -108,7 +108,7 @@ export async function openCompany(authors: readonly Author[], keepsKeysMs: numbe
       const { author, subject } = purchase;
       if ((await stateOf(purchase))?.status !== "active") return;
       if (author.form === "XState") await client.send(author.id, subject, { type: "CANCEL" });
-      else await client.cancel(author.id, subject);
+      else await client.cancel(author.id, subject, { waitMs: 0 });
     },
     /** End the bank's outages. Its declines stay. */
     repairBank(): void {

@@ -5,7 +5,7 @@ import { defineProject } from "../../../packages/core/src/projects/define-projec
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 export const WAIT = { waitMs: 20_000 };
 
 /** The calls of the step `issue`, which end when a test releases them. */
@@ -116,9 +116,9 @@ export function describeAnswers(name: string, setUp: () => AnswersSetup): void {
       await client.send("door", "ended", { type: "OPEN", code: 1 });
       const knock = (by: string, id?: string) =>
         client.send("door", "ended", { type: "KNOCK", by }, { ...WAIT, ...(id && { id }) });
-      await expect(knock("a")).rejects.toMatchObject(refused("too_late"));
+      await expect(knock("a")).rejects.toMatchObject(refused("unused_event"));
       expect(await letters("ended")).toEqual(["refused"]);
-      await expect(knock("b", "k")).rejects.toMatchObject(refused("too_late"));
+      await expect(knock("b", "k")).rejects.toMatchObject(refused("unused_event"));
       expect(await letters("ended")).toEqual(["refused", "open"]);
     });
 
@@ -137,6 +137,15 @@ export function describeAnswers(name: string, setUp: () => AnswersSetup): void {
           client.send("booking", "absent", { type, cents: 5 }, WAIT),
         ).rejects.toMatchObject(refused("no_instance"));
       expect(await letters("absent")).toEqual(["refused", "open"]);
+    });
+
+    it("reports an early event with an id as pending, and keeps it", async () => {
+      const { client } = setUp();
+      const options = { id: "early", ...WAIT };
+      expect(await client.send("door", "early", { type: "KNOCK" }, options)).toEqual(PENDING);
+      await client.start("door", "early", {});
+      expect(await client.send("door", "early", { type: "KNOCK" }, WAIT)).toEqual(TAKEN);
+      expect((await client.get("door", "early"))?.context).toEqual({ knocks: 2 });
     });
 
     it("refuses an event whose guard is false", async () => {

@@ -6,7 +6,7 @@ import {
   createMemoryEngine,
   type MemoryEngine,
 } from "../../../packages/core/src/testing/kit/memory-engine.ts";
-import { answersProject, describeAnswers } from "./answers.contract.ts";
+import { answersProject, DAY_MS, describeAnswers, WAIT } from "./answers.contract.ts";
 
 const shared = createMemoryEngine(answersProject);
 
@@ -27,6 +27,19 @@ it("the test kit waits for an answer without advancing time", async () => {
   expectTypeOf(cancelled).toExtend<Promise<SendResult>>();
   expect(await cancelled).toEqual({ status: "taken" });
   expect(clock.now()).toEqual(before);
+});
+
+it("a payment after its wait has timed out is too late, also when it is repeated, and needs an operator", async () => {
+  const engine = createMemoryEngine(answersProject);
+  const { client } = engine;
+  await client.start("booking", "b-1", {});
+  await client.send("booking", "b-1", { type: "APPROVE" });
+  await engine.advance(2 * DAY_MS);
+  for (const _ of [1, 2])
+    await expect(client.send("booking", "b-1", { type: "PAID" }, WAIT)).rejects.toMatchObject({
+      reason: "too_late",
+    });
+  expect(await engine.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
 });
 
 it("the test kit does not wait for the answer to a cancellation that a service call sends", async () => {

@@ -167,24 +167,16 @@ describe("cancelling a saga", () => {
     expect([order.log, await order.reported()]).toEqual([["reserve", "release"], []]);
   });
 
-  it("dead-letters the cancel request if the saga has completed, was terminated or does not exist", async () => {
-    const [completed, terminated] = [await startOrder(), await startOrder()];
-    await completed.pay();
-    await completed.advance(HOUR_MS);
+  it("dead-letters a cancellation that does not wait if the saga was terminated or does not exist", async () => {
+    const terminated = await startOrder();
     await terminated.advance(1_500);
     await terminated.act({ kind: "cancel" });
-    await terminated.client.cancel("order", "o-2");
-    for (const order of [completed, terminated]) {
-      await order.client.cancel("order", "o-1");
-      await order.runUntilQuiet();
-    }
+    for (const subject of ["o-1", "o-2"])
+      await terminated.client.cancel("order", subject, { waitMs: 0 });
+    await terminated.runUntilQuiet();
     await expect(terminated.client.result("order", "o-1")).rejects.toThrow("without compensation");
-    const reasons = [...(await completed.openLetters()), ...(await terminated.openLetters())];
-    expect(reasons.map(({ reason }) => reason).sort()).toEqual([
-      "instance_done",
-      "instance_done",
-      "no_instance",
-    ]);
+    const reasons = (await terminated.openLetters()).map(({ reason }) => reason);
+    expect(reasons.sort()).toEqual(["no_instance", "too_late"]);
   });
 
   it("leaves it in compensationFailed if a compensation fails, and marks it cancelled only after a successful resume", async () => {
@@ -258,7 +250,7 @@ describe("cancelling an XState machine", () => {
     for (const subject of ["o-1", "o-2"]) await bench.client.start(machine, subject);
     await bench.client.send(machine, "o-2", { type: "SHIP" });
     for (const subject of ["o-1", "o-2"])
-      await bench.client.cancel(machine, subject, { reason: "fraud" });
+      await bench.client.cancel(machine, subject, { reason: "fraud", waitMs: 0 });
     await bench.runUntilQuiet();
 
     expect(await bench.client.get(machine, "o-1")).toMatchObject({

@@ -47,10 +47,12 @@ describe("a pivot", () => {
     expect(await after()).toMatchObject({ letters: ["paused"] });
     expect(shop.calls.filter((name) => name === "email")).toHaveLength(5);
     expect(await operate({ kind: "compensate" })).toMatchObject({ status: "refused" });
-    await engine.client.cancel("order", "o-1");
+    await expect(engine.client.cancel("order", "o-1")).rejects.toMatchObject({
+      reason: "too_late",
+    });
     shop.errors.clear();
     await replay();
-    expect(await after()).toMatchObject({ state: "completed", letters: ["too_late"] });
+    expect(await after()).toMatchObject({ state: "completed", letters: [] });
     expect(shop.books()).toEqual(["charge", "email", "invoice", "reserve", "ship"]);
   });
 

@@ -39,7 +39,7 @@ import {
   ROUND_RULES,
 } from "./round-rules.ts";
 import { isNotification } from "./round-scenario.ts";
-import type { Report } from "./world.ts";
+import { type Report, refusedMessages } from "./world.ts";
 
 const ALWAYS: readonly Rule[] = [
   everyEffectIsAccountedFor,
@@ -250,8 +250,14 @@ function* everyEventIsHandledOrDeadLettered({
   result,
 }: Case): Iterable<string> {
   const { results, error } = context;
-  for (const { id, kind, wait } of order.messages) {
+  for (const message of order.messages) {
+    const { id, kind, wait } = message;
     if (kind === "card") continue;
+    if (refusedMessages.has(message)) {
+      if (result !== "completed")
+        yield `cancellation ${id} was refused, but the saga has not completed`;
+      continue;
+    }
     const isFirst = order.messages.find((other) => other.wait === wait)?.id === id;
     const isHandled =
       kind === "cancel"

@@ -85,16 +85,24 @@ export async function playCustomer(world: World, order: Order, tick: number): Pr
     if (message.tick === tick) await sendMessage(world, order, message);
 }
 
+/** The cancellations that the client has refused at once, and so has not stored. */
+export const refusedMessages = new WeakSet<Message>();
+
 export async function sendMessage(
   { backend: { client }, providers }: World,
   order: Order,
-  { kind, wait, id }: Message,
+  message: Message,
 ): Promise<void> {
+  const { kind, wait, id } = message;
   const { saga, subject } = order;
   const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
   if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);
   if (saga.isXState) await client.send(saga.name, subject, { type: "STOP" }, { id });
-  else if (kind === "cancel") await client.cancel(saga.name, subject, { id });
+  else if (kind === "cancel")
+    await client.cancel(saga.name, subject, { id, waitMs: 0 }).catch((error) => {
+      if (error.code !== "EVENT_REFUSED") throw error;
+      refusedMessages.add(message);
+    });
   else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
 }
 

@@ -143,7 +143,7 @@ it("reports doubt only for a step that may have taken effect, and no failed step
   };
   expect((await letterOf("doubt", "paused")).inDoubt?.key).toContain("sale/doubt/ship/");
   expect((await letterOf("bounced", "paused")).inDoubt).toBeUndefined();
-  await client.cancel("sale", "retrying");
+  await client.cancel("sale", "retrying", { waitMs: 0 });
   await expect
     .poll(() => letterOf("retrying", "too_late"), POLL)
     .toMatchObject({ sagaStep: undefined });

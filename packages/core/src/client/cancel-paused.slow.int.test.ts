@@ -38,14 +38,14 @@ it("a wait after the cancellation of a paused saga reports what the cancellation
 
   for (const subject of ["o-1", "o-2", "o-3"]) {
     await pause("ends", subject);
-    await client.cancel("ends", subject);
+    await client.cancel("ends", subject, { waitMs: 0 });
     expect(
       await Promise.all([result("ends", subject), client.step("ends", subject, "pay", options)]),
     ).toMatchObject(["cancelled", { status: "failed", mayHaveTakenEffect: false }]);
   }
 
   await pause("stays", "o-4");
-  await client.cancel("stays", "o-4");
+  await client.cancel("stays", "o-4", { waitMs: 0 });
   expect(await result("stays", "o-4")).toBe("stuck");
 
   await pause("ends", "o-5");

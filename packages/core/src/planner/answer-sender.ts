@@ -18,9 +18,7 @@ const ANSWER_ID = /^[\w-]{1,64}$/;
 /** The dead letters that refuse their event. Any other is a failure, whose event may still run when it is replayed. */
 const REFUSALS: Partial<Record<DeadLetterReason, RefusalReason>> = {
   too_late: "too_late",
-  instance_done: "too_late",
   unused_event: "unused_event",
-  early_event: "unused_event",
   no_instance: "no_instance",
   unknown_event: "unknown_event",
   start_conflict: "start_conflict",
@@ -40,25 +38,17 @@ export function withStoredAnswer(env: PlanEnvironment, work: DeliveryWork, plan:
   // The repeat of an erased event must leave no row that names its subject.
   if (!commit?.settlements.some((one) => one.kind === "delivery-done" && !one.isErased))
     return plan;
-  const answer =
-    plan.outcome === "dead_lettered" ? answerOfLetter(env, work, envelope, plan) : answerOf(plan);
+  const answer = plan.answer ?? answerOfLetter(env, work, envelope, plan);
   return { ...plan, commit: { ...commit, answer: { answerId, answer } } };
-}
-
-function answerOf({ answer, commit }: Plan): StoredAnswer {
-  if (answer?.status !== "refused") return answer ?? PENDING;
-  // A late event for a wait with a compensation is reported as an unknown outcome of that step.
-  const isLate = commit?.deadLetters.some(({ reason }) => reason === "unknown_outcome");
-  return { reason: isLate ? "too_late" : "ignored", ...answer };
 }
 
 function answerOfLetter(
   env: PlanEnvironment,
   work: DeliveryWork,
   envelope: Envelope,
-  { commit }: Plan,
+  { outcome, commit }: Plan,
 ): StoredAnswer {
-  const letter = commit?.deadLetters.find(({ envelopeId }) => envelopeId === envelope.id);
+  const [letter] = outcome === "dead_lettered" ? (commit?.deadLetters ?? []) : [];
   const reason = letter && REFUSALS[letter.reason];
   if (letter === undefined || reason === undefined) return PENDING;
   const message = letter.errors.at(-1)?.message ?? reason;

@@ -13,8 +13,8 @@ export const REFUSAL_RESOLUTION = "refused";
 /**
  * Why an event or cancellation was refused.
  *
- * - `too_late`: the instance has ended, a wait has timed out, or a saga has passed its pivot.
- * - `unused_event`: the instance could not use the event in its state.
+ * - `too_late`: a cancellation came after the end or the pivot, or an event after its wait with a compensation.
+ * - `unused_event`: the instance could not use the event in its state, or has ended.
  * - `ignored`: the instance ignored the event, as when a guard is false.
  * - `no_instance`: the subject has no instance.
  * - `unknown_event`: the machine has no transition on the event.

@@ -29,9 +29,12 @@ export function answerOf(
 ): EventAnswer {
   const status = answer ?? (event === undefined ? "pending" : "taken");
   if (status !== "refused") return { status };
+  // Of refused events, only one that has missed its wait has its type in the receipt.
+  if (event !== undefined)
+    return { status, reason: "too_late", message: `the saga no longer waits for '${type}'` };
   const message =
     states.length === 0
       ? `the instance has not started, so '${type}' was ignored`
       : `the instance does not take '${type}' in ${quotedStates(states, saga)}`;
-  return { status, message };
+  return { status, reason: "ignored", message };
 }

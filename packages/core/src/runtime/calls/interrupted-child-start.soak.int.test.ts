@@ -59,7 +59,7 @@ it.each([
 
     await client.start("order", "o-1");
     await eventually("the child's start", () => has("blocked_starts WHERE is_called"));
-    await client.cancel("order", "o-1");
+    await client.cancel("order", "o-1", { waitMs: 0 });
     await eventually("the cancellation", () => has("sagascope.instance WHERE revision > 1"));
     await engine.stop(0);
     await pool.query("DROP TRIGGER block_start ON sagascope.effect");

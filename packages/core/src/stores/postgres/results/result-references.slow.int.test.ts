@@ -267,7 +267,7 @@ describe("a saga with large results", { timeout: 180_000 }, () => {
     await shop.open();
     const failed = { status: "failed", result: { refusals: [missing.message] } };
     await shop.operate("o-1", { kind: "rewind", revision: 2 }, failed);
-    await shop.client.cancel("order", "o-1");
+    await shop.client.cancel("order", "o-1", { waitMs: 0 });
     await shop.result("o-2");
     for (const log of [shop.logger.error, shop.logger.warn])
       await expect
