@@ -19,9 +19,9 @@ const GUIDANCE = {
   corrupt:
     "If the schema is too strict, change it and replay. If the data is wrong, [edit and replay](../how-to/handle-an-incident.md#edit-and-replay). If the message is not an event at all, fix its producer and resolve the dead letter.",
   no_instance:
-    "Check the event's subject. If the event only came too early, start the instance, then replay.",
+    "Check the event's subject. If its start is only delayed, start the instance, then replay.",
   early_event:
-    "Replay it in that state, or resolve it if it is a repeat. If the instance has moved on, [rewind it](../how-to/manage-instances.md#rewind) first, or handle the event manually. To avoid these, [defer the event](../how-to/choreography.md#handle-events-that-arrive-early-late-or-never).",
+    "Releases before 0.12 wrote this reason. Treat it like [`unused_event`](#unused_event).",
   foreign_subject:
     "Correct the producer's [key or partitioner](../how-to/use-several-databases.md#send-events), then replay.",
   idempotency_mismatch:
@@ -36,12 +36,13 @@ const GUIDANCE = {
   imported:
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:
-    "Unless the event is a repeat, handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have ended, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
+    "Releases before 0.12 wrote this reason. Treat it like [`unused_event`](#unused_event).",
   start_conflict:
     "If it is a new request, send it again under another subject. See [second starts](../how-to/use-the-client.md#second-starts).",
   too_late:
-    "The saga had passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return). Handle the request another way, for example as a return.",
-  unused_event: "Treat it like [`instance_done`](#instance_done).",
+    "The instance had ended, or the saga had passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return). Handle the request another way, for example as a return.",
+  unused_event:
+    "It came [late, or far too early](project.md#early-late-and-repeated-events). If the instance can still reach a state that takes it, replay it in that state. Otherwise handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have moved on, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
   unknown_outcome:
     "Check the downstream service first. A replay runs the step's compensation, and does not retry the call. Otherwise resolve it with an [answer](ledger.md#answers). See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
   unstorable_result:

@@ -106,7 +106,11 @@ describe("an event that only a later state takes", () => {
     await shop.send("reserved");
     expect(await shop.state()).toBe("done");
     expect(await shop.engine.openLetters()).toMatchObject([
-      { reason: "max_attempts", eventType: "paid", errors: [{ name: "SyntaxError" }] },
+      {
+        reason: "max_attempts",
+        eventType: "paid",
+        errors: [{ message: expect.stringContaining("JSON") }],
+      },
     ]);
   });
 
@@ -270,7 +274,7 @@ describe("a routed event without an instance", () => {
   });
 
   it("is recorded as resolved if its topic ignores unknown events, and used if it is sent again after the start", async () => {
-    const shop = openShop(ORDER, {}, {}, [{ name: "bus", onUnknown: "ignore" }]);
+    const shop = openShop(ORDER, {}, {}, [{ name: "bus", onUnknown: "ignore" }, "events"]);
     await shop.send("reserved", 0, "r-1");
     await shop.expire();
     expect(await shop.engine.inspect.letters()).toMatchObject([

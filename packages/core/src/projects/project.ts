@@ -101,7 +101,7 @@ export interface TopicDefinition {
   /**
    * What happens to an envelope whose type matches no route: it is dead-lettered, or ignored (still recorded and shown in
    * conversations). The default is to dead-letter it, except on a topic that an observer names, or that has no routes and is
-   * consumed in full by a relay or feed.
+   * consumed in full by a relay or feed. With `ignore`, an event whose instance never starts is recorded as already resolved.
    */
   readonly onUnknown?: "dead_letter" | "ignore";
   /**
@@ -129,10 +129,13 @@ export interface Route {
   readonly keyFrom?: string;
   /**
    * Whether this route may start an instance whose initial states take or defer its event. Default: true, unless a saga
-   * would then run without its input. Any other event whose subject has no instance becomes a dead letter.
+   * would then run without its input. Any other event whose subject has no instance is kept until the start, for 15 minutes.
    */
   readonly starts?: boolean;
-  /** What becomes of an event that only a later state of its instance takes; default `dead_letter`. */
+  /**
+   * What becomes of an event that comes before its instance, or before the state that takes it. By default it is kept for
+   * 15 minutes, and becomes a dead letter if it is still unused.
+   */
   readonly onEarly?: "dead_letter" | "ignore";
 }
 

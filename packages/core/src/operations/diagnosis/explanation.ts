@@ -179,6 +179,8 @@ export type Problem = ProblemBase &
         readonly kind: "event-queued";
         readonly event: string | undefined;
         readonly waitingTimer?: string | undefined;
+        /** See `DeliveryFacts.keptUntil`. */
+        readonly keptUntil?: string | undefined;
       }
     | { readonly kind: "awaits-child"; readonly child: Position; readonly stop?: Stop }
     | { readonly kind: "child-missing"; readonly child: Position; readonly ref: string | undefined }

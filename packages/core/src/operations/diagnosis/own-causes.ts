@@ -59,14 +59,14 @@ export function ownCauses(
   const letters = facts.letters.filter(isAt(at));
   const blocking = letters.filter((letter) => isBlocking(letter, instance, awaitedTypes));
   const isOver = instance !== undefined && instance.status !== "active";
+  // A kept event does not explain why its instance has not started.
+  const queued = facts.deliveries.filter((one) => isAt(at)(one) && !one.keptUntil);
   const causes = [
     ...blocking.map((letter) => locate(at, letterCause(letter, instance, facts.routes))),
     ...(isOver || instance === undefined
       ? []
       : withRetries(at, instance, callCauses(facts, at, instance))),
-    ...(isOver ? [] : facts.deliveries.filter(isAt(at))).map((one) =>
-      locate(at, deliveryCause(one)),
-    ),
+    ...(isOver ? [] : queued).map((one) => locate(at, deliveryCause(one))),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
   const noWorker = locate(at, {
@@ -336,10 +336,10 @@ function historyOfCall(reading: InstanceFacts["reading"], id: string): KeyHistor
 
 /** A pending event as a cause. */
 export function deliveryCause(delivery: DeliveryFacts): OwnCause {
-  const { machineId, subject, type: event, error, waitingTimer } = delivery;
+  const { machineId, subject, type: event, error, waitingTimer, keptUntil } = delivery;
   return {
-    status: error === undefined ? "running" : "retrying",
-    problem: { kind: "event-queued", event, error, waitingTimer },
+    status: keptUntil ? "waiting" : error === undefined ? "running" : "retrying",
+    problem: { kind: "event-queued", event, error, waitingTimer, keptUntil },
     root: `delivery ${machineId} ${subject}`,
   };
 }

@@ -148,7 +148,9 @@ export function clauseOf(problem: Problem, wording: Wording = {}): string {
     case "retries":
       return problem.retries.map((retry) => retryClause(retry, when)).join("; ");
     case "event-queued": {
-      const { event = "an event", error, waitingTimer } = problem;
+      const { event = "an event", error, waitingTimer, keptUntil } = problem;
+      if (keptUntil)
+        return `${event} came before its start, and becomes a dead letter ${when?.(new Date(keptUntil)) ?? `at ${keptUntil}`} unless it starts first`;
       const timer = waitingTimer
         ? `; its timer ${waitingTimer} is due and waits for that event`
         : "";

@@ -1,15 +1,34 @@
 import { Note } from "@/ui/note.tsx";
+import { Time } from "@/ui/time.tsx";
 import type { Instance } from "../instance.ts";
 
-/** The instance's deferred events, which its chart does not show. */
+/** The instance's deferred and kept events, which its chart does not show. */
 export function InstanceNotices({ instance }: { readonly instance: Instance }) {
-  const { deferred, status } = instance;
-  if (deferred.length === 0) return null;
+  const { deferred, kept, status } = instance;
+  const hasEnded = status !== "active";
+  const ended = "The instance ended before any transition handled them.";
+  const until = kept[0]?.until;
   return (
-    <Note kind="info" title={`Deferred: ${deferred.join(", ")}.`}>
-      {status === "active"
-        ? "Each is kept until a transition handles it."
-        : "The instance ended before any transition handled them."}
-    </Note>
+    <>
+      {deferred.length > 0 && (
+        <Note kind="info" title={`Deferred: ${deferred.join(", ")}.`}>
+          {hasEnded ? ended : "Each is kept until a transition handles it."}
+        </Note>
+      )}
+      {kept.length > 0 && (
+        <Note kind="info" title={`Came early: ${kept.map(({ type }) => type).join(", ")}.`}>
+          {hasEnded ? (
+            ended
+          ) : until ? (
+            <>
+              Unless a state takes it by <Time at={until} />, {kept.length > 1 ? "the first" : "it"}{" "}
+              becomes a dead letter.
+            </>
+          ) : (
+            "An early event is kept for 15 minutes, which do not run while a call is open."
+          )}
+        </Note>
+      )}
+    </>
   );
 }

@@ -115,6 +115,8 @@ function describeTransition(step: Step, graph: Moment["graph"]): string {
     )
     .join(" and ");
   if (step.withoutEffect === "deferred") return `deferred in ${to}`;
+  if (step.withoutEffect === "kept") return `came early, and was kept in ${to}`;
+  if (step.withoutEffect === "expired") return `became a dead letter in ${to}`;
   if (step.withoutEffect === "ignored") return `had no effect in ${to}`;
   if (first === undefined && step.revision > 1) return `stays in ${to}`;
   return from ? `${nameOfState(from, graph)} → ${to}` : `→ ${to}`;

@@ -105,6 +105,7 @@ export function makeInstance(more: Partial<Instance> = {}): Instance {
     attention: undefined,
     heldBecause: undefined,
     deferred: [],
+    kept: [],
     children: { rows: [], count: 0 },
     calls: [],
     moreCalls: false,

@@ -1,6 +1,7 @@
 import {
   descendantsOf,
   isLimitQueue,
+  KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
   withShownStatus,
 } from "@sagascope/core/internal";
@@ -89,7 +90,7 @@ export async function describeInstances(
       take: rowsMax,
     }),
     prisma.timer.findMany({
-      where: { ...own, dueAt: { lt: PAUSED_DUE_AT } },
+      where: { ...own, dueAt: { lt: PAUSED_DUE_AT }, event: { not: KEPT_TIMER_EVENT } },
       select: { machineId: true, subject: true, dueAt: true },
       take: rowsMax,
     }),

@@ -3,6 +3,7 @@ import {
   deferredEventsOf,
   findInstance,
   heldBecause,
+  KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
   parentOf,
   withShownStatus,
@@ -69,6 +70,8 @@ export interface InstanceView {
   readonly heldBecause: string | undefined;
   /** The types of the events that the instance has deferred, oldest first. */
   readonly deferred: readonly string[];
+  /** The early events that the engine keeps. `until` is absent while an open call pauses their time. */
+  readonly kept: readonly { readonly type: string; readonly until?: Date }[];
   /** Undefined unless this is a child saga. */
   readonly parent?: RelatedInstance | undefined;
   readonly children: ReturnType<typeof listChildMachines>;
@@ -124,7 +127,12 @@ export async function getInstance(
       readRedaction(prisma),
       listCalls(prisma, machineId, subject),
       prisma.timer.findMany({
-        where: { machineId, subject, dueAt: { lt: PAUSED_DUE_AT } },
+        where: {
+          machineId,
+          subject,
+          dueAt: { lt: PAUSED_DUE_AT },
+          event: { not: KEPT_TIMER_EVENT },
+        },
         select: {
           ref: true,
           label: true,
@@ -173,7 +181,7 @@ export async function getInstance(
     stepRemainders: saga && (await readStepRemainders(prisma, saga, row)),
     attention: attentionOf(facts, readAt),
     heldBecause: await findHeldBecause(prisma, row),
-    deferred: deferredEventsOf(snapshot as JsonValue).map(({ type }) => type),
+    ...waitingEventsOf(snapshot as JsonValue),
     parent: related(parent),
     children: listChildMachines(snapshot, redaction.of(machineId)),
     calls: calls.rows,
@@ -226,4 +234,15 @@ function newerVersion(
   if (!present || present.chartId === row.chartId) return undefined;
   const { version, structureHash } = present.machineVersion;
   return { version, sameStructure: structureHash === row.machineVersion.structureHash };
+}
+
+function waitingEventsOf(snapshot: JsonValue): Pick<InstanceView, "deferred" | "kept"> {
+  const events = deferredEventsOf(snapshot).filter(({ isRepeat }) => !isRepeat);
+  return {
+    deferred: events.flatMap(({ type, kept }) => (kept ? [] : type)),
+    kept: events.flatMap(({ type, kept }) => {
+      if (kept?.runningSinceMs === undefined) return kept ? { type } : [];
+      return { type, until: new Date(kept.runningSinceMs + kept.leftMs) };
+    }),
+  };
 }

@@ -38,8 +38,8 @@ export interface StepView {
   readonly moreChanges: number;
   /** The number of unchanged top-level context fields. */
   readonly unchanged: number;
-  /** Set if the step's event changed nothing, because the chart deferred or ignored it. */
-  readonly withoutEffect?: "deferred" | "ignored";
+  /** Set if the step's event changed nothing, because it was deferred, kept or ignored, or if a kept event expired. */
+  readonly withoutEffect?: "deferred" | "kept" | "expired" | "ignored";
   /** The events that the step published; `morePublished` counts the omitted ones. */
   readonly published: readonly PublishedView[];
   readonly morePublished: number;
@@ -85,17 +85,15 @@ export async function listHistory(
     rows.map((row) => [row.revision, shownContext(row.snapshot, redactor).value]),
   );
   const deferred = new Map(
-    rows.map((row) => [row.revision, deferredEventsOf(row.snapshot as JsonValue).length]),
+    rows.map((row) => [row.revision, deferredEventsOf(row.snapshot as JsonValue)]),
   );
   const steps = shown.map((row) => {
     const before = contexts.get(row.revision - 1) ?? {};
     const step = toStep(row, before, contexts.get(row.revision) ?? {});
-    const isDeferred = (deferred.get(row.revision) ?? 0) > (deferred.get(row.revision - 1) ?? 0);
-    const withoutEffect = isDeferred
-      ? ("deferred" as const)
-      : changesNothing(step) && !published.has(row.revision)
-        ? ("ignored" as const)
-        : undefined;
+    const isIdle = changesNothing(step) && !published.has(row.revision);
+    const withoutEffect =
+      waitingChangeOf(step, deferred.get(row.revision - 1), deferred.get(row.revision)) ??
+      (isIdle ? ("ignored" as const) : undefined);
     return {
       ...step,
       ...(withoutEffect === undefined ? {} : { withoutEffect }),
@@ -106,6 +104,17 @@ export async function listHistory(
     };
   });
   return { steps, more, earlier };
+}
+
+/** What a step without transitions did to the events that its instance holds. */
+function waitingChangeOf(
+  { transitions, causeKind }: ReturnType<typeof toStep>,
+  before: ReturnType<typeof deferredEventsOf> = [],
+  after: ReturnType<typeof deferredEventsOf> = [],
+): "deferred" | "kept" | "expired" | undefined {
+  if (transitions.length > 0 || after.length === before.length) return undefined;
+  if (after.length < before.length) return causeKind === "timer" ? "expired" : undefined;
+  return after.at(-1)?.kept ? "kept" : "deferred";
 }
 
 type HistoryRow = Prisma.HistoryGetPayload<object>;

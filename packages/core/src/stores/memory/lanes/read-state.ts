@@ -1,4 +1,5 @@
 // The conditions of `STATUS_RULES` in memory. Their SQL counterparts are in `stores/postgres/instances`.
+
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import { deadEndsOf, handledEventsByState } from "../../../charts/dead-ends.ts";
 import { chartGraph } from "../../../charts/graph.ts";
@@ -21,6 +22,7 @@ import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { callIdOf } from "../../../ports/item-groups.ts";
+import { KEPT_TIMER_EVENT } from "../../../ports/kept-events.ts";
 import type { ModelStep } from "../../../sagas/saga-model.ts";
 import { hasPausedRequest, hasRolledBack, isTerminated } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
@@ -158,7 +160,10 @@ function hasNotCompensated({ phase }: Member): boolean {
 function hasNoPendingWork({ calls, timers }: Member): boolean {
   const canAdvance = ({ dueAtMs, progress }: EffectRow): boolean =>
     dueAtMs < PAUSED_DUE_AT_MS || progress !== undefined;
-  return timers.length === 0 && !calls.filter(isPending).some(canAdvance);
+  return (
+    timers.every(({ event }) => event === KEPT_TIMER_EVENT) &&
+    !calls.filter(isPending).some(canAdvance)
+  );
 }
 
 function hasStoppedStep({ states, calls }: Member): boolean {

@@ -10,6 +10,7 @@ import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { PAUSED_REQUEST_STATE } from "../../../sagas/saga-state.ts";
 import { PAUSED_DUE_AT } from "../../paused-due-at.ts";
 import { isDeliveredAs } from "../outbox/event-identity.ts";
+import { IS_CHART_TIMER } from "../timers/kept-timers.ts";
 import { dueAfterHoldSql } from "../timers/timer-holds.ts";
 import { heldBecause, MISSING_CHARTS } from "../workers/missing-versions.ts";
 import { descendantsOf, mayBeChild, parentOfRow, withAncestors } from "./family-sql.ts";
@@ -32,7 +33,7 @@ export const IS_HELD = `i.chart_id IN (${MISSING_CHARTS}) AND ${heldBecause("i")
 export const IS_PENDING_WORK = `e.status = 'pending' AND (e.due_at < '${PAUSED_DUE_AT}' OR e.progress IS NOT NULL)`;
 
 /** A condition on a row `i` of `sagascope.instance`. */
-export const HAS_NO_TIMER = `NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")})`;
+export const HAS_NO_TIMER = `NOT EXISTS (SELECT FROM sagascope.timer t WHERE ${OWN("t")} AND ${IS_CHART_TIMER})`;
 
 const HAS_NO_PENDING_CALL = `NOT EXISTS (SELECT FROM sagascope.effect e WHERE ${OWN("e")} AND ${IS_PENDING_WORK})`;
 

@@ -6,7 +6,7 @@ import type { StepCommit } from "../../../ports/step-commit.ts";
 import { overRows } from "../over-rows.ts";
 import type { Sql } from "../sql.ts";
 import type { Statement } from "../statement.ts";
-import { preStartTimersOf } from "../timers/pre-start-timers.ts";
+import { preStartTimersOf } from "../timers/kept-timers.ts";
 
 /** The key of the setting with the database's id. Tests that assert whole keys set it to an empty string, which gives no tags. */
 export const INSTALLATION_SETTING = "keys.installation";

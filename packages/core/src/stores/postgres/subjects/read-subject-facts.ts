@@ -219,6 +219,7 @@ export async function readSubjectFacts(
       ...delivery,
       type: type ?? undefined,
       waitingTimer: delivery.waitingTimer ?? undefined,
+      keptUntil: delivery.keptUntil ? new Date(delivery.keptUntil).toISOString() : undefined,
       error: thrownText(errors, redaction.of(delivery.machineId)),
     })),
   };

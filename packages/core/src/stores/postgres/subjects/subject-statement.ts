@@ -7,6 +7,7 @@ import { VERSION_COLUMNS } from "../instances/read-charts.ts";
 import { STOP_OF_CHILD } from "../instances/stop-sql.ts";
 import { CALL_COLUMNS, FOLLOW_UPS, IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
+import { IS_CHART_TIMER, preStartTimersOf } from "../timers/kept-timers.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
@@ -86,9 +87,9 @@ const INSTANCES = `
           FROM sagascope.instance s
           WHERE i.status IN ('done', 'cancelled') AND i.states IN ('{failed}', '{compensationFailed}')
             AND s.machine_id = i.machine_id AND s.subject = i.subject) AS failed,
-         ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject
+         ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
-         (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject) AS "timerDueAt",
+         (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}) AS "timerDueAt",
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
            THEN ARRAY(SELECT coalesce(h.cause_seq || ' ', '') || h.cause_id ${STEPS}
                       AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed
@@ -107,13 +108,18 @@ const LETTERS = `
       ORDER BY captured_at, id LIMIT ${ROWS_MAX}) l))
   ORDER BY captured_at, id`;
 
-/** Reads pending deliveries, using the same expressions as `delivery_subject_idx` so that the index applies. */
+/** Reads pending deliveries, using the same expressions as `delivery_subject_idx` so that the index applies, and then the oldest event that waits for each instance's start. */
 const DELIVERIES = `
   SELECT d.* FROM subjects s CROSS JOIN LATERAL (
     SELECT d.sink AS "machineId", d.subject, d.attempts, d.errors, ${timerWaitingFor("d")} AS "waitingTimer",
-           (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) AS type
+           (SELECT e.type FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at) AS type,
+           NULL::timestamptz AS "keptUntil"
     FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(s.subject) AND d.subject = s.subject AND d.kind = 'queue'
-    ORDER BY -d.id DESC LIMIT ${ROWS_MAX}) d`;
+    ORDER BY -d.id DESC LIMIT ${ROWS_MAX}) d
+  UNION ALL
+  SELECT t.machine_id, t.subject, 0, '[]', NULL, (SELECT e.type FROM sagascope.event e WHERE e.id = t.cause_event_id LIMIT 1), t.due_at
+  FROM (SELECT m.machine_id, s.subject FROM subjects s, sagascope.machine m) k
+  CROSS JOIN LATERAL (SELECT t.* ${preStartTimersOf("k")} ORDER BY t.due_at LIMIT 1) t`;
 
 /**
  * Whether event `e` belongs to an earlier life. An event from before the start may also have come too early, which the diagnosis
