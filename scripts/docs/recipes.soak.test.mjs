@@ -125,14 +125,22 @@ it("a subscription is billed by calendar month, on the last day of a shorter one
 });
 
 it.each([
-  ["during a billing", { call: EXTENSIONS[0], forMs: 300_000 }],
-  ["between billings", {}],
-])("a subscription that is stopped %s keeps its month, and ends", async (_, down) => {
-  const { engine, after, send } = await start("subscription", undefined, [], down);
-  await engine.advance(60_000);
-  await send({ type: "STOP" });
-  expect(await after(1)).toEqual(["charge 900", EXTENSIONS[0]]);
-  expect((await engine.client.get("subscription", "s-1")).status).toBe("done");
+  ["before its first charge", {}, undefined, []],
+  ["while the bank is down", { call: "charge 900", forMs: 300_000 }, 60_000, []],
+  ["after a billing's charge", { call: EXTENSIONS[0], forMs: 300_000 }, 60_000, []],
+  ["between billings", {}, 60_000, ["charge 900", EXTENSIONS[0]]],
+  [
+    "during its second billing",
+    { call: EXTENSIONS[1], forMs: 300_000 },
+    31 * DAY_MS + 60_000,
+    ["charge 900", EXTENSIONS[0]],
+  ],
+])("a subscription that is cancelled %s stops billing", async (_, down, afterMs, books) => {
+  const { engine, after } = await start("subscription", undefined, [], down);
+  if (afterMs !== undefined) await engine.advance(afterMs);
+  await engine.client.cancel("subscription", "s-1");
+  expect(await after(100)).toEqual(books);
+  expect((await engine.client.get("subscription", "s-1")).value).toBe("ended");
 });
 
 it("a subscription passes verification", async () => {
