@@ -68,6 +68,14 @@ export interface Publication {
   readonly deferredCause?: DeferredCause;
 }
 
+/** An event that an XState machine sends to a `fromSaga` actor, or to a stopped actor that may have been one. */
+export interface ChildEvent {
+  /** The receiver's serial number. */
+  readonly to: number;
+  readonly type: string;
+  readonly data: JsonValue;
+}
+
 /** The result of one step of an instance, as a pure function of the machine, snapshot and event. */
 export interface StepResult {
   /** The snapshot to store and pass to the next step. */
@@ -98,6 +106,8 @@ export interface StepResult {
    * by id.
    */
   readonly publications: readonly Publication[];
+  /** The events for child sagas, in order. Absent if there are none. */
+  readonly childEvents?: readonly ChildEvent[];
   /** The deferred or kept events that the step has removed without using them. Each becomes a dead letter. */
   readonly unusedEvents?: readonly UnusedEvent[];
 }
@@ -122,6 +132,7 @@ export function joinSteps(first: StepResult, second: StepResult): StepResult {
     entered: [...first.entered, ...second.entered],
     exited: [...first.exited, ...second.exited],
     publications: [...first.publications, ...second.publications],
+    ...(first.childEvents && { childEvents: first.childEvents.concat(second.childEvents ?? []) }),
     effects: [
       ...first.effects.filter(
         (effect) => effect.kind === "action" || !second.stoppedEffects.includes(effect.ref),

@@ -38,7 +38,7 @@ type SagaSnapshot<Results> =
 type SagaActor<Input, Results> = {
   transition(
     snapshot: SagaSnapshot<Results>,
-    event: { type: string },
+    event: { type: string; [field: string]: unknown },
     scope: unknown,
   ): SagaSnapshot<Results>;
   getInitialSnapshot(scope: unknown, input: Input): SagaSnapshot<Results>;
@@ -47,7 +47,7 @@ type SagaActor<Input, Results> = {
 
 /**
  * Actor logic with which an XState machine invokes a saga as its own instance. `onDone` receives the saga's results,
- * and `onError` its failure. Leaving the state cancels the saga with compensation.
+ * and `onError` its failure. `sendTo` sends it an event. Leaving the state cancels the saga with compensation.
  *
  * @param saga - the child, which must be among the project's `machines`
  * @throws {InvalidSagaError} if `saga` is not the result of a builder's `machine()`

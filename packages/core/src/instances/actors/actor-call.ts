@@ -14,6 +14,8 @@ import { errorMessage } from "../../kernel/thrown.ts";
 export const LOG_ACTION = "xstate.log";
 /** The service that passes an event to the `receive` listeners of a callback. */
 export const RECEIVE_ACTION = "xstate.receive";
+/** The event with which a promise or callback fails. */
+export const ACTOR_REJECT = "xstate.promise.reject";
 
 const PACKED = "sagascope$value";
 

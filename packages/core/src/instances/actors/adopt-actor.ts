@@ -4,9 +4,10 @@ import type { ActorSource } from "../../charts/xstate/loaded-machine.ts";
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { createStepRecord, type StepRecord } from "../step-record.ts";
+import { ACTOR_REJECT } from "./actor-call.ts";
 import { withEndedCalls } from "./ended-calls.ts";
 import { sessionIdOf } from "./instance-id.ts";
-import { recordMessage } from "./record-work.ts";
+import { recordChildEvent, recordMessage } from "./record-work.ts";
 import { reducerTransition } from "./reducer-logic.ts";
 import { recordingScope } from "./step-scope.ts";
 import {
@@ -22,8 +23,6 @@ import {
 import { foreignActor, treeScheduler } from "./tree-scheduler.ts";
 import { childRef, ROOT_REF, type StoredActor } from "./tree-snapshot.ts";
 
-/** The event with which a promise or callback fails. */
-export const ACTOR_REJECT = "xstate.promise.reject";
 /**
  * The maximum number of events that actors may send within one step, which stops actors that send each other events
  * endlessly.
@@ -118,7 +117,10 @@ function adoptSystem(run: TreeRun, { system }: LiveActor): void {
       run.failure = { error: new Error(message) };
     } else if (sender !== undefined && target.system !== undefined && target.system !== system) {
       run.failure = { error: foreignActor(run, sender, event) };
-    } else target._send(event);
+    } else {
+      guarded(run, () => recordChildEvent(run, target, event));
+      target._send(event);
+    }
   };
   // XState's `_relay` would also report each event to the inspector. See step-scope.ts for why `relay` is not inline.
   (system as unknown as { _relay: unknown })._relay = relay;

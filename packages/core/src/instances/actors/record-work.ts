@@ -1,23 +1,37 @@
 import type { AnyEventObject } from "xstate";
 import { builtinTypeOf } from "../../charts/builtin-actions.ts";
+import { childOf } from "../../charts/child-mark.ts";
 import type { ActorCall } from "../../charts/logic.ts";
 import { markOf } from "../../charts/markers.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
+import { PROMISE_RESOLVE } from "../../charts/xstate/actor-kind.ts";
 import { inlineNameOf } from "../../charts/xstate/describe-code.ts";
 import { qualified, ROOT_MACHINE } from "../../charts/xstate/loaded-machine.ts";
+import { START_EVENT } from "../../envelope/event-names.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { NotDurableError } from "../../kernel/stored-value.ts";
 import { chartEventName, type MachineEvent } from "../machine-events.ts";
 import type { ExecutedAction } from "../plan-actions.ts";
 import { recordAction } from "../step-record.ts";
 import type { PlannedEffect } from "../step-result.ts";
-import { LOG_ACTION, RECEIVE_ACTION } from "./actor-call.ts";
-import { type Draft, guarded, nameOf, storeIn, type TreeNode, type TreeRun } from "./tree-run.ts";
+import { ACTOR_REJECT, LOG_ACTION, RECEIVE_ACTION } from "./actor-call.ts";
+import {
+  type Draft,
+  guarded,
+  nameOf,
+  serialOf,
+  storeIn,
+  type TreeNode,
+  type TreeRun,
+} from "./tree-run.ts";
 
 /** Built-in actions that only move events and actors within the tree. */
 const INTERNAL_ACTIONS = new Set(
   ["raise", "cancel", "sendTo", "spawnChild", "stopChild", "emit"].map((name) => `xstate.${name}`),
 );
+
+/** The events with which the engine ends a call's actor. */
+const CALL_ENDINGS: ReadonlySet<string> = new Set([PROMISE_RESOLVE, ACTOR_REJECT]);
 
 /**
  * The action executor of a machine's actor. Side effects are recorded at the moment when XState would run them, so a
@@ -63,6 +77,22 @@ function recordSideEffect(run: TreeRun, node: TreeNode, action: ExecutedAction):
 export function recordMessage(run: TreeRun, receiver: TreeNode, event: AnyEventObject): void {
   const message = { src: RECEIVE_ACTION, event, params: undefined, context: {} };
   addAction(run, receiver, message, receiver);
+}
+
+/**
+ * Record an event for a `fromSaga` actor, whether or not it still runs. The stub of a stopped actor does not show
+ * whether it was a saga, so its events are recorded too, and the planner decides.
+ */
+export function recordChildEvent(run: TreeRun, target: object, event: AnyEventObject): void {
+  const node = run.nodes.get(target);
+  if (node !== undefined && childOf(node.source?.logic.config) === undefined) return;
+  const to = serialOf(run, target);
+  const { type, ...fields } = event;
+  if (to === undefined || CALL_ENDINGS.has(type)) return;
+  if (type === START_EVENT)
+    throw new NotDurableError(`'${type}' is reserved for the engine, so it cannot be sent`);
+  const { json: data } = storeIn(run, `event '${type}'`, fields, node === undefined);
+  run.childEvents.push({ to, type, data });
 }
 
 interface SideEffect {

@@ -16,8 +16,8 @@ import { StepFailedError } from "../errors.ts";
 import { chartEventName, type EngineEvent } from "../machine-events.ts";
 import { createStepRecord, dropFinalExits, endMicrostep, type StepRecord } from "../step-record.ts";
 import type { PlannedEffect, StepResult } from "../step-result.ts";
-import { unpackOutput } from "./actor-call.ts";
-import { ACTOR_REJECT, adoptActor } from "./adopt-actor.ts";
+import { ACTOR_REJECT, unpackOutput } from "./actor-call.ts";
+import { adoptActor } from "./adopt-actor.ts";
 import { hideEndedCalls } from "./ended-calls.ts";
 import { keepErrorMasks } from "./error-masks.ts";
 import {
@@ -71,6 +71,7 @@ export function stepTree(
   run.relays = 0;
   run.isOver = false;
   run.actions.length = 0;
+  run.childEvents.length = 0;
   run.endedCalls.length = 0;
   try {
     const root = live && stored ? resume(live, stored) : start(run, stored, event);
@@ -93,6 +94,7 @@ function createRun(
     nodes: new Map(),
     delayed: new Map(),
     actions: [],
+    childEvents: [],
     endedCalls: [],
     nextSerial: 1,
     relays: 0,
@@ -231,8 +233,10 @@ function deliver(
   else {
     const sender = address.from === undefined ? root : nodeOf(run, address.from);
     const receiver = nodeOf(run, address.to);
-    if (sender && receiver && isLive(sender) && isLive(receiver))
-      receiver.actor.send(flatEvent(run, event));
+    if (sender === undefined || !isLive(sender)) return undefined;
+    if (receiver && isLive(receiver)) receiver.actor.send(flatEvent(run, event));
+    else if (event.problem === undefined)
+      run.childEvents.push({ to: address.to, type, data: event.payload ?? {} });
   }
   return undefined;
 }
@@ -317,6 +321,7 @@ function resultOf(
     timers: [...record.timers.values()],
     stoppedTimers: [...record.stoppedTimers],
     publications: record.publications,
+    ...(run.childEvents.length > 0 && { childEvents: [...run.childEvents] }),
   };
 }
 

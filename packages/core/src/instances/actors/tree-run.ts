@@ -7,7 +7,7 @@ import {
   storeValue,
 } from "../../kernel/stored-value.ts";
 import type { StepRecord } from "../step-record.ts";
-import type { PlannedEffect } from "../step-result.ts";
+import type { ChildEvent, PlannedEffect } from "../step-result.ts";
 import type { StoredActor, StoredDelayed } from "./tree-snapshot.ts";
 
 /** XState's `Actor`, with the internal fields that a step reads or replaces. */
@@ -66,6 +66,7 @@ export interface TreeRun {
   delayed: Map<string, StoredDelayed>;
   /** Side effects in order; an event for a callback is dropped if the callback stops in this step. */
   readonly actions: { readonly effect: PlannedEffect; readonly receiver?: TreeNode }[];
+  readonly childEvents: ChildEvent[];
   /** Promises and callbacks that have ended or were stopped in this step. */
   readonly endedCalls: TreeNode[];
   /** See `TreeSnapshot.id`. */

@@ -96,3 +96,14 @@ export function childRef(parentRef: string, id: string): string {
   const escaped = /[%/]/.test(id) ? id.replace(/[%/]/g, encodeURIComponent) : id;
   return parentRef === ROOT_REF ? escaped : `${parentRef}/${escaped}`;
 }
+
+/** A stored actor and all its descendants, each with its ref. */
+export function listActors(
+  actor: StoredActor,
+  ref = ROOT_REF,
+): readonly (readonly [ref: string, actor: StoredActor])[] {
+  const below = Object.entries(actor.children ?? {}).flatMap(([id, { snapshot }]) =>
+    listActors(snapshot, childRef(ref, id)),
+  );
+  return [[ref, actor], ...below];
+}

@@ -32,21 +32,45 @@ export function childCommand(
   env: { readonly clock: Clock; readonly newId: () => string },
   child: InstanceKey,
   { action, parent: { machineId, subject, ...call } }: ParentCommand,
-  { causeEventId, causeDepth, correlationId, traceparent }: CommandCause,
+  cause: CommandCause,
   input?: JsonValue,
 ): EventWrite {
-  const envelope = createEnvelope({
+  return eventForChild(env, child, { machineId, subject }, cause, {
     id: env.newId(),
     type: action === "start" ? START_EVENT : CANCEL_EVENT,
+    data: action === "start" ? input : { reason: `requested by its parent '${machineId}'` },
+    details: JSON.stringify({ action, ...call }),
+  });
+}
+
+interface EventContent {
+  readonly id: string;
+  readonly type: string;
+  readonly data: JsonValue | undefined;
+  /** Set only for a command. */
+  readonly details?: string;
+}
+
+/** An event from a parent, on its child's direct topic. */
+export function eventForChild(
+  env: { readonly clock: Clock },
+  child: InstanceKey,
+  { machineId, subject }: InstanceKey,
+  { causeEventId, causeDepth, correlationId, traceparent }: CommandCause,
+  { id, type, data, details }: EventContent,
+): EventWrite {
+  const envelope = createEnvelope({
+    id,
+    type,
     source: `xsm/${machineId}`,
     subject: child.subject,
     time: env.clock.now().toISOString(),
-    data: action === "start" ? input : { reason: `requested by its parent '${machineId}'` },
+    data,
     causationid: causeEventId,
     correlationid: correlationId,
     extensions: {
       [PARENT_SUBJECT]: subject,
-      [DETAILS]: JSON.stringify({ action, ...call }),
+      ...(details && { [DETAILS]: details }),
       [DEPTH_EXTENSION]: causeDepth + 1,
       ...(traceparent && { traceparent }),
     },
