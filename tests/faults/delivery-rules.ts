@@ -71,8 +71,8 @@ export async function checkChangedSchedule(
 }
 
 /**
- * Require each number to reach its machine exactly once and in order. The callback actor must receive them in order
- * too, but a crash or a lost lease may repeat one.
+ * Require each number to reach its machine exactly once and in order. The callback actor and the action must receive
+ * them in order too, but a crash or a lost lease may repeat one.
  */
 export async function checkSessions(
   { backend }: World,
@@ -86,8 +86,10 @@ export async function checkSessions(
   const violations: string[] = [];
   for (const name of SESSIONS) {
     const { echoed } = Object((await backend.client.get("session", name))?.context);
-    const heard = lines.filter(([session]) => session === name).map(([, n]) => n);
-    for (const [actor, numbers] of Object.entries({ machine: echoed, callback: heard }))
+    const [callback, action] = [name, `${name}/saved`].map((writer) =>
+      lines.filter(([first]) => first === writer).map(([, n]) => n),
+    );
+    for (const [actor, numbers] of Object.entries({ machine: echoed, callback, action }))
       if (`${numbers}` !== `${said}`)
         violations.push(`${actor}: ${name}, of ${saidCount} numbers it received ${numbers}`);
   }

@@ -1,7 +1,7 @@
 // The project that the fault test's workers run. It uses every feature at once, because they share one dispatcher.
 import { appendFileSync } from "node:fs";
 import { env, pid } from "node:process";
-import { defineProject, defineSaga, fromXState } from "@sagascope/core";
+import { defineProject, defineSaga, durableCall, fromXState } from "@sagascope/core";
 import { assign, createMachine, fromCallback, sendParent, sendTo, setup } from "xstate";
 import {
   openCalmPool,
@@ -58,8 +58,14 @@ const shop = describeProject(
   { tickMs: REAL_TICK_MS, defaultTimeoutMs: 6 * REAL_TICK_MS },
 );
 
-/** Passes each number through a child machine, and then to a callback actor. */
+/** Passes each number through a child machine, and then to a callback actor and an action. */
 const session = setup({
+  actions: {
+    async save({ context, event, self }) {
+      if (event.n % 10 === 0 && durableCall(self)?.attempt === 1) throw new Error("deadlock");
+      appendFileSync(socketFile, `${context.name}/saved ${event.n}\n`);
+    },
+  },
   actors: {
     echo: createMachine({
       on: { SAY: { actions: sendParent(({ event }) => ({ ...event, type: "ECHO" })) } },
@@ -82,6 +88,7 @@ const session = setup({
       actions: [
         assign({ echoed: ({ context, event }) => [...context.echoed, event.n] }),
         sendTo("socket", ({ event }) => event),
+        "save",
       ],
     },
   },

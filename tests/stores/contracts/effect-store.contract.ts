@@ -284,6 +284,32 @@ export function effectStoreContract(options: EngineContractOptions): void {
       expect((await state(id))?.late).toEqual({ ...answers[0], more: answers.slice(1) });
     });
 
+    it("name an instance's earliest pending action, in the commit that creates it and on request", async () => {
+      const { lanes, effects } = bench().stores;
+      const action = (src: string, revision: number, ref = `${src}#0`) =>
+        effectWrite(ref, { kind: "action", src, revision });
+      const commit = async (subject: string, ...written: ReturnType<typeof action>[]) =>
+        (await lanes.commit([commitOf(subject, [], { effects: written })])).effects;
+      const unordered = [action("xstate.receive", 1), action("charge", 1, "lookup#1")];
+      const first = await commit("o-1", ...unordered, action("save", 1), action("mail", 1));
+      const later = [
+        await commit("o-1", action("save", 2)),
+        await commit("o-2", action("save", 1)),
+      ];
+      const areNext = [first, ...later].map((own) => own.map((one) => one.isNextAction ?? false));
+      expect(areNext).toEqual([[false, false, true, false], [false], [true]]);
+      const [save, mail] = first.slice(2) as [EffectRecord, EffectRecord];
+      const findNext = () => effects.findNextActions([save, { ...save, subject: "o-3" }]);
+      expect(await findNext()).toMatchObject([{ id: save.id, token: save.token, dueInMs: 0 }]);
+
+      await end({ kind: "effect-dead", effectId: save.id, token: save.token, errors: [failure] });
+      await effects.rescheduleEffect(mail, 600_000, [failure]);
+
+      const [next] = await findNext();
+      expect(next).toMatchObject({ id: mail.id, machineId: mail.machineId, subject: "o-1" });
+      expect(next?.dueInMs).toBeGreaterThan(0);
+    });
+
     it("are not cancelled if they are side-effect actions, have ended, or belong to another subject", async () => {
       const action = await create("mail#0", "action");
       const done = await create("a");

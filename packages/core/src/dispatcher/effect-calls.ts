@@ -12,6 +12,8 @@ export interface EffectCalls {
   holdings(): CallHoldings;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;
+  /** Report that a call's result has left its lane, so that the next action of its instance may start. */
+  noteSettled(effect: EffectRecord): void;
   /** Abort these calls if they are still running, because a step exited the states that invoked them. */
   cancel(machineId: string, subject: string, refs: readonly string[]): void;
   /** Abort these calls if they are still running, because an operator ended them. */

@@ -16,6 +16,7 @@ import type { PreStartEvent } from "./kept-events.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
 import type { LaterWork } from "./later-work.ts";
 import type { LedgerEntry } from "./ledger-entry.ts";
+import type { NextAction } from "./ordered-actions.ts";
 import type {
   ChartRecord,
   CommandRecord,
@@ -274,6 +275,8 @@ export interface EffectStore extends ItemStore {
   saveProgress(effect: EffectRecord, progress: JsonValue): Promise<boolean>;
   /** The latest progress saved by the `call.earlierAttempts` previous calls of the same saga step. */
   findEarlierProgress(effect: EffectRecord): Promise<JsonValue | undefined>;
+  /** The earliest pending action of each of these instances that has one; see `isOrderedAction`. */
+  findNextActions(instances: readonly InstanceKey[]): Promise<readonly NextAction[]>;
   /** Return the ids of those given calls whose subjects are outside these shards. */
   findOutside(ids: readonly string[], shards: readonly number[]): Promise<readonly string[]>;
   /**

@@ -95,6 +95,8 @@ export interface EffectRecord {
   readonly queue?: string;
   /** The id of the permit, if the service's limits admitted this attempt. */
   readonly permitId?: string;
+  /** Set by the commit that creates an action, if its instance has no earlier pending one. */
+  readonly isNextAction?: true;
   /** Set while the call waits for its provider to finish it. */
   readonly pending?: PendingState | undefined;
   /**

@@ -42,7 +42,7 @@ export interface EngineAssembly {
   readonly limits: readonly ServiceLimit[];
   /** Start the calls that were leased to this worker by a write whose response was lost. */
   startLostCalls(): Promise<void>;
-  /** Start the due calls of these shards, and the messages whose turn has come. @returns whether there were any */
+  /** Start the due calls of these shards, and the messages and actions whose turn has come. @returns whether there were any */
   claimCalls(shards: readonly number[]): Promise<boolean>;
 }
 
@@ -120,6 +120,9 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
       effects.start(await lost.find([...effects.heldIds(), ...heldEffectIds()]));
     },
     claimCalls: async (shards) =>
-      (await effects.deliverMessages(shards)) + (await claimStored(shards)) > 0,
+      (await effects.deliverMessages(shards)) +
+        (await claimStored(shards)) +
+        (await effects.deliverActions()) >
+      0,
   };
 }

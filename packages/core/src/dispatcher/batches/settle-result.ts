@@ -9,7 +9,9 @@ import type { BatchResult } from "./batch-result.ts";
 export interface ResultSettling {
   readonly lanes: Lanes;
   /** Controls service calls in flight. Undefined before the engine has started, when there are none. */
-  readonly effects: Pick<EffectCalls, "cancel" | "noteStep" | "recordLate"> | undefined;
+  readonly effects:
+    | Pick<EffectCalls, "cancel" | "noteStep" | "noteSettled" | "recordLate">
+    | undefined;
   readonly nowMs: number;
   /** Delay before held work is retried. */
   readonly holdMs: number;
@@ -63,6 +65,7 @@ export function settleResult(settling: ResultSettling, result: BatchResult): voi
   } else {
     lanes.putBack(work, nowMs + holdMs);
   }
+  if (work.kind === "effect-result" && result.kind !== "held") effects?.noteSettled(work.effect);
 }
 
 function settleCommitted(

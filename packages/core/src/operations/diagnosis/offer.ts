@@ -29,6 +29,7 @@ export function offer(
 ): readonly SuggestedAction[] {
   return actions.flatMap((action) => {
     const { request } = action;
+    if (repeatsOvertakenAction(facts, request)) return [];
     const target = targetOf(facts, request);
     if (target === undefined) return action;
     const isAllowed = (answer?: Answer): boolean =>
@@ -37,6 +38,14 @@ export function offer(
     if (answers ? answers.length === 0 : !isAllowed()) return [];
     return { ...action, ...(answers && { answers }), request: bound(target, request) };
   });
+}
+
+function repeatsOvertakenAction({ letters }: SubjectFacts, request: SuggestedRequest): boolean {
+  const letterId =
+    request.kind === "instance"
+      ? request.action.kind === "resume" && request.action.letterId
+      : request.kind === "replay" && request.target.letterId;
+  return letters.some(({ id, isOvertaken }) => isOvertaken && id === letterId);
 }
 
 function targetOf(facts: SubjectFacts, request: SuggestedRequest): Target | undefined {

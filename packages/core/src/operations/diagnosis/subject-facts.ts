@@ -184,6 +184,8 @@ export interface LetterFacts {
   readonly thrown?: string | undefined;
   /** Its call, while that is dead-lettered, if it sends a key. Not masked, and never shown. */
   readonly deadCall?: PastCall | undefined;
+  /** Set for an action whose replay needs force, because a later action of its instance has run. */
+  readonly isOvertaken?: boolean | undefined;
   /** Set while an operator's retry of its call is running. */
   readonly isRetrying?: boolean | undefined;
   /** For an unknown outcome: its step or item, such as `pay[2]`. */

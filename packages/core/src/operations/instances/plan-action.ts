@@ -14,6 +14,7 @@ import { planRestart } from "../failures/plan-restart.ts";
 import type { Finding } from "../findings.ts";
 import { checkKeys, repeatByCall } from "../keys/check-keys.ts";
 import { keysOfCall } from "../keys/repeated-keys.ts";
+import { laterActionFindings } from "../letters/later-action-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { followCutCalls } from "./accepted-calls.ts";
 import type { ActionContext, InstancePlan, Situation } from "./action-context.ts";
@@ -100,7 +101,11 @@ async function planKindOfAction(
         const child = checkRestartOfCall(deps, instance, call);
         if (child !== undefined) children.set(call.ref, child);
       }
-      return now(() => planResume({ ...resume, ofKeys }, target, { earlier: step, children }));
+      const ofOrder =
+        target.kind === "call" ? laterActionFindings(facts.member(instance), target.call) : [];
+      return now(() =>
+        planResume({ ...resume, ofKeys }, target, { earlier: step, children, ofOrder }),
+      );
     }
     case "migrate": {
       const migration = await loadMigration(deps, instance, action);

@@ -52,6 +52,8 @@ interface ResumeFacts {
   readonly earlier: EarlierStep | undefined;
   /** The failed children of the calls to repeat, by ref. */
   readonly children: ReadonlyMap<string, ChildRestart>;
+  /** The result of `laterActionFindings`, if the target is a call. */
+  readonly ofOrder: readonly Finding[];
 }
 
 /**
@@ -75,7 +77,7 @@ export function planResume(
       return refusedPlan(situation.command, reportOf(situation, found));
     }
     case "call":
-      return planCallAgain(situation, target, facts.children.get(target.call.ref));
+      return planCallAgain(situation, target, facts);
     case "request":
       return planRequestAgain(situation, target);
     case "timer":
@@ -88,9 +90,10 @@ export function planResume(
 function planCallAgain(
   situation: Resume,
   { call }: TargetOf<"call">,
-  child: ChildRestart | undefined,
+  { children, ofOrder }: ResumeFacts,
 ): InstancePlan {
   const { command, instance, lookup, read } = situation;
+  const child = children.get(call.ref);
   const letter = situation.work.letters.find(({ effectId }) => effectId === call.id);
   const repeat = { instance, call, letter, child, read, parent: situation.family?.parent };
   const repeated = lookup.kind === "found" ? predictRepeat(lookup.runtime, repeat) : undefined;
@@ -101,7 +104,7 @@ function planCallAgain(
     versionFinding(lookup),
     finding("Service call", "fine", detail),
     ...(repeated?.findings ?? []),
-    ...(call.kind === "action" ? [] : contradictionFindings(read, "refusal")),
+    ...(call.kind === "action" ? ofOrder : contradictionFindings(read, "refusal")),
   ]);
   if (base.refusals.length > 0 || repeated === undefined) return refusedPlan(command, base);
   const effects = repeated.isMade ? [reportedCall(call)] : [];

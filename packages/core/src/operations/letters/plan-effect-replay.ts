@@ -30,6 +30,7 @@ import { checkedFieldOf, checkKeys, isChecked, repeatByCall } from "../keys/chec
 import { contradictionFindings, holdOf } from "../ledger/contradiction-findings.ts";
 import type { Planning } from "../operation-dependencies.ts";
 import { IN_FLIGHT, type Performed, type Proposal } from "./conclude.ts";
+import { laterActionFindings } from "./later-action-findings.ts";
 import type { ReplayBranch, ReplayReport } from "./replay-report.ts";
 
 /**
@@ -67,7 +68,10 @@ export function planEffectReplay(
   const ofKeys = checkKeys(deps.facts, keys, repeatByCall(command));
   const { findings, branches, isMade } = predictRepeat(lookup.runtime, repeat);
   const { kind, src, ref, idempotencyKey } = effect;
-  const ofLedger = kind === "action" ? [] : contradictionFindings(member.read, "refusal");
+  const ofKind =
+    kind === "action"
+      ? laterActionFindings(member, effect)
+      : contradictionFindings(member.read, "refusal");
   const prediction = {
     outcome: "retrying" as const,
     machineVersion: lookup.runtime.version,
@@ -80,7 +84,7 @@ export function planEffectReplay(
     audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
   });
   return {
-    findings: [...checks, ...ofKeys, ...findings, ...ofLedger],
+    findings: [...checks, ...ofKeys, ...findings, ...ofKind],
     facts,
     prepare: () => ({ prediction, perform }),
   };

@@ -25,10 +25,21 @@ function setUp(seed: number, suspectShare = 0) {
   const socket = fromCallback<AnyEventObject>(({ receive }) =>
     receive((event) => void heard.get(event.name)?.push(event.n)),
   );
-  const session = setup({ actors: { socket } }).createMachine({
+  const saved = new Map<string, number[]>(SUBJECTS.map((name) => [name, []]));
+  const failed = new Set<string>();
+  /** An action that takes a random time, and sometimes fails once. */
+  const save = async ({ event: { name, n } }: { event: AnyEventObject }) => {
+    await pause();
+    if (random() < 0.1 && !failed.has(`${name} ${n}`)) {
+      failed.add(`${name} ${n}`);
+      throw new Error("deadlock detected");
+    }
+    saved.get(name)?.push(n);
+  };
+  const session = setup({ actors: { socket }, actions: { save } }).createMachine({
     id: "session",
     invoke: { id: "socket", src: "socket" },
-    on: { SAY: { actions: sendTo("socket", ({ event }) => event) } },
+    on: { SAY: { actions: [sendTo("socket", ({ event }) => event), "save"] } },
   });
   const project = defineProject({
     name: "chat",
@@ -106,8 +117,9 @@ function setUp(seed: number, suspectShare = 0) {
       }
     },
     async expectAllHeard() {
-      await vi.advanceTimersByTimeAsync(20_000);
+      await vi.advanceTimersByTimeAsync(60_000);
       expect([...heard.values()]).toEqual(SUBJECTS.map(() => sent));
+      expect([...saved.values()]).toEqual(SUBJECTS.map(() => sent));
       expect(db.openEffects.rows()).toHaveLength(SUBJECTS.length);
     },
   };
@@ -116,25 +128,28 @@ function setUp(seed: number, suspectShare = 0) {
 it.each([
   ["across rolling deploys", 0],
   ["if some are suspected of crashing workers, and so are delivered in isolation", 0.4],
-])("a callback receives each message once and in order %s", async (_, suspectShare) => {
-  await fc.assert(
-    fc.asyncProperty(fc.nat(), async (seed) => {
-      vi.clearAllTimers();
-      const { startWorker, talk, expectAllHeard } = setUp(seed, suspectShare);
-      let worker = await startWorker();
-      for (let deploy = 0; deploy < 2; deploy += 1) {
-        await talk(6);
-        const old = worker;
-        worker = await startWorker();
-        await talk(seed % 15);
-        void old.stop();
-      }
-      await talk(15);
-      await expectAllHeard();
-    }),
-    { numRuns: sized(6, 150), endOnFailure: true },
-  );
-});
+])(
+  "messages to a callback, and actions, take effect once and in order %s",
+  async (_, suspectShare) => {
+    await fc.assert(
+      fc.asyncProperty(fc.nat(), async (seed) => {
+        vi.clearAllTimers();
+        const { startWorker, talk, expectAllHeard } = setUp(seed, suspectShare);
+        let worker = await startWorker();
+        for (let deploy = 0; deploy < 2; deploy += 1) {
+          await talk(6);
+          const old = worker;
+          worker = await startWorker();
+          await talk(seed % 15);
+          void old.stop();
+        }
+        await talk(15);
+        await expectAllHeard();
+      }),
+      { numRuns: sized(6, 150), endOnFailure: true },
+    );
+  },
+);
 
 it("messages to a callback that stays on its worker need no extra query", async () => {
   const { startWorker, talk, expectAllHeard, calls } = setUp(1);

@@ -1,5 +1,7 @@
+import { isOrderedAction } from "../../../ports/ordered-actions.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
+import { findNextAction } from "../effects/next-action.ts";
 import { putEffect } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -42,6 +44,9 @@ export function writeEffects(
       replay: effect.replay,
     };
     putEffect(db, row);
-    return isQueued ? [] : toEffectRecord(db, row);
+    if (isQueued) return [];
+    const record = toEffectRecord(db, row);
+    const isNext = isOrderedAction(row) && findNextAction(db, row)?.id === record.id;
+    return isNext ? { ...record, isNextAction: true } : record;
   });
 }

@@ -17,6 +17,7 @@ import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
 import { countDueCalls, takeOnly } from "./due-calls.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import { memoryItemStore } from "./memory-item-store.ts";
+import { findNextAction } from "./next-action.ts";
 import { putEffect } from "./put-effect.ts";
 import { pauseTimeouts, restartTimeout, startTimeout, timeoutsOf } from "./step-timeouts.ts";
 import { toEffectRecord } from "./to-effect-record.ts";
@@ -132,6 +133,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         .find(({ progress }) => progress !== undefined)?.progress;
       return saved === undefined ? undefined : readJson(saved);
     },
+
+    findNextActions: async (instances) => instances.flatMap((key) => findNextAction(db, key) ?? []),
 
     findOutside: async (ids, shards) =>
       ids.filter((id) => !shards.includes(db.effects.get(id)?.shard ?? -1)),

@@ -1,9 +1,12 @@
 import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import { findCachedText } from "../../../kernel/result-texts.ts";
+import { laneKey } from "../../../planner/work/work.ts";
+import { isOrderedAction } from "../../../ports/ordered-actions.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
 import { inMs } from "../effects/effect-row.ts";
+import { nextActionSql } from "../effects/next-actions.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
 import { overRows, type Row, splitLargeRows } from "../over-rows.ts";
 import { storedCallText } from "../results/refer-to-results.ts";
@@ -43,6 +46,13 @@ const insertSql = (rows: string): string => `
   RETURNING id, ${inMs("created_at")}`;
 
 const insertEffects = overRows(WRITE_EFFECTS, COLUMNS, insertSql);
+
+/** Also returns whether an action's instance had no pending action before this statement, which saves a query. */
+const insertWithActions = overRows(
+  WRITE_EFFECTS,
+  COLUMNS,
+  (rows) => `${insertSql(rows)}, kind = 'action' AND NOT EXISTS (${nextActionSql("effect")})`,
+);
 
 /** Stands for the saga's input in a call's texts. JSON text never contains this character. */
 const INPUT_MARK = 0x1f;
@@ -93,7 +103,11 @@ export function writeEffects(
   let at = 0;
   const inserts = splitLargeRows(requested.map(rowOf)).map((group) => {
     const input = findCachedText(requested[at]?.effect.call.context.input) ?? "";
+    const hasAction = requested
+      .slice(at, at + group.length)
+      .some(({ effect }) => isOrderedAction(effect));
     at += group.length;
+    if (hasAction) return insertWithActions(group, ...lease);
     if (input.length < SENT_ONCE_LENGTH_MIN) return insertEffects(group, ...lease);
     const marked = group.map((row) => row.map((value) => withInputMarks(value, input)));
     return insertWithInput(marked, ...lease, input);
@@ -169,8 +183,15 @@ export function writtenEffects(
   rows: readonly TextRow[],
 ): readonly EffectRecord[] {
   const sorted = rows.toSorted(([one], [other]) => Number(one) - Number(other));
+  // The insert does not see its own rows, so only an instance's first new action can be its next one.
+  const withAction = new Set<string>();
   return requested
-    .map(({ commit, effect }, at) => toRecord(commit, effect, sorted[at] ?? []))
+    .map(({ commit, effect }, at): EffectRecord => {
+      const record = toRecord(commit, effect, sorted[at] ?? []);
+      if (!isOrderedAction(effect) || withAction.has(laneKey(commit))) return record;
+      withAction.add(laneKey(commit));
+      return sorted[at]?.[2] === "t" ? { ...record, isNextAction: true } : record;
+    })
     .filter((_, at) => !requested[at]?.effect.isQueued);
 }
 

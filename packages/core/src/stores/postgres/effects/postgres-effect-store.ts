@@ -31,6 +31,7 @@ import {
   REVERT_LEASE_SQL,
 } from "./lease-effects.ts";
 import { postgresLimitedCalls } from "./limited-calls.ts";
+import { findNextActions } from "./next-actions.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
 const IN_ORDER = `
@@ -210,6 +211,8 @@ export function postgresEffectStore(
         owner.workerId,
       ]);
     },
+
+    findNextActions: (instances) => findNextActions(sql, instances),
 
     findOutside: async (ids, shards) => {
       const rows = await sql.query<{ id: string }>("find calls of other shards", FIND_OUTSIDE, [

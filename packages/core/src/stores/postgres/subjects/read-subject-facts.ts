@@ -167,6 +167,7 @@ export async function readSubjectFacts(
       effectId: letter.effectId ?? undefined,
       revision: letter.revision ?? undefined,
       reason: letter.reason ?? undefined,
+      isOvertaken: letter.isOvertaken || undefined,
       isRetrying: letter.isRetrying || undefined,
       lastSeenAt: new Date(letter.lastSeenAt),
     }),

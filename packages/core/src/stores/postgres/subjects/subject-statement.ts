@@ -1,5 +1,6 @@
 import { PENDING_STATE } from "../effects/effect-row.ts";
 import { CALL_IS_LIMITED, IN_SHARED_LIMIT } from "../effects/list-limits.ts";
+import { IS_OVERTAKEN_ACTION } from "../effects/next-actions.ts";
 import { countInFlight, countInWindow } from "../effects/permit-counts.ts";
 import { childOfCall } from "../instances/family-sql.ts";
 import { isInLife, isOwnEvent, isOwnStep } from "../instances/life-sql.ts";
@@ -99,6 +100,7 @@ const LETTERS = `
   SELECT id, machine_id AS "machineId", subject, consumer, source, event_type AS "eventType", effect_id::text AS "effectId",
          failed_consumer AS "failedConsumer", work_key AS "workKey", revision, reason, attempts, occurrences, errors, cause_title AS title, last_seen_at AS "lastSeenAt",
          EXISTS (SELECT FROM sagascope.effect e WHERE e.id = d.effect_id AND e.status = 'pending') AS "isRetrying",
+         EXISTS (SELECT FROM sagascope.effect e WHERE e.id = d.effect_id AND ${IS_OVERTAKEN_ACTION}) AS "isOvertaken",
          (SELECT to_json(r) FROM (
             SELECT ${CALL_COLUMNS}, sagascope.whole(e.call) AS "wholeCall" FROM sagascope.effect e
             WHERE e.id = d.effect_id AND e.status = 'dead') r) AS dead

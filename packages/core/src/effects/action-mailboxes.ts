@@ -1,0 +1,104 @@
+import { laneKey } from "../planner/work/work.ts";
+import type { EffectStore, InstanceKey } from "../ports/engine-store.ts";
+import { isOrderedAction } from "../ports/ordered-actions.ts";
+import type { EffectRecord } from "../ports/records.ts";
+
+/** How soon a released action is claimed again, if its predecessor runs on another worker or waits for a limit. */
+const RELEASE_MS_MIN = 500;
+/** The longest release, because an operator may end the predecessor during its backoff. */
+const RELEASE_MS_MAX = 60_000;
+
+/**
+ * Runs the side-effect actions of each instance one at a time, in order. Only the store knows whether an earlier action
+ * is still pending, so it decides which is next. An action waits here, under its lease, only while this worker holds its
+ * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits.
+ */
+export interface ActionMailboxes {
+  /** Keep an action that must wait for its turn. Every leased call must be passed. @returns whether it was kept */
+  keeps(effect: EffectRecord): boolean;
+  /** Report that this worker no longer holds a call, because it has ended or waits for a retry. */
+  noteEnd(effect: EffectRecord): void;
+  /** Check every mailbox again, in case a predecessor has left this worker without an attempt. */
+  checkAll(): void;
+  /** Whether `deliverNext` has a mailbox to check. */
+  hasUnchecked(): boolean;
+  /** Ask the store which actions are next, in one query, and pass them to `deliver`. @returns their number */
+  deliverNext(deliver: (actions: readonly EffectRecord[]) => void): Promise<number>;
+  waiting(): readonly EffectRecord[];
+  remove(matches: (action: EffectRecord) => boolean): readonly EffectRecord[];
+}
+
+interface ActionMailboxDependencies {
+  readonly store: Pick<EffectStore, "findNextActions">;
+  /** The calls that run on this worker, wait for one of its slots, or have an uncommitted result. */
+  readonly listHeldIds: () => readonly string[];
+  readonly release: (actions: readonly EffectRecord[], delayMs: number) => void;
+  /** Called when `deliverNext` may find actions. */
+  readonly onWaiting: () => void;
+}
+
+export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMailboxes {
+  /** The waiting actions by instance, and then by id. No mailbox is empty. */
+  const boxes = new Map<string, Map<string, EffectRecord>>();
+  const unchecked = new Map<string, InstanceKey>();
+
+  const check = ({ machineId, subject }: InstanceKey): void => {
+    if (unchecked.size === 0) deps.onWaiting();
+    unchecked.set(laneKey({ machineId, subject }), { machineId, subject });
+  };
+
+  const take = (action: EffectRecord): EffectRecord => {
+    const box = boxes.get(laneKey(action));
+    if (box?.delete(action.id) && box.size === 0) boxes.delete(laneKey(action));
+    return action;
+  };
+
+  const waiting = () => [...boxes.values()].flatMap((box) => [...box.values()]);
+
+  return {
+    keeps(effect) {
+      if (!isOrderedAction(effect) || effect.isNextAction) return false;
+      const box = boxes.get(laneKey(effect)) ?? new Map<string, EffectRecord>();
+      boxes.set(laneKey(effect), box.set(effect.id, effect));
+      check(effect);
+      return true;
+    },
+
+    noteEnd(effect) {
+      if (effect.kind === "action" && boxes.has(laneKey(effect))) check(effect);
+    },
+
+    checkAll: () => waiting().forEach(check),
+
+    hasUnchecked: () => unchecked.size > 0,
+
+    async deliverNext(deliver) {
+      if (unchecked.size === 0) return 0;
+      const asked = new Map(unchecked);
+      unchecked.clear();
+      const found = await deps.store.findNextActions([...asked.values()]).catch((error) => {
+        for (const [key, instance] of asked) unchecked.set(key, instance);
+        throw error;
+      });
+      const nextByInstance = new Map(found.map((next) => [laneKey(next), next]));
+      const held = new Set<string | undefined>(deps.listHeldIds());
+      const ready: EffectRecord[] = [];
+      for (const key of asked.keys()) {
+        const [box, next] = [boxes.get(key), nextByInstance.get(key)];
+        const own = next && box?.get(next.id);
+        if (own !== undefined && own.token === next?.token) ready.push(take(own));
+        // If the mailbox was marked during the query, the answer may be outdated, and the next query decides.
+        else if (box !== undefined && !unchecked.has(key) && !held.has(next?.id)) {
+          const delayMs = Math.min(Math.max(next?.dueInMs ?? 0, RELEASE_MS_MIN), RELEASE_MS_MAX);
+          deps.release([...box.values()].map(take), delayMs);
+        }
+      }
+      deliver(ready);
+      return ready.length;
+    },
+
+    waiting,
+
+    remove: (matches) => (boxes.size === 0 ? [] : waiting().filter(matches).map(take)),
+  };
+}
