@@ -17,6 +17,7 @@ import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memor
 
 const HOUR_MS = 3_600_000;
 const APPROVAL = { type: "APPROVE", by: "ada" };
+const SECOND_APPROVAL = { type: "APPROVE", by: "bob" };
 const BOOK = { id: "child", src: "book", input: {} };
 const spawnBooking = assign({ child: ({ spawn }) => spawn("book", { id: "child", input: {} }) });
 const toStoredChild = sendTo(({ context }) => context.child as AnyActorRef, APPROVAL);
@@ -63,6 +64,20 @@ it.each([
     "a delayed sendTo",
     { invoke: BOOK, on: { APPROVE: { actions: sendTo("child", APPROVAL, { delay: 1_000 }) } } },
   ],
+  [
+    "a sendTo in the transition that invokes it",
+    {
+      initial: "idle",
+      states: {
+        idle: { on: { APPROVE: "booking" } },
+        booking: { invoke: BOOK, entry: sendTo("child", APPROVAL) },
+      },
+    },
+  ],
+  [
+    "a sendTo in the transition that spawns it",
+    { on: { APPROVE: { actions: [spawnBooking, toStoredChild] } } },
+  ],
 ])("a child saga receives an event through %s", async (_, shape) => {
   const { send } = await startTrip(shape);
   expect(await send(APPROVAL)).toEqual({ approvers: ["ada"], letters: [] });
@@ -101,7 +116,7 @@ it.each([
       APPROVE: { actions: toStoredChild },
       STOP: { actions: stopChild("child") },
       OTHER: { actions: assign({ hasMoved: true }) },
-      LATE: { actions: sendTo(({ context }) => context.child, { type: "APPROVE", by: "bob" }) },
+      LATE: { actions: sendTo(({ context }) => context.child, SECOND_APPROVAL) },
     },
   });
   expect(await send({ type }, { type: "OTHER" }, { type: "LATE" })).toEqual({

@@ -118,6 +118,9 @@ export function causedBy(
     effects: step.effects.map((effect) => ({ ...effect, deferredCause })),
     timers: step.timers.map((timer) => ({ ...timer, deferredCause })),
     publications: step.publications.map((publication) => ({ ...publication, deferredCause })),
+    ...(step.childEvents && {
+      childEvents: step.childEvents.map((sent) => ({ ...sent, deferredCause })),
+    }),
   };
 }
 

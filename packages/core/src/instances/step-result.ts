@@ -74,6 +74,8 @@ export interface ChildEvent {
   readonly to: number;
   readonly type: string;
   readonly data: JsonValue;
+  /** Set if a deferred event led to it, rather than the event of the step. */
+  readonly deferredCause?: DeferredCause;
 }
 
 /** The result of one step of an instance, as a pure function of the machine, snapshot and event. */

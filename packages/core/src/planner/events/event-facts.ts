@@ -87,6 +87,7 @@ function changesNothing({ snapshot }: Position, step: StepResult): boolean {
   return (
     step.transitions.every(({ to, actions }) => to.length + actions.length === 0) &&
     step.effects.length + step.publications.length === 0 &&
+    step.childEvents === undefined &&
     isDeepStrictEqual(snapshotContext(snapshot), snapshotContext(step.snapshot))
   );
 }

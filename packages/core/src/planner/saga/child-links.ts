@@ -86,15 +86,21 @@ export function trackInvokedSagas(
   }
   const revision = (instance?.revision ?? 0) + 1;
   // An event for an ended saga is published too, so that the saga reports it.
-  const sent = childEvents.flatMap(({ to, type, data }, at) => {
+  const sent = childEvents.flatMap(({ to, type, data, deferredCause }, at) => {
     const child = bySerial.get(to);
     if (child === undefined) return [];
     const id = derivedUuid([child.subject, revision, at]);
-    return eventForChild(env, child, { machineId, subject }, cause, { id, type, data });
+    return eventForChild(
+      env,
+      child,
+      { machineId, subject },
+      { ...cause, ...deferredCause },
+      { id, type, data },
+    );
   });
   const links = { sagas: Object.fromEntries(sagas), ...endedSagasOf(snapshot, bySerial, sagas) };
   return {
-    snapshot: { ...(snapshot as JsonObject), ...links } as JsonValue,
+    snapshot: { ...(snapshot as JsonObject), ...links } as unknown as JsonValue,
     events: [...sent, ...undos],
   };
 }
