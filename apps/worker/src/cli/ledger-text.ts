@@ -66,7 +66,7 @@ function rowOf({ entry, depth }: Row): string[] {
     compensation?.source === "lookup" && "compensation found by lookup",
     pending ? pendingNote(entry, pending.until) : entry.isPending && openNote(entry),
     entry.isContradicted && "contradicted by its provider",
-    entry.isSuperseded && "earlier key",
+    entry.isMissed ? "missed event" : entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
   return [

@@ -246,14 +246,16 @@ function onUnknownOutcome(step: AdvisedStep<"unknown-outcome">): StepAdvice {
   const situation = `the step ${hasSucceeded ? "took" : "may have taken"} effect`;
   const notes = present(
     step.isFollowed && "The provider may still finish the step, so lookups continue.",
-    step.isDuplicate &&
-      "The step has also run under another key, so this effect would be a duplicate.",
+    step.mayBeRepeat
+      ? "An event with equal data has been taken or undone, so this one may be a repeat. If it is not, force a replay to undo it."
+      : step.isDuplicate &&
+          `The step has also ${step.isMissed ? "taken another event" : "run under another key"}, so this effect would be a duplicate.`,
     compensation === "sent" && "Its compensation was sent, so wait for the reply.",
   );
   const advise = (...actions: AdvisedAction[]): StepAdvice => ({ situation, notes, actions });
   const resolve = answer(
     hasSucceeded
-      ? "To keep the step, or once you have undone it by hand, resolve the dead letter with that answer."
+      ? `To keep ${step.isMissed ? "its effect" : "the step"}, or once you have undone it by hand, resolve the dead letter with that answer.`
       : "Look the step up in its service, and resolve the dead letter with what became of it.",
     step.isMachineCall && hasSucceeded ? ["kept", "undone"] : ANSWERS,
   );

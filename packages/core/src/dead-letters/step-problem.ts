@@ -55,6 +55,10 @@ interface UnknownOutcome {
   readonly wasKept?: true | undefined;
   /** Set if the call succeeded, and the saga ended it because its result was not stored. */
   readonly isResultLost?: true | undefined;
+  /** Set if the step is a wait, and the dead letter holds an event that it did not take. */
+  readonly isMissed?: true | undefined;
+  /** With `isMissed`: an event with equal data has been taken or undone, so that only a forced replay compensates this one. */
+  readonly mayBeRepeat?: true | undefined;
   /** Set if a restart kept the step, and the new run went on without it. */
   readonly isUnused?: true | undefined;
   /** Set while its provider may still finish the step or its compensation. */

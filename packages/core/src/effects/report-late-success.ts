@@ -36,7 +36,7 @@ import { type CallStatus, groupRefOf, itemRef } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { findStepCall, firstRevisionOf, skipAnswersOf } from "../ports/saga-snapshot.ts";
-import { abandonedCallOf } from "../ports/saga-work-keys.ts";
+import { abandonedCallOf, missedEventOf } from "../ports/saga-work-keys.ts";
 import { type Settlement, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import type { CallStep } from "../sagas/saga-model.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
@@ -224,7 +224,8 @@ async function outcomeOfCompensation(
   news: News,
 ): Promise<UnknownOutcome | undefined> {
   const { idempotencyKey: confirms, call: undoing } = effect;
-  const step = saga?.calls.get(entry.step);
+  const missed = undoing.replays && missedEventOf(undoing.replays);
+  const step = missed ? { name: missed.step, src: effect.src } : saga?.calls.get(entry.step);
   if (step === undefined) return undefined;
   const records = await readStepRecords(lanes, effect);
   const ref = entry.item === undefined ? step.name : itemRef(step.name, entry.item);
@@ -234,7 +235,7 @@ async function outcomeOfCompensation(
   const own = records.calls.filter(({ idempotencyKey }) => idempotencyKey === confirms);
   if (news.kind === "replayed") {
     const { isSecondUndo } = decideStep(stepHistoryOf({ instance, records }, entry, { confirms }));
-    return isSecondUndo ? { call, evidence: { kind: "undone-twice" } } : undefined;
+    return isSecondUndo ? { call, missed, evidence: { kind: "undone-twice" } } : undefined;
   }
   if (news.kind === "repeated") {
     const isNew = !keyOutcomeOf(own).hasSucceeded;
@@ -242,13 +243,13 @@ async function outcomeOfCompensation(
     const isOpen = records.letters.some((one) => one.id === entry.deadLetterId && !one.resolution);
     return decideStep(history).isCleared || isOpen
       ? undefined
-      : { call, evidence: { kind: "undo-spent" } };
+      : { call, missed, evidence: { kind: "undo-spent" } };
   }
   if (own.some((one) => one.status === "pending" || hasServiceResult(one))) return undefined;
   const isAbove = await isUndoneAbove(lanes, instance);
   const history = stepHistoryOf({ instance, records }, entry, { confirms, isUndoneAbove: isAbove });
   const judged = judgeLateUndo(history, entry, records.letters);
-  return judged && { call, ...judged };
+  return judged && { call, missed, ...judged };
 }
 
 /** A chart retries a step with new calls. Those that share a key also share the dead letter of the first one's revision. */

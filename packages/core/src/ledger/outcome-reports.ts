@@ -1,6 +1,6 @@
 import type { LetterFacts } from "../dead-letters/build-letter.ts";
 import type { EffectRecord, PastLetter } from "../ports/records.ts";
-import type { RequestLetterKey } from "../ports/saga-work-keys.ts";
+import type { MissedEvent, RequestLetterKey } from "../ports/saga-work-keys.ts";
 import type { UndoReport } from "./step-history/step-decision.ts";
 
 /** Why a saga cannot account for a call or request. */
@@ -48,6 +48,8 @@ export type UnknownOutcome = Judgement &
     | {
         /** `revision` is that of the first attempt with the call's idempotency key, and `attempts` counts them all. */
         readonly call: Pick<EffectRecord, "ref" | "src" | "revision" | "attempts" | "causeEventId">;
+        /** Set if the call compensates an event that a wait has missed, whose dead letter then gets the report. */
+        readonly missed?: MissedEvent | undefined;
       }
     | {
         readonly request: RequestLetterKey & { readonly step: string };

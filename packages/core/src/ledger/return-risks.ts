@@ -40,7 +40,7 @@ export function returnRisksOf(
   const riskOf = (entry: LedgerEntry): ReturnRisk | undefined => {
     const { key = "", compensation, state, answer } = entry;
     const step = findStep(saga, entry.step);
-    if (step === undefined || entry.isReadOnly) return undefined;
+    if (step === undefined || entry.isReadOnly || entry.isMissed) return undefined;
     const progress = progressOf(step, then);
     const firstCall = firstCalls.get(key);
     const mayBeInEffect = standingOf(entry) !== "cleared";

@@ -14,7 +14,7 @@ export function keysToReuse(
   instance: InstanceRecord,
   ledger: readonly LedgerEntry[],
 ): ReusedKeys {
-  const uncleared = ledger.filter((entry) => standingOf(entry) !== "cleared");
+  const uncleared = ledger.filter(isReusable);
   const byStep = saga.steps.flatMap(({ name, kind }) => {
     const own = uncleared.filter(
       ({ step, item }) => step === name && (item !== undefined) === (kind === "forEach"),
@@ -39,11 +39,16 @@ export function refusalsToRepeat(
   ledger: readonly LedgerEntry[],
 ): readonly { readonly step: string; readonly key: string; readonly keptStep: string }[] {
   const keepsKey = (step: string): boolean =>
-    ledger.some((entry) => entry.step === step && standingOf(entry) !== "cleared");
+    ledger.some((entry) => entry.step === step && isReusable(entry));
   return steps.flatMap(({ name: step, continueOn }, at) => {
     if (continueOn !== "refusal" || keepsKey(step)) return [];
     const { state, key } = ledger.findLast((entry) => entry.step === step) ?? {};
     const keptStep = steps.slice(at + 1).find(({ name }) => keepsKey(name))?.name;
     return state === "refused" && key && keptStep ? { step, key, keptStep } : [];
   });
+}
+
+/** A missed event is not delivered again, so no run uses its key. */
+function isReusable(entry: LedgerEntry): boolean {
+  return standingOf(entry) !== "cleared" && !entry.isMissed;
 }

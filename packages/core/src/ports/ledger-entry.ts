@@ -46,7 +46,7 @@ export interface LedgerEntry {
   readonly step: string;
   /** The index of a `forEach` item. */
   readonly item?: number;
-  /** The idempotency key or request id. Absent for a `waitFor`, and if no call of the step is stored. */
+  /** The idempotency key or request id. Absent for the event that a `waitFor` took, and if no call of the step is stored. */
   readonly key?: string;
   /**
    * - `applied`: it took effect, and has not been compensated.
@@ -86,8 +86,10 @@ export interface LedgerEntry {
   readonly followed?: "step" | "compensation";
   /** Set if the saga counts on the step, although its provider has refused it, or has confirmed a compensation. */
   readonly isContradicted?: true;
-  /** Set if the saga no longer uses this key, because of a restart, a rewind or an attempt with another key. */
+  /** Set if the saga does not use this key, because of a restart, a rewind, an attempt with another key or a missed event. */
   readonly isSuperseded?: true;
+  /** With `isSuperseded`: the entry is that of an event which its `waitFor` did not take, such as a late payment. */
+  readonly isMissed?: true;
   /** Set if the step is declared `readOnly`, so that it has no effect in any state. */
   readonly isReadOnly?: true;
   /** Set if the step has no compensation, and is not `readOnly`. */

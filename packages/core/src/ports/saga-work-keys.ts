@@ -83,3 +83,8 @@ export function missedEventOf({ workKey }: Pick<LetterRecord, "workKey">): Misse
     /^wait:(?:.*\/)?(.+)\/(\w+)\/(\w+)$/s.exec(workKey) ?? [];
   return step && dataDigest && eventDigest ? { step, dataDigest, eventDigest } : undefined;
 }
+
+/** The key of a missed event's ledger entry. Its compensation receives it as `stepIdempotencyKey`. */
+export function missedEventKey({ step, eventDigest }: MissedEvent): string {
+  return `${step}/missed/${eventDigest}`;
+}

@@ -154,6 +154,7 @@ const ledgerEntry = z.object({
     .optional()
     .describe("The saga counts on the step, but its provider has refused or compensated it."),
   isSuperseded: z.literal(true).optional(),
+  isMissed: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),
   isIrreversible: z.literal(true).optional(),
   mayRemain: z.literal(true).optional().describe("Its step declares that its effect may stay."),

@@ -11,7 +11,7 @@ export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "sour
 }
 
 /** Everything that is stored about one key, in the same form for calls, items, requests and waits. */
-export interface Evidence extends Pick<LedgerEntry, "item" | "key"> {
+export interface Evidence extends Pick<LedgerEntry, "item" | "key" | "isMissed"> {
   readonly step: Attempts;
   readonly compensation?: Attempts;
   /** The dead letter of the key's unknown outcome. */

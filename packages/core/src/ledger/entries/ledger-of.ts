@@ -6,7 +6,7 @@ import { callIdOf } from "../../ports/item-groups.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
 import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
-import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type SagaModel } from "../../sagas/saga-model.ts";
 import { stepOfCompensation } from "../../sagas/saga-names.ts";
 import { reports } from "../outcome-reports.ts";
@@ -14,6 +14,7 @@ import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
 import { withChild, withoutChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
+import { missedEvidence, undoesMissedEvent } from "./missed-evidence.ts";
 import { markContradiction, markFollowUps } from "./open-statements.ts";
 import { requestEvidence } from "./request-evidence.ts";
 import { contextOf, progressOf, type SagaPosition } from "./saga-progress.ts";
@@ -55,7 +56,7 @@ export function ledgerOf(
   const names = new Set([
     ...saga.steps.filter(({ kind }) => kind !== "sleep").map(({ name }) => name),
     ...calls.map(({ step }) => step),
-    ...letters.flatMap((letter) => requestOfLetter(letter)?.step ?? []),
+    ...letters.flatMap((letter) => (requestOfLetter(letter) ?? missedEventOf(letter))?.step ?? []),
   ]);
   const childSubjects = new Map(
     calls.flatMap(({ child }) => (child ? [[keyOfChild(child.subject), child.subject]] : [])),
@@ -63,7 +64,7 @@ export function ledgerOf(
   return [...names].flatMap((name) => {
     const step = findStep(saga, name);
     const progress = progressOf(step ?? { name }, instance);
-    const own = calls.filter((call) => call.step === name);
+    const own = calls.filter((call) => call.step === name && !undoesMissedEvent(call));
     const records: StepRecords = {
       step,
       progress,
@@ -79,7 +80,8 @@ export function ledgerOf(
       answers,
     };
     const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
-    return [...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
+    const missed = missedEvidence(name, records, calls);
+    return [...missed, ...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
       const entry = markContradiction(
         instance,
         all,
@@ -164,6 +166,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(pending && { pending }),
     ...((compensation ?? step).isUnsent && { isUnsent: true }),
     ...(!isCurrent && { isSuperseded: true }),
+    ...(evidence.isMissed && { isMissed: true }),
     ...(records.step?.isReadOnly
       ? { isReadOnly: true }
       : records.step?.compensation === undefined && { isIrreversible: true }),

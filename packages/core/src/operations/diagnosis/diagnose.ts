@@ -405,8 +405,8 @@ function asides(
 }
 
 /**
- * The late answers that have undone or doubled a step of a running saga, which need not have stopped yet, or the payments
- * that an ended one has missed.
+ * The late answers that have undone or doubled a step of a running saga, which need not have stopped yet, and the payments
+ * that a saga has missed.
  */
 function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
   if (instance.status !== "active")
@@ -418,7 +418,10 @@ function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCaus
     .filter(
       ({ problem }) =>
         problem.kind === "unknown-outcome" &&
-        (problem.compensation === "confirmed" || problem.isDuplicate || problem.isContradicted),
+        (problem.compensation === "confirmed" ||
+          problem.isDuplicate ||
+          problem.isMissed ||
+          problem.isContradicted),
     )
     .map((cause) => ({ ...cause, isAside: true }));
 }

@@ -16,7 +16,7 @@ import {
   requestLettersOf,
   whyOwed,
 } from "../letters/letter-entry.ts";
-import { isUndoneAgain, undoFindings } from "../letters/undo-findings.ts";
+import { describeEqualEvent, isUndoneAgain, undoFindings } from "../letters/undo-findings.ts";
 import type { FoundCause } from "./diagnosis.ts";
 import type { LateEvent, Problem, ProblemOf } from "./explanation.ts";
 import { findUnpaidWait, type LetterRole, roleOf, standingIn } from "./letter-role.ts";
@@ -143,6 +143,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
       compensation !== "confirmed" && { isRefused: true }),
     ...(reports(found?.letter, "result-lost") && { isResultLost: true }),
     ...(reports(found?.letter, "unused") && { isUnused: true }),
+    ...(entry?.isMissed && { isMissed: true }),
+    ...(found && describeEqualEvent(found) !== undefined && { mayBeRepeat: true }),
     ...(entry?.followed && { isFollowed: true }),
     ...(isContradicted && { isContradicted }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),

@@ -2,7 +2,12 @@ import type { Chart } from "../../charts/chart.ts";
 import type { PauseInDoubt } from "../../dead-letters/reasons.ts";
 import { unconfirmedBecause } from "../../planner/saga/unknown-outcome-letter.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
+import {
+  abandonedCallOf,
+  missedEventOf,
+  pausedRequestIdOf,
+  requestOfLetter,
+} from "../../ports/saga-work-keys.ts";
 import { findStep, sagaModelOf } from "../../sagas/saga-model.ts";
 import type { StepPlace } from "./place.ts";
 
@@ -46,7 +51,11 @@ export function childMachineOf(chart: Chart | undefined, workKey: string): strin
 
 /** The step or item, such as `pay[2]`, whose unknown outcome a dead letter reports; undefined for any other dead letter. */
 export function stepRefOfLetter(workKey: string): string | undefined {
-  return (abandonedCallOf({ workKey }) ?? requestOfLetter({ workKey }))?.step;
+  return (
+    abandonedCallOf({ workKey }) ??
+    requestOfLetter({ workKey }) ??
+    missedEventOf({ workKey })
+  )?.step;
 }
 
 /** Whether any attempt may have taken effect, from a stored error list that has not been validated. */

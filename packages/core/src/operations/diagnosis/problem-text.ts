@@ -92,6 +92,8 @@ export function outcomeClause(
     : "succeeded after the saga had stopped waiting for it";
   const known = isFound ? "took effect, as its lookup has found" : hasSucceeded && success;
   const replay = replayError === undefined ? "" : `, and its compensation failed (${replayError})`;
+  if (problem.isMissed)
+    return `step ${stepText(problem)} missed the event ${problem.src}${replay || ", which has not been compensated"}`;
   return `step ${stepText(problem)} ${known ?? `may have taken effect${because(error)}`}${replay}`;
 }
 
@@ -118,6 +120,8 @@ export function clauseOf(problem: Problem, wording: Wording = {}): string {
         : stoppedClause(problem) + doubtNote(problem, wording);
     case "unknown-outcome": {
       const { src, report, replayError } = problem;
+      if (problem.isMissed && !isBrief && !needsReport(problem))
+        return followedBy(outcomeClause(problem, undefined), stepAdviceText(problem));
       if (isBrief && problem.step !== undefined && !needsReport(problem))
         return followedBy(
           outcomeClause(problem, problem.error),

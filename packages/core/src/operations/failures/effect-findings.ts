@@ -127,6 +127,8 @@ function ownFindings(
     return mayRepeat
       ? [finding(name, "warning", `${fact}, and runs again`)]
       : [finding(name, "refusal", `${fact}: if it is safe to run twice, allow it to repeat`)];
+  if (entry.answer === "kept" && entry.isMissed)
+    return [finding(name, "warning", `${label} missed an event, whose effect an operator kept`)];
   if (entry.answer === "kept" && entry.key !== undefined)
     return [
       finding(

@@ -8,7 +8,12 @@ import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, SagaPast } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
-import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
+import {
+  findStep,
+  isIrreversible,
+  type ModelStep,
+  type SagaModel,
+} from "../../sagas/saga-model.ts";
 import { type Finding, finding } from "../findings.ts";
 import { isFollowUp } from "../instances/accepted-calls.ts";
 import type { ActionContext } from "../instances/action-context.ts";
@@ -54,7 +59,7 @@ export function restartFindings(
     ...rerunFindings(situation.family),
     ...openWorkFindings(situation, saga, ledger),
     ...ofConsumers,
-    ...awaitFindings(situation, saga),
+    ...awaitFindings(situation, saga, ledger),
     finding(
       "Published events",
       "warning",
@@ -146,11 +151,18 @@ function openWorkFindings(
 }
 
 /**
- * Warn about steps that will wait for an event again, because the events that the failed run consumed are not
+ * Warn about steps that will wait for an event again, because the events that the failed run consumed or missed are not
  * redelivered.
  */
-function awaitFindings({ instance }: Restart, { steps }: SagaModel): readonly Finding[] {
+function awaitFindings(
+  { instance }: Restart,
+  { steps }: SagaModel,
+  ledger: readonly LedgerEntry[],
+): readonly Finding[] {
+  const hasHadEvent = (step: ModelStep): boolean =>
+    progressOf(step, instance).result !== undefined ||
+    ledger.some((entry) => entry.isMissed && entry.step === step.name);
   return steps
-    .filter((step) => step.kind === "wait" && progressOf(step, instance).result !== undefined)
+    .filter((step) => step.kind === "wait" && hasHadEvent(step))
     .map(({ name }) => finding("Wait", "warning", `step '${name}' waits for its event again`));
 }

@@ -51,7 +51,17 @@ export function rewindFindings(
   // A request's compensation keeps its id, and a child saga is undone only once.
   const keepsKey = ({ step, child }: LedgerEntry): boolean =>
     child !== undefined || findStep(saga, step)?.kind === "request";
-  return warningsOf(risks.filter(({ entry, risk }) => risk !== "undoing" || !keepsKey(entry)));
+  const missed = read.ledger.flatMap(({ step, isMissed }) => (isMissed ? step : []));
+  return [
+    ...warningsOf(risks.filter(({ entry, risk }) => risk !== "undoing" || !keepsKey(entry))),
+    ...[...new Set(missed)].map((step) =>
+      finding(
+        "Wait",
+        "warning",
+        `step '${step}' missed an event, which a rewind does not deliver again`,
+      ),
+    ),
+  ];
 }
 
 function warningsOf(risks: ReturnType<typeof returnRisksOf>): readonly Finding[] {

@@ -10,7 +10,9 @@ import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { unusedEventLetters } from "../../planner/events/unused-events.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { identifyMissedEvent } from "../../planner/saga/missed-wait.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../../ports/records.ts";
+import { missedEventOf } from "../../ports/saga-work-keys.ts";
 import type {
   EffectWrite,
   InstancePhase,
@@ -95,7 +97,8 @@ export function planRestoration(
     ...cut.settlements,
     ...letters.map(({ id }) => ({ kind: "letter-resolved" as const, letterId: id, resolution })),
   ];
-  const commit = commitOf(situation, restoration, settlements);
+  const snapshot = withoutMissedEvents(situation, restoration.snapshot);
+  const commit = commitOf(situation, { ...restoration, snapshot }, settlements);
   const show = (value: JsonValue) => env.capture.shown.redact(value, instance.machineId).value;
   const contextBefore = snapshotContext(maskKeptErrors(instance.snapshot));
   const report: InstanceReport = {
@@ -118,6 +121,20 @@ export function planRestoration(
     resolves: [...new Set([...cut.letters, ...letters.map(({ id }) => id)])],
   };
   return donePlan(command, report, commit, detail);
+}
+
+/**
+ * A snapshot without the deferred events that have since been reported as missed by a wait. An operator may refund those
+ * at any time, so the saga must neither use them nor report them again.
+ */
+function withoutMissedEvents({ instance, read }: ActionContext, snapshot: JsonValue): JsonValue {
+  const missed = read?.records.letters.flatMap((one) => missedEventOf(one)?.eventDigest ?? []);
+  if (!missed?.length) return snapshot;
+  const { deferred: _all, ...rest } = snapshot as JsonObject;
+  const deferred = deferredEventsOf(snapshot).filter(
+    (event) => !missed.includes(identifyMissedEvent(instance, event).eventDigest),
+  );
+  return deferred.length === 0 ? rest : ({ ...rest, deferred } as unknown as JsonValue);
 }
 
 function checkedReport(

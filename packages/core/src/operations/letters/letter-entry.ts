@@ -5,7 +5,7 @@ import { findKeyHistory } from "../../ledger/key-history.ts";
 import { hasServiceResult } from "../../ledger/key-statements.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { LetterRecord, PastLetter } from "../../ports/records.ts";
-import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { missedEventKey, missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
@@ -45,7 +45,10 @@ export function letterEntryOf(
   const { saga, instance, records, ledger } = read;
   const { calls, letters } = records;
   const letter = letters.find(({ id }) => id === letterId);
-  const sought = letter && (key ?? requestOfLetter(letter)?.ofStep ?? keyOfLetter(calls, letter));
+  const missed = letter && missedEventOf(letter);
+  const sought = missed
+    ? missedEventKey(missed)
+    : letter && (key ?? requestOfLetter(letter)?.ofStep ?? keyOfLetter(calls, letter));
   const entry = ledger.find((one) => sought !== undefined && one.key === sought);
   const step = entry && findStep(saga, entry.step);
   if (letter === undefined || entry === undefined || step === undefined) return undefined;

@@ -26,11 +26,17 @@ const STAYS_OPEN =
   "this repeats a compensation that may have run before the step's latest success, so the dead letter stays open: afterwards, check whether the step is still in effect";
 
 /** A call that may have taken effect, and the compensation of its step. */
-interface CompensationTarget {
+interface CompensationTarget<Undone extends UndoneWork = EarlierCall> {
   readonly runtime: MachineRuntime;
-  readonly call: EarlierCall;
+  readonly call: Undone;
   readonly compensation: Omit<ModelCompensation, "state">;
 }
+
+/** What a compensation needs to know of the call or event that it undoes. */
+type UndoneWork = Pick<
+  EarlierCall,
+  "subject" | "revision" | "idempotencyKey" | "lateOutput" | "causeEventId" | "causeDepth"
+> & { readonly call: Pick<EarlierCall["call"], "context" | "forEach" | "input" | "correlationId"> };
 
 /**
  * Replay the dead letter of a saga step with an unknown outcome by calling the step's compensation. The compensation is
@@ -74,19 +80,28 @@ export async function planCompensationReplay(
       resultOf(undoing, command.dryRun),
     ],
     facts: key,
-    prepare() {
-      const effect = compensationCall(command, letter, undoing, replayKey, deps.env.clock.now());
-      const { kind, src, idempotencyKey } = effect;
-      const effects = [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }];
-      return {
-        prediction: { outcome: "retrying", machineVersion: undoing.runtime.version, effects },
-        perform: (progress) => ({
-          waits: { kind: "command-waits", commandId: command.id, progress },
-          writes: { effects: [effect] },
-          audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
-        }),
-      };
-    },
+    prepare: () => prepareCompensation(deps, command, letter, undoing, replayKey),
+  };
+}
+
+/** The prediction and the writes of a replay that calls a compensation. */
+export function prepareCompensation(
+  { env }: Planning,
+  command: CommandRecord,
+  letter: LetterRecord,
+  undoing: CompensationTarget<UndoneWork>,
+  replayKey: ReplayUndo,
+): ReturnType<NonNullable<Proposal["prepare"]>> {
+  const effect = compensationCall(command, letter, undoing, replayKey, env.clock.now());
+  const { kind, src, idempotencyKey } = effect;
+  const effects = [{ kind, src, ref: undoing.compensation.ref, idempotencyKey }];
+  return {
+    prediction: { outcome: "retrying", machineVersion: undoing.runtime.version, effects },
+    perform: (progress) => ({
+      waits: { kind: "command-waits", commandId: command.id, progress },
+      writes: { effects: [effect] },
+      audit: { detail: { idempotencyKey, ...(isChecked(command) && { answer: "no-effect" }) } },
+    }),
   };
 }
 
@@ -161,7 +176,7 @@ export function compensationReplayFindings(
 }
 
 /** A completed saga may have tolerated the unknown outcome of an effect that it wanted. */
-function completionFindings(found: LetterEntry | undefined): readonly Finding[] {
+export function completionFindings(found: LetterEntry | undefined): readonly Finding[] {
   if (!found?.instance.states.includes(SAGA_STATES.completed)) return [];
   const detail = "the saga has completed, so this may undo an effect that it wanted";
   const isUnwanted = successorOf(found.ledger, found.entry) ?? reports(found.letter, "unused");
@@ -199,7 +214,7 @@ function resultOf(
 function compensationCall(
   command: CommandRecord,
   letter: LetterRecord,
-  { runtime, call, compensation }: CompensationTarget,
+  { runtime, call, compensation }: CompensationTarget<UndoneWork>,
   { key, isAfterSuccess, lateResponseCount, isOvertaken }: ReplayUndo,
   now: Date,
 ): EffectWrite {

@@ -4,7 +4,12 @@ import { dedupFor, dedupOf, receiptKeysOf } from "../../planner/work/dedup.ts";
 import { type Dedup, decodeForPlan } from "../../planner/work/delivery-work.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
-import { abandonedCallOf, pausedRequestIdOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
+import {
+  abandonedCallOf,
+  missedEventOf,
+  pausedRequestIdOf,
+  requestOfLetter,
+} from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf, MISSING_KEY } from "../../projects/instance-key.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
 import { keyOfOwner } from "../commands/repair-facts.ts";
@@ -24,6 +29,7 @@ import { planCompensationReplay } from "./plan-compensation-replay.ts";
 import { ALREADY_RESOLVED, planDestinationReplay } from "./plan-destination-replay.ts";
 import { planEffectReplay } from "./plan-effect-replay.ts";
 import { planLookup } from "./plan-lookup.ts";
+import { planMissedEventReplay } from "./plan-missed-event-replay.ts";
 import { planPausedRequestReplay } from "./plan-paused-request-replay.ts";
 import { planEnvelopeReplay } from "./plan-replay.ts";
 import { planReplayOnce } from "./plan-replay-once.ts";
@@ -119,11 +125,15 @@ async function planReplay(
       "only the replay of a service call takes an answer: replay this one without an answer",
     );
   if (letter.source === "effect") {
+    const missed = missedEventOf(letter);
     if (command.parameters.edit !== undefined) {
       return refuse(
-        "a service call has no envelope of its own to edit: replay it unchanged, or skip the call and supply its result",
+        missed
+          ? "an event that a wait has missed cannot be edited: replay it unchanged, or undo its effect by hand and resolve it"
+          : "a service call has no envelope of its own to edit: replay it unchanged, or skip the call and supply its result",
       );
     }
+    if (missed !== undefined) return planMissedEventReplay(deps, command, letter, missed);
     if (pausedRequestIdOf(letter) !== undefined)
       return planPausedRequestReplay(deps, command, letter);
     const request = requestOfLetter(letter);

@@ -11,7 +11,7 @@ import {
 } from "../../ports/ledger-entry.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
 import { findStepCall, firstRevisionOf, runOf, skipAnswersOf } from "../../ports/saga-snapshot.ts";
-import { abandonedCallOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { abandonedCallOf, missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
 import { lateReportFindings } from "../commands/late-report.ts";
 import { keyOfOwner, type RepairFacts } from "../commands/repair-facts.ts";
@@ -30,6 +30,13 @@ import {
 import { lostTimeoutsOf } from "./lost-timeouts.ts";
 import { releaseParent, type UndeliveredCommand } from "./parent-command-letter.ts";
 
+/** Each completes "this records that step 'payment' …". */
+const MISSED_EVENT_MEANINGS = {
+  "no-effect": "missed an event that had no effect",
+  kept: "missed an event whose effect stays",
+  undone: "missed an event whose effect was undone by hand",
+} as const satisfies Record<Answer, string>;
+
 /** Resolve a dead letter without a replay. The operator handled it another way, and the reason records how. */
 export function planResolution(
   facts: RepairFacts,
@@ -39,7 +46,8 @@ export function planResolution(
 ): Proposal {
   if (facts.newEvidence !== undefined) return leaveOpen(facts.newEvidence);
   const answer = ANSWERS.find((one) => one === parameters.answer);
-  const isOfStep = (abandonedCallOf(letter) ?? requestOfLetter(letter)) !== undefined;
+  const isOfStep =
+    (abandonedCallOf(letter) ?? requestOfLetter(letter) ?? missedEventOf(letter)) !== undefined;
   const isUndone = isOfStep && letter.errorName === LATE_COMPENSATION && answer !== "kept";
   const resolving = answer || isUndone ? undefined : reasonTextsOf(letter.reason).resolving;
   const { findings, settlements } = releaseParent(ofParent);
@@ -150,7 +158,7 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
   const owed = whyOwed(found);
   if (owed !== undefined)
     return refuse(`the saga has yet to compensate '${entry.step}' itself: ${owed}`);
-  if (answer !== "kept" && reliesOnKeptKey(found))
+  if (answer !== "kept" && !entry.isMissed && reliesOnKeptKey(found))
     return refuse(
       `the saga was restarted with the kept key of step '${entry.step}', so this answer can no longer change: correct any difference in the service`,
     );
@@ -159,9 +167,11 @@ export function letterAnswerFindings(found: LetterEntry, answer: Answer): readon
     return refuse(`a later skip of the compensation of '${entry.step}' has replaced this answer`);
   const isUndoOpen = requestLettersOf(found).some(awaitsReply);
   const successor = answer === "kept" && successorOf(ledger, entry);
-  const twice = `step '${entry.step}' has also run under another key, so this keeps a duplicate`;
+  const other = entry.isMissed ? "taken another event" : "run under another key";
+  const twice = `step '${entry.step}' has also ${other}, so this keeps a duplicate`;
+  const meaning = entry.isMissed ? MISSED_EVENT_MEANINGS[answer] : undefined;
   return [
-    ...answerFindings(answer, [entry]),
+    ...answerFindings(answer, [entry], meaning),
     ...(successor ? [finding("Duplicate", "warning", twice)] : []),
     ...(stepHistoryOf(found, entry).isRefused ? [] : deliveryFindings(step, entry, isUndoOpen)),
     ...pendingFindings(found),

@@ -8,9 +8,10 @@ import { leavesOf, standingOf } from "../../ledger/ledger-standing.ts";
 import { reports } from "../../ledger/outcome-reports.ts";
 import { decideStep, type StepHistory } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
+import { isResultOf } from "../../planner/saga/missed-wait.ts";
 import { keyOfStepCall } from "../../planner/saga/saga-calls.ts";
 import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
-import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
 import { type Finding, finding } from "../findings.ts";
 import { awaitsReply, type LetterEntry, requestLettersOf, whyOwed } from "./letter-entry.ts";
 
@@ -41,6 +42,8 @@ export function undoFindings(found: LetterEntry | undefined): readonly Finding[]
     return [finding("Earlier compensation", "refusal", detail)];
   }
   if (entry.child !== undefined) return childFindings(found);
+  const equalEvent = describeEqualEvent(found);
+  if (equalEvent !== undefined) return [repeatedEventFinding(equalEvent)];
   const advice =
     "unless the service shows that the step is still in effect, resolve the dead letter instead";
   const skip = skipAnswersOf(found.instance.snapshot)?.[key];
@@ -82,6 +85,33 @@ export function undoFindings(found: LetterEntry | undefined): readonly Finding[]
     ...(isInDoubt ? [finding("Earlier compensation", "warning", detail)] : []),
     ...skippedCommandFindings(found),
   ];
+}
+
+/**
+ * What became of another event with the type and data of a missed one, if the saga has used it or it has been undone. A
+ * sender may have repeated one payment under a new id.
+ */
+export function describeEqualEvent(found: LetterEntry): string | undefined {
+  const { saga, instance, ledger, records, letter, entry } = found;
+  const missed = missedEventOf(letter);
+  if (missed === undefined) return undefined;
+  const isTaken = saga.steps.some((step) =>
+    isResultOf(instance, step, progressOf(step, instance).result, missed),
+  );
+  if (isTaken) return "the saga has taken an event";
+  // A further replay only repeats the key of the first.
+  if (entry.compensation !== undefined) return undefined;
+  const isUndone = records.letters
+    .filter((one) => one !== letter && missedEventOf(one)?.dataDigest === missed.dataDigest)
+    .map(({ id }) => ledger.find(({ deadLetterId }) => deadLetterId === id))
+    .some((other) => other?.compensation !== undefined || other?.answer === "undone");
+  return isUndone ? "an operator has undone another event" : undefined;
+}
+
+/** @param fact - what became of the other event */
+export function repeatedEventFinding(fact: string): Finding {
+  const detail = `${fact} with equal data, so this one may be a repeat: resolve the dead letter instead, unless its sender intended two events`;
+  return finding("Duplicate", "forcible", detail);
 }
 
 /** Whether a further attempt of a call has succeeded since a replay compensated its late success. */

@@ -8,7 +8,7 @@ import type { NewDeadLetter } from "../../dead-letters/letter.ts";
 import { UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
-import type { JsonValue } from "../../kernel/json.ts";
+import { isJsonObject, type JsonValue } from "../../kernel/json.ts";
 import { progressOf, type SagaPosition } from "../../ledger/entries/saga-progress.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import { type MissedEvent, missedEventWorkKey } from "../../ports/saga-work-keys.ts";
@@ -44,7 +44,7 @@ export function missedWaitLetter(
 ): NewDeadLetter {
   const { type, payload, envelopeId, correlationId = position.correlationId } = event;
   const { subject } = position;
-  const missed = identifyMissedEvent({ machineId: runtime.machineId, subject }, wait.name, event);
+  const missed = identifyMissedEvent({ machineId: runtime.machineId, subject }, event);
   const at = env.clock.now().toISOString();
   const text = JSON.stringify({
     specversion: "1.0",
@@ -57,12 +57,12 @@ export function missedWaitLetter(
     correlationid: correlationId,
     data: payload,
   });
-  const message = `step '${wait.name}' did not take the event '${type}', which has not been compensated`;
-  const error = { name: "LateSuccess", message, at, attempt: 1, source: type, report: "late" };
+  const message = `step '${wait.name}' missed the event '${type}', which has not been compensated`;
+  const error = { name: "LateSuccess", message, at, attempt: 1, source: type, report: "missed" };
   return instanceLetter(env, runtime, {
     ...position,
     correlationId,
-    workKey: missedEventWorkKey(missed),
+    workKey: missedEventWorkKey({ ...missed, step: wait.name }),
     source: "effect",
     reason: "unknown_outcome",
     eventType: type,
@@ -75,12 +75,35 @@ export function missedWaitLetter(
 
 /** The identity of an event in its dead letter. It must never change, because a compensation's idempotency key contains it. */
 export function identifyMissedEvent(
+  instance: InstanceKey,
+  event: MachineEvent,
+): Omit<MissedEvent, "step"> {
+  const dataDigest = digestEventData(instance, event);
+  return { dataDigest, eventDigest: digest([dataDigest, event.envelopeId ?? null]) };
+}
+
+/** See `MissedEvent.dataDigest`. */
+export function digestEventData(
   { machineId, subject }: InstanceKey,
-  step: string,
-  { type, payload = null, envelopeId }: MachineEvent,
-): MissedEvent {
-  const digest = (parts: JsonValue): string =>
-    createHash("sha256").update(canonicalJson(parts)).digest("hex").slice(0, 24);
-  const dataDigest = digest([machineId, subject, type, payload]);
-  return { step, dataDigest, eventDigest: digest([dataDigest, envelopeId ?? null]) };
+  { type, payload = {} }: MachineEvent,
+): string {
+  return digest([machineId, subject, type, payload]);
+}
+
+/** Whether a step's result comes from an event with the type and data of a missed one. */
+export function isResultOf(
+  instance: InstanceKey,
+  step: ModelStep,
+  result: JsonValue | undefined,
+  { dataDigest }: MissedEvent,
+): boolean {
+  if (step.kind !== "wait" || !isJsonObject(result)) return false;
+  const event = step.namesEvent
+    ? { type: String(result.event), payload: result.data }
+    : { type: step.events[0] ?? "", payload: result };
+  return digestEventData(instance, event) === dataDigest;
+}
+
+function digest(parts: JsonValue): string {
+  return createHash("sha256").update(canonicalJson(parts)).digest("hex").slice(0, 24);
 }

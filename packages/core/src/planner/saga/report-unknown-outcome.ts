@@ -8,7 +8,7 @@ import {
 import { unknownOutcomeWorkKey } from "../../dead-letters/unknown-outcome-work-key.ts";
 import type { Evidence, UnknownOutcome } from "../../ledger/outcome-reports.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
-import { requestWorkKey } from "../../ports/saga-work-keys.ts";
+import { missedEventWorkKey, requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { findStep, type ModelStep } from "../../sagas/saga-model.ts";
 import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
@@ -60,7 +60,9 @@ function factsOf(
     return { ...cause, ref: request.step, source: cause.eventType, workKey, attempts: 1 };
   }
   const { ref, src, revision, attempts, causeEventId: envelopeId } = outcome.call;
-  const workKey = unknownOutcomeWorkKey(machineId, subject, ref, revision);
+  const workKey = outcome.missed
+    ? missedEventWorkKey(outcome.missed)
+    : unknownOutcomeWorkKey(machineId, subject, ref, revision);
   return { ref, source: src, workKey, attempts, eventType: `invoke.${src}`, envelopeId };
 }
 

@@ -91,7 +91,7 @@ function Entry(props: {
         <EffectChip effect={effect} isAbandoned={props.isAbandoned} />
         {key !== undefined && (
           <span className="text-ink-3">
-            {isSuperseded ? "Earlier key" : "Key"}{" "}
+            {props.entry.isMissed ? "Missed event" : isSuperseded ? "Earlier key" : "Key"}{" "}
             <IdText id={key} lengthMax={80} className="ml-1 text-ink-2" />
           </span>
         )}

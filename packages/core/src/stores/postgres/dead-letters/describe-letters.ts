@@ -58,7 +58,10 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
 
 /** In place of the engine's report, which names one item. */
 const SUCCESS_TEXT = "the service reported a success after the saga had gone on";
-const RESULT_LOST_TEXT = "the call succeeded, but its result was not stored";
+const SUCCESS_TEXTS_BY_REPORT: Readonly<Record<string, string>> = {
+  "result-lost": "the call succeeded, but its result was not stored",
+  missed: "its event arrived, but the saga did not take it",
+};
 const CACHED_MAX = 500;
 const sagasByHash = new Map<string, SagaModel | undefined>();
 
@@ -88,7 +91,7 @@ export async function describeLetters(
     const { id, consumer, subject, source, reason, errors } = row;
     const redactor = redaction.of(row.machineId ?? undefined);
     const name = errors.at(-1)?.name;
-    const success = errors.at(-1)?.report === "result-lost" ? RESULT_LOST_TEXT : SUCCESS_TEXT;
+    const success = SUCCESS_TEXTS_BY_REPORT[errors.at(-1)?.report ?? ""] ?? SUCCESS_TEXT;
     const own = name === "LateSuccess" ? success : lastErrorText(errors, redactor);
     const saga = sagas.get(row.hash ?? "");
     const place = placeOf(row, saga);
