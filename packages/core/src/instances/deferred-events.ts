@@ -140,8 +140,11 @@ export function forChart(event: MachineEvent): MachineEvent {
   return visible;
 }
 
-/** Replace the `deferred` list in a step's snapshot. */
-export function withDeferred(result: StepResult, deferred: readonly MachineEvent[]): StepResult {
+/** Replace the `deferred` list in the snapshot of a step or a restoration. */
+export function withDeferred<Result extends Pick<StepResult, "snapshot">>(
+  result: Result,
+  deferred: readonly MachineEvent[],
+): Result {
   if (deferred.length === 0 && deferredEventsOf(result.snapshot).length === 0) return result;
   const { deferred: _replaced, ...rest } = result.snapshot as JsonObject;
   const snapshot = deferred.length === 0 ? rest : ({ ...rest, deferred } as unknown as JsonValue);

@@ -189,8 +189,9 @@ export interface WaitOptions<
   /** Whether a timeout fails the step. With `continue`, the result is `{ event, data }` or `{ event: "timeout" }`. Default: `fail`. */
   readonly onTimeout?: OnTimeout;
   /**
-   * The compensation, which runs if an event was received and the saga then fails or is cancelled. A function is
-   * registered as the service `compensate_<step>`. Default: none.
+   * The compensation, which runs if an event was received and the saga then fails or is cancelled. An event that the
+   * wait misses becomes a dead letter, whose replay runs it. A function is registered as the service `compensate_<step>`.
+   * Default: none.
    */
   readonly compensate?:
     | string

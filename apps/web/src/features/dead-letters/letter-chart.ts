@@ -116,7 +116,10 @@ function ancestors(path: string): string[] {
 function failedState(letter: Letter, graph: ChartGraph): LetterChart["failedState"] {
   const { call, errors, attempts, sagaStep } = letter;
   if (sagaStep && letter.reason === "unknown_outcome")
-    return { path: sagaStep.state, text: "outcome unknown" };
+    return {
+      path: sagaStep.state,
+      text: errors.at(-1)?.name === "LateSuccess" ? "took effect" : "outcome unknown",
+    };
   if (call === undefined || letter.reason === "unstorable_result") return undefined;
   const state = graph.states.find(
     ({ path, invokes }) =>

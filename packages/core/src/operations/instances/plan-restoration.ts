@@ -3,7 +3,7 @@ import type { Chart } from "../../charts/chart.ts";
 import type { ActiveWork } from "../../instances/active-work.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { diffContext, snapshotContext } from "../../instances/context-diff.ts";
-import { deferredEventsOf, withoutMarks } from "../../instances/deferred-events.ts";
+import { deferredEventsOf, withDeferred, withoutMarks } from "../../instances/deferred-events.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
@@ -97,8 +97,7 @@ export function planRestoration(
     ...cut.settlements,
     ...letters.map(({ id }) => ({ kind: "letter-resolved" as const, letterId: id, resolution })),
   ];
-  const snapshot = withoutMissedEvents(situation, restoration.snapshot);
-  const commit = commitOf(situation, { ...restoration, snapshot }, settlements);
+  const commit = commitOf(situation, withoutMissedEvents(situation, restoration), settlements);
   const show = (value: JsonValue) => env.capture.shown.redact(value, instance.machineId).value;
   const contextBefore = snapshotContext(maskKeptErrors(instance.snapshot));
   const report: InstanceReport = {
@@ -124,17 +123,19 @@ export function planRestoration(
 }
 
 /**
- * A snapshot without the deferred events that have since been reported as missed by a wait. An operator may refund those
+ * A restoration without the deferred events that have since been reported as missed by a wait. An operator may refund those
  * at any time, so the saga must neither use them nor report them again.
  */
-function withoutMissedEvents({ instance, read }: ActionContext, snapshot: JsonValue): JsonValue {
+function withoutMissedEvents(
+  { instance, read }: ActionContext,
+  restoration: Restoration,
+): Restoration {
   const missed = read?.records.letters.flatMap((one) => missedEventOf(one)?.eventDigest ?? []);
-  if (!missed?.length) return snapshot;
-  const { deferred: _all, ...rest } = snapshot as JsonObject;
-  const deferred = deferredEventsOf(snapshot).filter(
+  if (!missed?.length) return restoration;
+  const deferred = deferredEventsOf(restoration.snapshot).filter(
     (event) => !missed.includes(identifyMissedEvent(instance, event).eventDigest),
   );
-  return deferred.length === 0 ? rest : ({ ...rest, deferred } as unknown as JsonValue);
+  return withDeferred(restoration, deferred);
 }
 
 function checkedReport(

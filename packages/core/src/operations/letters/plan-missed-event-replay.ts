@@ -1,6 +1,6 @@
 import { readEnvelope } from "../../envelope/read-envelope.ts";
-import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { contextOf } from "../../ledger/entries/saga-progress.ts";
+import type { JsonValue } from "../../kernel/json.ts";
+import { contextOf, progressOf } from "../../ledger/entries/saga-progress.ts";
 import { idempotencyKeyOf } from "../../planner/idempotency-key.ts";
 import { digestEventData, isResultOf } from "../../planner/saga/missed-wait.ts";
 import type { CommandRecord, LetterRecord } from "../../ports/records.ts";
@@ -118,7 +118,7 @@ async function findEventData(
   return [dataOf(text), ...parsed].find(isOfEvent);
 }
 
-/** A restart or rewind discards the wait's result. If the saga has compensated that result, its call still has it. */
+/** A restart or rewind discards the wait's result. The revision at which the saga compensated that result still has it. */
 async function compensatedResultFindings(
   { commands }: Planning,
   { instance, step, records }: LetterEntry,
@@ -126,9 +126,9 @@ async function compensatedResultFindings(
   ref: string,
 ): Promise<readonly Finding[]> {
   for (const { revision } of records.calls.filter((call) => call.ref === ref)) {
-    const [earlier] = await commands.findCalls(instance, [ref], revision);
-    const results = earlier?.call.context.results as JsonObject | undefined;
-    if (isResultOf(instance, step, results?.[step.name], missed))
+    const earlier = await commands.findRevision(instance, revision);
+    const result = earlier && progressOf(step, { ...earlier, status: "active" }).result;
+    if (isResultOf(instance, step, result, missed))
       return [repeatedEventFinding("the saga has compensated an event")];
   }
   return [];
