@@ -44,7 +44,7 @@ const GUIDANCE = {
   unused_event:
     "It came [late, or far too early](project.md#early-late-and-repeated-events). If the instance can still reach a state that takes it, replay it in that state. Otherwise handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have moved on, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
   unknown_outcome:
-    "Check the downstream service first. A replay runs the step's compensation, and does not retry the call. Otherwise resolve it with an [answer](ledger.md#answers). See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
+    "Check the downstream service first. A replay runs the step's compensation, and does not retry the call. Otherwise, and always for a [machine's call](late-answers.md#a-machines-abandoned-call), resolve it with an [answer](ledger.md#answers). See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
   unstorable_result:
     "[Skip the call](../how-to/manage-instances.md#skip) and supply its result. A replay calls the service again with the same key.",
   dead_letter_state:

@@ -190,6 +190,8 @@ export interface Author {
   readonly form: (typeof FORMS)[number];
   readonly habit: string;
   readonly client: string;
+  /** Set if the XState machine takes every error of its charge for a decline. */
+  readonly hasOnError?: true;
 }
 
 interface Input {
@@ -228,7 +230,7 @@ export function writeOrder(author: Author, surroundings: Surroundings): MachineD
     return handling(send as Send, surroundings);
   };
   const [pay, ship] = [service("charge", charge), service("ship", checked)];
-  if (author.form === "XState") return writeMachine(author.id, pay, ship, surroundings);
+  if (author.form === "XState") return writeMachine(author, pay, ship, surroundings);
 
   const undo =
     refund === "absent"
@@ -252,9 +254,9 @@ export function writeOrder(author: Author, surroundings: Surroundings): MachineD
     .machine() as MachineDefinition;
 }
 
-/** A machine that its customer can cancel while it charges. It handles no error. */
+/** A machine that its customer can cancel while it charges. */
 function writeMachine(
-  id: string,
+  { id, hasOnError }: Author,
   pay: (call: Call) => Promise<unknown>,
   ship: (call: Call) => Promise<unknown>,
   { sleep }: Surroundings,
@@ -282,11 +284,13 @@ function writeMachine(
             target: "shipping",
             actions: assign(({ event }) => ({ paid: event.output }) as never),
           },
+          ...(hasOnError && { onError: "declined" }),
         },
         on: { CANCEL: "cancelled" },
       },
       shipping: { invoke: { src: "ship", input, onDone: "shipped" } },
       shipped: { type: "final" },
+      declined: { type: "final" },
       cancelled: { type: "final" },
     },
   });

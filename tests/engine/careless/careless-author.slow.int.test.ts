@@ -71,6 +71,22 @@ describe.each(SEEDS)("a careless author, with seed %i", (seed) => {
     }
   });
 
+  it("is told of a charge whose lost response a machine's onError takes for a decline, and of no real decline", async () => {
+    const authors = authorsOf(seed)
+      .filter(({ form, habit }) => form === "XState" && HABITS[habit]?.isSound)
+      .map((author) => ({ ...author, hasOnError: true as const }));
+    company = await openCompany(authors, DAY_MS);
+    const troubles = { declined: { charge: "declines" }, lost: { charge: "hangs up" } } as const;
+    const purchases = purchasesOf(`onError ${seed}`, authors, troubles, 1);
+    await Promise.all(purchases.map(company.start));
+    await company.pass(0, ...AN_HOUR);
+    await company.pressEveryButton();
+    await company.pass(0);
+    expect(await company.violationsOf(purchases)).toEqual([]);
+    const lost = purchases.filter(({ troubleName }) => troubleName === "lost");
+    expect(await company.openLetters()).toHaveLength(lost.length);
+  });
+
   it("ships every order that the bank approves, whatever client's response a step returns", async () => {
     const authors = authorsOf(seed).filter(({ habit }) => HABITS[habit]?.isSoundOnSuccess);
     company = await openCompany(authors, DAY_MS);

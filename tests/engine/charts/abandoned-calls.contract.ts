@@ -1,13 +1,12 @@
-import { setImmediate as turn } from "node:timers/promises";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { fromPromise, setup } from "xstate";
 import type { Service } from "../../../packages/core/src/charts/logic.ts";
 import type { JsonObject } from "../../../packages/core/src/kernel/json.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import type { MachineDefinition } from "../../../packages/core/src/projects/project.ts";
-import { openShop } from "../pending/shop.ts";
 import type { Backend } from "../simulation/worker.ts";
+import { bookingOf, openBooking } from "./booking.ts";
 
 const REPORTED = ["unknown_outcome"];
 const MINUTE_MS = 60_000;
@@ -16,81 +15,6 @@ const BANK_500 = new Error("bank 500", { cause: new Response("", { status: 500 }
 const BANK_429 = new Error("bank 429", { cause: new Response("", { status: 429 }) });
 const RETRIED = { services: { charge: { attemptsMax: 3, backoffMs: MINUTE_MS } } };
 const ONE_ATTEMPT = { services: { charge: { attemptsMax: 1 } } };
-
-interface Call {
-  readonly signal: AbortSignal;
-  resolve(result: JsonObject): void;
-  reject(error: unknown): void;
-}
-
-/** A booking that leaves `charging` for the state that an event names. The test ends each call. */
-function bookingOf(service: Service, settings: Partial<MachineDefinition>): MachineDefinition {
-  const invoke = (src: string, onDone: string) => ({ src, onDone, onError: "ended" });
-  const on = { END: "ended", REST: "resting", UNDO: "refunding", RETRY: "backoff" };
-  const states = {
-    charging: { invoke: invoke("charge", "ended"), on },
-    backoff: { after: { 5000: "charging" }, on: { END: "ended" } },
-    refunding: { invoke: invoke("refund", "ended") },
-    resting: { after: { 86400000: "ended" } },
-    ended: { type: "final" },
-  };
-  const services = { charge: service, refund: service };
-  return { chart: { id: "order", initial: "charging", states }, logic: { services }, ...settings };
-}
-
-async function openBooking(
-  backend: Backend,
-  settings: Partial<MachineDefinition> = {},
-  machineOf = bookingOf,
-) {
-  const calls: Call[] = [];
-  const service = ({ signal }: { readonly signal: AbortSignal }) =>
-    new Promise<JsonObject>((resolve, reject) => calls.push({ signal, resolve, reject }));
-  // Counts the store's requests in flight, so that a test can wait until a late outcome has been judged.
-  let busy = 0;
-  const counted = <Store extends object>(store: Store): Store =>
-    new Proxy(store, {
-      get(target, name) {
-        const method: unknown = Reflect.get(target, name);
-        if (typeof method !== "function" || name === "firstKeyTag") return method;
-        return async (...args: unknown[]) => {
-          busy += 1;
-          try {
-            return await method(...args);
-          } finally {
-            busy -= 1;
-          }
-        };
-      },
-    });
-  const storesOf: Backend["storesOf"] = (worker) => {
-    const stores = backend.storesOf(worker);
-    return { ...stores, lanes: counted(stores.lanes), effects: counted(stores.effects) };
-  };
-  // No round waits for a call.
-  const sleepers = { count: () => Number.POSITIVE_INFINITY, onSleep: () => undefined };
-  const shop = await openShop({ ...backend, storesOf, sleepers }, machineOf(service, settings));
-  const pass = async (ms = 0): Promise<void> => {
-    for (const step of [0, ms, 0]) {
-      await shop.pass(step);
-      await turn();
-      await vi.waitUntil(() => busy === 0, { timeout: 30_000, interval: 1 });
-    }
-  };
-  await shop.client.start("order", "o-1");
-  await pass();
-  return {
-    ...shop,
-    pass,
-    calls,
-    send: (type: string) => shop.client.send("order", "o-1", { type }).then(() => pass()),
-    async end(index: number, error?: unknown): Promise<void> {
-      if (error === undefined) calls[index]?.resolve({ id: "ch_1" });
-      else calls[index]?.reject(error);
-      await pass();
-    },
-  };
-}
 
 /** An XState machine whose charge has no `onError`, so that the worker retries it. */
 function cancellableOf(service: Service, settings: Partial<MachineDefinition>): MachineDefinition {
@@ -240,10 +164,12 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
     },
   );
 
-  it("a timeout that the machine has handled is reported if the call then succeeds", async () => {
+  it("a timeout that the machine has handled is reported at once, and again if the call then succeeds", async () => {
     const booking = await openBooking(await open());
     await booking.pass(30_000);
-    expect([await booking.state(), await booking.letters()]).toEqual(["ended", []]);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", REPORTED]);
+    await booking.onLetter("resolve", "no-effect");
+    expect(await booking.letters()).toEqual([]);
     await booking.end(0);
     expect(await booking.letters()).toEqual(REPORTED);
   });
@@ -272,11 +198,18 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
     expect([await booking.state(), await booking.letters()]).toEqual(["ended", letters]);
   });
 
-  it("an error that the service throws into onError is the machine's to handle", async () => {
-    const booking = await openBooking(await open());
+  it("says that the machine has handled an error that leaves the outcome unknown", async () => {
+    const backend = await open();
+    const booking = await openBooking(backend);
     await booking.end(0, BANK_500);
-    await booking.pass(MINUTE_MS);
-    expect([await booking.state(), await booking.letters()]).toEqual(["ended", []]);
+    expect([await booking.state(), await booking.letters()]).toEqual(["ended", REPORTED]);
+    const { diagnosis } = await backend.diagnose("o-1");
+    expect(diagnosis?.summary).toContain(
+      "service 'charge' may have taken effect, but its machine handled it as a failure: bank 500",
+    );
+    expect(diagnosis?.causes.flatMap(({ actions }) => actions)).toMatchObject([
+      { kind: "resolve", answers: ["no-effect", "kept", "undone"] },
+    ]);
   });
 
   it.each([

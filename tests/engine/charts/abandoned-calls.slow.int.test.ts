@@ -6,15 +6,21 @@ import {
   eventually,
   startTestEngine,
 } from "../../../packages/core/src/testing/fixtures/postgres/test-engine.ts";
-import { openPostgresBackend } from "../simulation/postgres-backend.ts";
+import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { openPostgresBackend, type PostgresBackend } from "../simulation/postgres-backend.ts";
 import { abandonedCallsContract } from "./abandoned-calls.contract.ts";
+import { handledErrorsContract } from "./handled-errors.contract.ts";
 
-describe("a machine's abandoned call, on PostgreSQL", () =>
-  abandonedCallsContract(async () => {
-    const backend = await openPostgresBackend();
-    onTestFinished(backend.close);
-    return backend;
-  }));
+async function open(): Promise<PostgresBackend> {
+  const backend = await openPostgresBackend();
+  onTestFinished(backend.close);
+  return backend;
+}
+
+describe("a machine's abandoned call, on PostgreSQL", () => abandonedCallsContract(open));
+
+describe("a machine that handles its errors, on PostgreSQL", () =>
+  handledErrorsContract(open, sized(10, 200)));
 
 it("the next worker reports a late success that a stopped one could not decide yet", async () => {
   const database = await createTestDatabase();

@@ -38,6 +38,8 @@ export interface AdvisedLetter {
   readonly step?:
     | { readonly isCompensation: boolean; readonly hasCompensation: boolean }
     | undefined;
+  /** Set for the call of a chart or XState machine, which has no compensation. */
+  readonly isMachineCall?: true | undefined;
   readonly inDoubt?: PauseInDoubt;
   /** Whether an attempt may have taken effect. Replaces `inDoubt` for a group, which has no single key. */
   readonly isInDoubt?: boolean;
@@ -278,10 +280,10 @@ export const REASON_TEXTS = {
     isFailure: false,
     replay: "a replay runs the step's compensation, if it has one, and does not retry the call",
     resolving:
-      "does not run the step's compensation, if it has one, but the saga stops showing an unknown outcome: resolve only if the call had no effect, or you have dealt with its effect",
-    advise({ errors, hasSucceeded, step }) {
+      "does not run the step's compensation, if it has one, but the instance stops showing an unknown outcome: resolve only if the call had no effect, or you have dealt with its effect",
+    advise({ errors, hasSucceeded, step, isMachineCall }) {
       const name = errors?.at(-1)?.name;
-      const undo = step?.hasCompensation === false ? "none" : "available";
+      const undo = isMachineCall || step?.hasCompensation === false ? "none" : "available";
       return adviseOnStep({
         kind: "unknown-outcome",
         compensation: name === LATE_COMPENSATION ? "confirmed" : undo,

@@ -1,5 +1,6 @@
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { keyRevisionOf } from "../planner/machine-calls.ts";
 import type { LaterCall, LaterWork } from "../ports/later-work.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { namesOf, type VerifySettings } from "../projects/verify-settings.ts";
@@ -8,21 +9,22 @@ import { namesOf, type VerifySettings } from "../projects/verify-settings.ts";
 export type AbandonedCallDecision =
   /** The machine has a result, has undone or repeated the call, or a dead letter already stands for it. */
   | "covered"
-  /** The worker is still attempting the call, with the same idempotency key. */
-  | "attempting"
   /** The machine's retry or undo has not ended. */
   | "covering"
   /** The machine has other work, which may lead to a retry or an undo. */
   | "busy"
   | "uncovered";
 
-/** @param settings - the machine's declarations of what undoes what, and of what must not take effect twice */
+/**
+ * Decide on a call that has ended.
+ *
+ * @param settings - the machine's declarations of what undoes what, and of what must not take effect twice
+ */
 export function decideAbandonedCall(
   effect: EffectRecord,
   { status, calls, hasTimer }: LaterWork,
   { undoes = {}, once = [] }: VerifySettings = {},
 ): AbandonedCallDecision {
-  if (status === "pending") return "attempting";
   if (status !== "cancelled" && status !== "failed") return "covered";
   const isMeant = (name: string): boolean => namesOf(effect).includes(name);
   const undos = Object.entries(undoes).flatMap(([undo, undone]) =>
@@ -32,11 +34,18 @@ export function decideAbandonedCall(
   const mayRepeat = undos.length === 0 && !once.some(isMeant);
   const covers = calls.filter(
     (later) =>
-      namesOf(later).some((name) => undos.includes(name)) || (mayRepeat && isRetry(effect, later)),
+      namesOf(later).some((name) => undos.includes(name)) ||
+      repeatsKey(effect, later) ||
+      (mayRepeat && isRetry(effect, later)),
   );
   if (covers.some((one) => one.status === "done" || one.status === "dead")) return "covered";
   if (covers.some(isOpen)) return "covering";
   return hasTimer || calls.some(isOpen) ? "busy" : "uncovered";
+}
+
+/** Whether an operator's resume has made a later call with the same idempotency key. */
+export function repeatsKey(effect: EffectRecord, later: LaterCall): boolean {
+  return later.ref === effect.ref && later.call?.keyRevision === keyRevisionOf(effect);
 }
 
 function isOpen({ status }: LaterCall): boolean {

@@ -1,14 +1,21 @@
-// Reports the calls of charts and XState machines that end after the machine has stopped waiting. A call is stored as
-// abandoned by the commit that leaves its state, or by the write of its late answer, so any worker can decide it.
+// Reports the calls of charts and XState machines that may have taken effect without giving their machine a result. A call
+// is stored as abandoned by the commit that leaves its state or handles its error, or by the write of its late answer, so
+// any worker can decide it.
 // A saga's late answer is passed to `reportLateSuccess` if the worker that stored it has not reported it.
 
-import { isCallback } from "../instances/actors/actor-call.ts";
+import type { NewDeadLetter } from "../dead-letters/letter.ts";
 import { StoreUnavailableError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { isRejection } from "../kernel/unknown-outcome.ts";
 import type { Evidence } from "../ledger/outcome-reports.ts";
 import { hasReturned } from "../planner/errors.ts";
 import { positionOf } from "../planner/instance-letter.ts";
+import {
+  keyRevisionOf,
+  mayLeaveEffect,
+  outcomeWorkKeyOf,
+  resolveOutcomeLetter,
+} from "../planner/machine-calls.ts";
 import { type MachineRuntime, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import { reportUnknownOutcome } from "../planner/saga/report-unknown-outcome.ts";
@@ -19,10 +26,11 @@ import type { AbandonedEnding } from "../ports/abandoned-ending.ts";
 import type { EffectStore } from "../ports/engine-store.ts";
 import { CommitConflictError } from "../ports/errors.ts";
 import { ifUnchanged } from "../ports/family-members.ts";
-import type { EffectRecord } from "../ports/records.ts";
-import { settleOnly } from "../ports/step-commit.ts";
+import type { LaterWork } from "../ports/later-work.ts";
+import type { EffectRecord, PastLetter } from "../ports/records.ts";
+import { type Settlement, settleOnly } from "../ports/step-commit.ts";
 import { isTerminated } from "../sagas/saga-state.ts";
-import { decideAbandonedCall } from "./abandoned-call-decision.ts";
+import { decideAbandonedCall, repeatsKey } from "./abandoned-call-decision.ts";
 import {
   LATE_OUTCOME_ENDINGS,
   type LateSuccessDependencies,
@@ -36,8 +44,8 @@ const GRACE_MS = 300_000;
 export interface AbandonedCalls {
   /** Store a late outcome. It gets a dead letter once it is clear that the machine neither retries nor undoes the call. */
   report(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
-  /** The same for an attempt that throws after its timeout, which its machine may have taken for a failure. */
-  reportTimedOut(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
+  /** Store the error that an attempt throws after its timeout, if it shows that the call had no effect. */
+  reportLateError(effect: EffectRecord, outcome: EffectOutcome): Promise<void>;
   /** Whether a call that may have taken effect was cancelled before its retry and its last error could be stored. */
   wasCancelledInDoubt(effect: EffectRecord): Promise<boolean>;
   /** Decide the abandoned calls that are due, including those of workers that have gone. It never rejects. */
@@ -89,8 +97,8 @@ export function createAbandonedCalls(
 
   return {
     report: (effect, outcome) => note(effect, endingOf(effect, outcome)),
-    async reportTimedOut(effect, outcome) {
-      if (isInDoubt(effect, outcome)) await note(effect, "timed-out");
+    async reportLateError(effect, outcome) {
+      if (!isInDoubt(effect, outcome)) await note(effect, "refused");
     },
     async wasCancelledInDoubt(effect) {
       if (!isReported(effect) || unconfirmedBecause(effect) === undefined) return false;
@@ -112,28 +120,66 @@ async function decide(deps: AbandonedCallDependencies, call: AbandonedCall): Pro
   const runtime = findRuntime(env, effect);
   if (runtime === undefined) return false;
   if (runtime.saga !== undefined) return reportStoredLateOutcome(deps, call).then(() => true);
-  const evidence = evidenceOf(call);
-  if (!mayLeaveEffect(runtime, effect) || evidence === undefined) return true;
+  if (!mayLeaveEffect(runtime, effect)) return true;
+  const { machineId, subject } = effect;
   const instance = (await lanes.load([effect], [])).instance(effect);
   const graceMs = GRACE_MS - ageMs;
   const work = await store.findLaterWork(effect.id, graceMs);
   if (instance === undefined || work === undefined || isTerminated(instance, false)) return true;
-  // The machine has received this call's error, and must handle it.
-  if (work.status !== "cancelled" && ending !== "succeeded" && ending !== "timed-out") return true;
+  // The worker is still attempting the call, with the same idempotency key.
+  if (work.status === "pending") return false;
+  const commit = async (
+    settlements: readonly Settlement[],
+    deadLetters: readonly NewDeadLetter[],
+    version?: string,
+  ): Promise<true> => {
+    const read = [{ machineId, subject, instance, version }];
+    await lanes.commit([ifUnchanged(settleOnly(instance, settlements, { deadLetters }), read)]);
+    return true;
+  };
+  if (ending === "refused" && hasOneAttemptInDoubt(effect, work))
+    return commit([resolveOutcomeLetter(effect, "failure reply")], []);
+  const evidence = evidenceOf(call, work);
+  if (evidence === undefined) return true;
   const decision = decideAbandonedCall(effect, work, runtime.definition.verify);
   if (decision === "covered") return true;
-  if (decision === "attempting" || decision === "covering") return false;
+  if (decision === "covering") return false;
   if (decision === "busy" && instance.status === "active" && graceMs > 0) return false;
-  const outcome = { call: effect, evidence };
-  const deadLetters = reportUnknownOutcome(env, runtime, positionOf(instance), outcome);
-  // A call is decided again if the response to one of its writes was lost.
+  // The commit checks this version, so that it cannot replace another worker's report of a late success.
+  const [member] = await lanes.findMembers([{ machineId, subject }]);
   const past = await lanes.findPastLetters(effect);
-  const earlier = past.find(({ workKey }) => workKey === deadLetters[0]?.workKey);
-  if (earlier?.report === evidence.kind || earlier?.report === "late") return true;
-  const { machineId, subject } = effect;
-  const read = [{ machineId, subject, instance, version: undefined }];
-  await lanes.commit([ifUnchanged(settleOnly(instance, [], { deadLetters }), read)]);
-  return true;
+  const earlier = past.find(({ workKey }) => workKey === outcomeWorkKeyOf(effect));
+  if (earlier !== undefined && isAlreadyReported(effect, evidence, earlier)) return true;
+  const outcome = { call: { ...effect, revision: keyRevisionOf(effect) }, evidence };
+  return commit(
+    [],
+    reportUnknownOutcome(env, runtime, positionOf(instance), outcome),
+    member?.version,
+  );
+}
+
+/** Whether the late refusal of one attempt shows that a failed call's idempotency key had no effect. */
+function hasOneAttemptInDoubt(
+  effect: EffectRecord,
+  { status, errors, deaths, calls }: LaterWork,
+): boolean {
+  const isResumed =
+    effect.call.keyRevision !== undefined || calls.some((later) => repeatsKey(effect, later));
+  const doubts = deaths + errors.filter(({ outcomeUnknown }) => outcomeUnknown).length;
+  return status === "failed" && !isResumed && doubts === 1;
+}
+
+/**
+ * A call is decided again if the response to one of its writes was lost. A dead letter that was resolved before a resume
+ * repeated the call says nothing about that repeat.
+ */
+function isAlreadyReported(
+  effect: EffectRecord,
+  { kind }: Evidence,
+  { report, resolution, revision }: PastLetter,
+): boolean {
+  const isOutdated = resolution !== null && (revision ?? effect.revision) < effect.revision;
+  return !isOutdated && (report === kind || report === "late");
 }
 
 /** Report the late answer of a saga's call. The current version stands in for one whose code is gone. */
@@ -161,27 +207,20 @@ function findRuntime(
   return lookup.kind === "found" ? lookup.runtime : undefined;
 }
 
-/** A callback is meant to end with its state, and the engine undoes a child saga whose state is left. */
-function mayLeaveEffect(
-  { saga, definition }: MachineRuntime,
-  { kind, src, call }: EffectRecord,
-): boolean {
-  const isPlainCall = kind === "invoke" && !isCallback(call) && call.child === undefined;
-  return saga === undefined && isPlainCall && !definition.services?.[src]?.readOnly;
-}
-
 /** A call that honours its signal throws whatever its client makes of the abort, so only a rejection shows that it had no effect. */
 function isInDoubt(effect: EffectRecord, outcome: EffectOutcome): boolean {
   const isRejected = outcome.kind === "failed" && isRejection(outcome.error);
   return !isRejected || unconfirmedBecause(effect) !== undefined;
 }
 
-function evidenceOf({ effect, ending, lateError }: AbandonedCall): Evidence | undefined {
+function evidenceOf({ ending, lateError }: AbandonedCall, work: LaterWork): Evidence | undefined {
   if (ending === "succeeded") return { kind: "late" };
-  const stored = unconfirmedBecause(effect);
-  const why =
-    ending === "stopped"
-      ? stored
-      : (stored ?? lateError ?? "its worker stopped without recording an outcome");
-  return why === undefined ? undefined : { kind: "unconfirmed", why };
+  // A failed call has all of its errors stored. A cancelled one may have had a further attempt in flight.
+  const isHandled = work.status === "failed";
+  const ofAttemptInFlight =
+    isHandled || ending === "stopped"
+      ? undefined
+      : (lateError ?? "its worker stopped without recording an outcome");
+  const why = unconfirmedBecause(work) ?? ofAttemptInFlight;
+  return why === undefined ? undefined : { kind: "unconfirmed", why, isHandled };
 }

@@ -88,6 +88,6 @@ export function noteAfterTimeout(
     ? startFollowUp(deps, effect, { after: effect.errors.length + 1, data: thrown.data })
     : hasReturned(outcome)
       ? recordLateAnswer(deps, effect, outcome)
-      : deps.abandoned.reportTimedOut(effect, outcome);
+      : deps.abandoned.reportLateError(effect, outcome);
   deps.trackLateWrite(effect, write);
 }

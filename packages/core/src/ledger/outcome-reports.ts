@@ -5,8 +5,13 @@ import type { UndoReport } from "./step-history/step-decision.ts";
 
 /** Why a saga cannot account for a call or request. */
 export type Evidence =
-  /** No answer showed whether it took effect. `lacksLookup`: a later attempt was refused, and no lookup could confirm that. */
-  | { readonly kind: "unconfirmed"; readonly why: string; readonly lacksLookup?: boolean }
+  /** No answer showed whether it took effect. `lacksLookup`: a later attempt was refused, and no lookup could confirm that. `isHandled`: a machine has received its error. */
+  | {
+      readonly kind: "unconfirmed";
+      readonly why: string;
+      readonly lacksLookup?: boolean;
+      readonly isHandled?: boolean;
+    }
   /** It succeeded, but its result was not stored, and the saga has ended the call. */
   | { readonly kind: "result-lost"; readonly why: string }
   /** It succeeded after the saga had abandoned it. */

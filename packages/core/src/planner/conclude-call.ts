@@ -4,12 +4,15 @@ import type { JsonValue } from "../kernel/json.ts";
 import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { AuditEntry, Settlement } from "../ports/step-commit.ts";
+import { resolveOutcomeLetter } from "./machine-calls.ts";
 import type { Plan } from "./plan.ts";
 
 export function doneSettlements(effect: EffectRecord, output: JsonValue): readonly Settlement[] {
   return [
     { kind: "effect-done", effectId: effect.id, token: effect.token, output },
     ...resolved(effect),
+    // The machine now has the result of a key that an earlier call may have left in doubt.
+    ...(effect.call.keyRevision === undefined ? [] : [resolveOutcomeLetter(effect, "resumed")]),
     ...concluded(effect, "processed"),
   ];
 }

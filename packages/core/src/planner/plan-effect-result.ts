@@ -17,6 +17,7 @@ import { concluded, concludedAudit, doneSettlements, resolved } from "./conclude
 import { deadLetterCallPlan } from "./dead-letter-call.ts";
 import { effectError, isUnstorable } from "./effect-error.ts";
 import { endsAttempts, KeyExpiredError, LookupRefusedError } from "./errors.ts";
+import { abandonIfInDoubt } from "./machine-calls.ts";
 import { handlesError, type MachineRuntime, versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -141,6 +142,7 @@ function failedPlan(
       (goesOn || isEnding(effect) || isCancelling(runtime.compiled, instance.snapshot));
     const settlements: readonly Settlement[] = [
       { kind: "effect-failed", effectId: effect.id, token: effect.token, errors },
+      ...abandonIfInDoubt(runtime, effect, errors),
       ...(isPaused ? resolved(effect) : []),
       ...(isWanted ? concluded(effect, "processed") : concluded(effect, "failed", errors.at(-1))),
     ];

@@ -4,11 +4,11 @@ export const ABANDONED_ENDINGS = [
   "running",
   /** Only the call's stored errors can show an effect. */
   "stopped",
-  /** An attempt threw after its timeout. */
+  /** Its machine has handled a timeout, or another error, that leaves its outcome unknown. */
   "timed-out",
   /** An attempt threw after its state was left. */
   "threw",
-  /** The lookup of a saga's call has found it refused. */
+  /** The lookup of a saga's call has found it refused, or a machine's attempt was refused after its timeout. */
   "refused",
   /** The lookup of a saga's call has found its effect. */
   "found",

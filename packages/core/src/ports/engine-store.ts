@@ -337,7 +337,7 @@ export interface EffectStore extends ItemStore {
   ): Promise<void>;
   /** What a call's instance has done since; undefined if the call has been deleted. */
   findLaterWork(effectId: string, withinMs: number): Promise<LaterWork | undefined>;
-  /** Store a call as abandoned and due, unless a higher ending is known. A commit does so for the attempted calls that it cancels. */
+  /** Store a call as abandoned and due, unless a higher ending is known. A commit does so for `effect-abandoned`, and for the attempted calls that it cancels. */
   noteAbandoned(effectId: string, ending: AbandonedEnding): Promise<void>;
   /**
    * The abandoned calls that are due, which become due again after `ABANDONED_RECHECK_MS`. A running one is due when its lease

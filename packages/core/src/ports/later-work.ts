@@ -1,4 +1,3 @@
-import type { JsonValue } from "../kernel/json.ts";
 import type { EffectRecord } from "./records.ts";
 
 /** How many later calls are read. A retry or an undo is among the first. */
@@ -10,11 +9,11 @@ type CallStatus = "waiting" | "pending" | "done" | "failed" | "dead" | "cancelle
 export interface LaterCall extends Pick<EffectRecord, "ref" | "src" | "causeEventId"> {
   readonly status: CallStatus;
   /** Set only if both calls have the same service. */
-  readonly call: { readonly input: JsonValue; readonly context: JsonValue } | null;
+  readonly call: Pick<EffectRecord["call"], "input" | "context" | "keyRevision"> | null;
 }
 
-/** What an instance has done since one of its calls, as of one moment. */
-export interface LaterWork {
+/** What an instance has done since one of its calls, as of one moment, with the errors and crashes of that call. */
+export interface LaterWork extends Pick<EffectRecord, "errors" | "deaths"> {
   /** The status of that call itself. */
   readonly status: CallStatus;
   /** Oldest first. */

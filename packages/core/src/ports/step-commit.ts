@@ -100,6 +100,11 @@ export type Settlement =
       readonly note: KeyNote;
     }
   | {
+      /** Stores a failed call as abandoned, with the ending `timed-out` unless a higher one is known. */
+      readonly kind: "effect-abandoned";
+      readonly effectId: string;
+    }
+  | {
       /** Marks an abandoned call as decided, unless its stored ending ranks above `ending` in `ABANDONED_ENDINGS`. */
       readonly kind: "effect-reported";
       readonly effectId: string;
@@ -185,6 +190,8 @@ export type Settlement =
   | {
       readonly kind: "letters-of-effect-resolved";
       readonly effectId: string;
+      /** Default: the work key of the call's own failure. */
+      readonly workKey?: string;
       readonly resolution: string;
     }
   | {
@@ -288,6 +295,8 @@ export interface EffectCall {
   readonly forEach?: ItemOfGroup;
   /** Failed attempts of a saga step before this call; the service's `attempt` continues from them. */
   readonly earlierAttempts?: number;
+  /** For a machine's call that a resume has repeated: the revision of the first call with its idempotency key. */
+  readonly keyRevision?: number;
   /**
    * The progress that an earlier attempt saved. It is stored separately from the call, and added when the call is read.
    */

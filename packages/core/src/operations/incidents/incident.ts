@@ -16,6 +16,8 @@ export interface LetterWork {
     readonly isItem: boolean;
     readonly hasCompensation: boolean;
   };
+  /** Set for the unknown outcome of a chart's or XState machine's call. */
+  readonly isMachineCall?: true | undefined;
 }
 
 /** Runs a read whose cost grows with an incident, or reuses a recent result of the same name. */

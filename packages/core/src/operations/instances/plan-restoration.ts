@@ -9,6 +9,7 @@ import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
 import { unusedEventLetters } from "../../planner/events/unused-events.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
+import { keyRevisionOf } from "../../planner/machine-calls.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { identifyMissedEvent } from "../../planner/saga/missed-wait.ts";
 import type { EarlierCall, LetterRecord, OpenCall, TimerRecord } from "../../ports/records.ts";
@@ -203,7 +204,7 @@ function commitOf(
     ...(commit.history === undefined ? {} : { history: { ...commit.history, ...known } }),
     effects: commit.effects.map((effect) => ({
       ...effect,
-      ...inheritedFields(effect, starts.get(effect.ref)),
+      ...inheritedFields(runtime, effect, starts.get(effect.ref)),
     })),
     deadLetters: [...commit.deadLetters, ...droppedEventLetters(situation, restoration)],
   };
@@ -244,14 +245,19 @@ function droppedEventLetters(
 }
 
 /** The fields that a call inherits from the earlier call that it replaces. */
-function inheritedFields(effect: EffectWrite, call: StartedCall | undefined): Partial<EffectWrite> {
+function inheritedFields(
+  { saga }: MachineRuntime,
+  effect: EffectWrite,
+  call: StartedCall | undefined,
+): Partial<EffectWrite> {
   if (call?.earlier === undefined) return {};
   const { causeEventId, causeDepth } = call.earlier;
   const { correlationId } = call.earlier.call;
+  const ofKey = saga === undefined && call.keepsKey && { keyRevision: keyRevisionOf(call.earlier) };
   return {
     causeEventId,
     causeDepth,
-    ...(correlationId && { call: { ...effect.call, correlationId } }),
+    call: { ...effect.call, ...(correlationId && { correlationId }), ...ofKey },
     ...(call.replay && { replay: call.replay }),
   };
 }

@@ -4,7 +4,7 @@ import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { countWork } from "../../../ports/work-counts.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { addCounts } from "../counts/add-counts.ts";
-import { endReportedCall } from "../effects/abandoned-call-store.ts";
+import { endReportedCall, noteEnding } from "../effects/abandoned-call-store.ts";
 import { noteCall } from "../effects/memory-effect-store.ts";
 import { parkPendingCall } from "../effects/pending-calls.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -89,6 +89,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   requireAll("timer", ofKind(all, "timer-fired"), (timer) => endFiredTimer(db, commit, timer));
   endBackoffs(db, commit);
   for (const one of ofKind(all, "effect-noted")) noteCall(db, one.effectId, one.note);
+  for (const one of ofKind(all, "effect-abandoned")) noteEnding(db, one.effectId, "timed-out", 0);
   for (const one of ofKind(all, "effect-reported")) endReportedCall(db, one.effectId, one.ending);
   const finished = ofKind(all, "command-finished");
   requireAll("operator command", finished, (command) => finishCommand(db, command));

@@ -183,9 +183,9 @@ export function markLetterSent(
 export function resolveLettersOfEffect(
   db: MemoryDatabase,
   project: string,
-  { effectId, resolution }: { readonly effectId: string; readonly resolution: string },
+  settlement: Extract<Settlement, { readonly kind: "letters-of-effect-resolved" }>,
 ): void {
-  const workKey = `effect:${effectId}`;
+  const { effectId, workKey = `effect:${effectId}`, resolution } = settlement;
   resolveOpen(db, resolution, (row) => row.workKey === workKey && row.project === project);
 }
 

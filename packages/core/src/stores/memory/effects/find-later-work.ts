@@ -24,5 +24,5 @@ export function findLaterWork(
     }));
   const untilMs = db.nowMs() + withinMs;
   const hasTimer = db.timers.rows().some((row) => isOfInstance(row) && row.dueAtMs <= untilMs);
-  return { status: own.status, calls, hasTimer };
+  return { status: own.status, errors: own.errors, deaths: own.deaths, calls, hasTimer };
 }

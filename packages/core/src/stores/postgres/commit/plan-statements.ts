@@ -1,7 +1,7 @@
 import { gather } from "../../../kernel/gather.ts";
 import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
-import { endReportedCalls } from "../effects/abandoned-call-store.ts";
+import { abandonCalls, endReportedCalls } from "../effects/abandoned-call-store.ts";
 import { noteCalls } from "../effects/call-lookups.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import { referToResults } from "../results/refer-to-results.ts";
@@ -121,6 +121,7 @@ function settleCauses(
     ...endFiredTimers(ofKind("timer-fired").length === 0 ? [] : timersOf(commits, "timer-fired")),
     ...makeEffectsDue(ofKind("effect-due")),
     ...noteCalls(ofKind("effect-noted")),
+    ...abandonCalls(project, ofKind("effect-abandoned")),
     ...endReportedCalls(ofKind("effect-reported")),
     ...makeTimersDue(ofKind("timer-due").length === 0 ? [] : timersOf(commits, "timer-due")),
     ...finishCommands(ofKind("command-finished")),

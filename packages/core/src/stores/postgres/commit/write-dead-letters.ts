@@ -273,7 +273,7 @@ export function resolveLettersOfEffects(
 ): readonly Statement[] {
   if (effects.length === 0) return [];
   const values = [
-    effects.map((settlement) => `effect:${settlement.effectId}`),
+    effects.map(({ effectId, workKey }) => workKey ?? `effect:${effectId}`),
     effects.map((settlement) => settlement.resolution),
     project,
   ];

@@ -57,7 +57,7 @@ interface Row extends Pick<DescribedLetter, "id" | "consumer" | "source" | "reas
 }
 
 /** In place of the engine's report, which names one item. */
-const SUCCESS_TEXT = "the service reported a success after the saga had gone on";
+const SUCCESS_TEXT = "the service reported a success after the instance had gone on";
 const SUCCESS_TEXTS_BY_REPORT: Readonly<Record<string, string>> = {
   "result-lost": "the call succeeded, but its result was not stored",
   missed: "its event arrived, but the saga did not take it",
@@ -101,6 +101,7 @@ export async function describeLetters(
     return {
       ...{ id, consumer, subject, source, reason },
       ...place,
+      ...(reason === "unknown_outcome" && saga === undefined && { isMachineCall: true }),
       error: calls[indirect.indexOf(row)]?.error ?? own ?? redactor.redactText(row.title),
       isInDoubt: reason === "unknown_outcome" || isCallInDoubt,
       ...(isReadOnly && { isReadOnly }),

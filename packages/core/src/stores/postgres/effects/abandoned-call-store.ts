@@ -53,6 +53,18 @@ const END = "DELETE FROM sagascope.abandoned_call WHERE effect_id = $1 AND endin
 const END_REPORTED = `
   DELETE FROM sagascope.abandoned_call WHERE effect_id = $1 AND ${rankOf("ending")} <= ${rankOf("$2::text")}`;
 
+/** The statements that store calls as abandoned, in the commit that passes their errors to their machines. */
+export function abandonCalls(
+  project: string,
+  calls: readonly Extract<Settlement, { readonly kind: "effect-abandoned" }>[],
+): readonly Statement[] {
+  return calls.map(({ effectId }) => ({
+    operation: "note abandoned call",
+    text: NOTE,
+    values: [effectId, project, "timed-out" satisfies AbandonedEnding],
+  }));
+}
+
 /** The statements that mark abandoned calls as decided, in the commit of their report. */
 export function endReportedCalls(
   calls: readonly Extract<Settlement, { readonly kind: "effect-reported" }>[],

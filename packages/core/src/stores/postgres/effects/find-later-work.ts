@@ -2,7 +2,7 @@ import { LATER_CALLS_MAX, type LaterWork } from "../../../ports/later-work.ts";
 import type { Sql } from "../sql.ts";
 
 const FIND_LATER_WORK = `
-  SELECT own.status,
+  SELECT own.status, own.errors, own.deaths,
          (SELECT coalesce(json_agg(later), '[]') FROM (
             SELECT e.ref, e.src, e.status, e.cause_event_id AS "causeEventId",
                    CASE WHEN e.src = own.src THEN sagascope.whole(e.call) END AS call

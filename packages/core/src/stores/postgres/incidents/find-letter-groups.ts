@@ -126,7 +126,7 @@ function findingOf(
   const samples = named.flatMap(lettersOf);
   if (causes[0] === undefined || samples[0] === undefined) return [];
   const { machine, reason, type, scope, project, evidence } = causes[0];
-  const { consumer, source, name, step } = samples[0];
+  const { consumer, source, name, step, isMachineCall } = samples[0];
   const lookup = evidence === "not_found" ? "found-nothing" : "open";
   const [standing] = CLOSEST_FIRST.flatMap((kind) => standings.filter((one) => one.kind === kind));
   const isUnchecked = standing?.kind === "past" && standings.length < count;
@@ -146,7 +146,12 @@ function findingOf(
       firstAt: new Date(timesMs[0] ?? 0),
       lastAt: new Date(timesMs.at(-1) ?? 0),
       part: {
-        ...{ kind: "letters", count, project, work: { consumer, source, reason, name, step } },
+        ...{
+          kind: "letters",
+          count,
+          project,
+          work: { consumer, source, reason, name, step, isMachineCall },
+        },
         id: [project, machine, isFold ? "fold" : cause, reason, scope, evidence].join(" "),
         filter: { machine, cause, reason, type: type ?? undefined, evidence },
         fold: isFold ? { causeCount: causes.length, causes: listed } : undefined,
