@@ -93,7 +93,7 @@ export function secondStartsContract(open: () => Promise<Backend>): void {
         await expect(shop.start({ ...input, cents: 2 })).rejects.toMatchObject(CONFLICT);
         await next();
       }
-      expect(await shop.letters()).toEqual(Array(3).fill("start_conflict"));
+      expect(await shop.letters()).toEqual([]);
       expect(shop.paid).toEqual([1]);
     });
 
@@ -117,6 +117,24 @@ export function secondStartsContract(open: () => Promise<Backend>): void {
       await shop.pass();
       expect([await shop.letters(), shop.paid]).toEqual([[], [1]]);
     });
+  });
+
+  it("a start that threw never runs, even if the first one then becomes a dead letter", async () => {
+    const shop = await openPayouts(await open());
+    await shop.start({ cents: "many" });
+    await expect(shop.start({ cents: 2 })).rejects.toMatchObject(CONFLICT);
+    await shop.pass();
+    expect(await shop.client.get("order", "o-1")).toBeUndefined();
+    expect(await shop.start({ cents: 3 })).toEqual({ alreadyKnown: false });
+    await shop.approve();
+    expect([await shop.letters(), shop.paid]).toEqual([["corrupt"], [3]]);
+  });
+
+  it("the client compares with a pending start that is behind another event", async () => {
+    const shop = await openPayouts(await open());
+    await shop.client.send("order", "o-1", { type: "APPROVE" }, { id: "early" });
+    const starts = await Promise.allSettled([1, 2].map((cents) => shop.start({ cents })));
+    expect(starts).toMatchObject([{ value: { alreadyKnown: false } }, { reason: CONFLICT }]);
   });
 
   it("two starts with one id are told apart by their data", async () => {

@@ -30,7 +30,7 @@ it.each(["READ COMMITTED", "SERIALIZABLE"])(
     await expect(start(2)).rejects.toMatchObject(CONFLICT);
     await transaction.query("COMMIT");
     await shop.pass();
-    expect(await shop.letters()).toEqual(["start_conflict"]);
+    expect(await shop.letters()).toEqual([]);
   },
 );
 

@@ -137,11 +137,11 @@ export interface WatchOptions {
   readonly signal?: AbortSignal;
 }
 
-/** What `start` found when it stored its request. */
+/** The answer of `start`. */
 export interface StartResult {
   /**
-   * Whether the subject already had an instance or a pending start, so that this call starts nothing. False does not
-   * prove that this call creates the instance: a concurrent or uncommitted start may come first.
+   * Whether the subject already had an instance or a pending start, so that this call starts nothing. Of concurrent calls,
+   * only one gets false.
    */
   readonly alreadyKnown: boolean;
 }
@@ -159,12 +159,12 @@ type StartArguments<Input> = undefined extends Input
 export interface Client {
   /**
    * Start the instance of a subject. Resolves once the request is stored, before a worker runs it. Repeating a start
-   * changes nothing, and a second start with another input becomes a dead letter.
+   * changes nothing. If an open transaction has started the subject, this waits for its end.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    * @throws {InvalidInputError} if `machine` is a saga whose schema refuses the input; `setting` names the field
-   * @throws {SagascopeError} with the code `START_CONFLICT` if the subject is known to have been started with another
-   *   input, or `START_ERASED` if a start with this subject and input was recently erased
+   * @throws {SagascopeError} with the code `START_CONFLICT` if the subject was started with another input, or
+   *   `START_ERASED` if a start with this subject and input was recently erased. Nothing is stored in either case.
    */
   start<Ref extends MachineRef = string>(
     machine: Ref | string,

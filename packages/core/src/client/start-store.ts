@@ -2,13 +2,21 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { FirstStart } from "../ports/first-start.ts";
 
+/** The start that a further one is compared with. */
+export interface EarlierStart extends FirstStart {
+  /** Whether the machine has `secondStart: "ignore"`. */
+  readonly ignoresSecondStart: boolean;
+}
+
 /** The database operations of `client.start`. */
 export interface StartStore {
   /**
-   * The instance's first start or, if there is no instance yet, a client's start at the head of its lane. Undefined if there is
-   * neither, or if the machine ignores second starts.
+   * Store a start unless its subject is known, which means that it has an instance or a pending start. If an open transaction
+   * has started the subject, this waits for its end, so only one of several concurrent starts is stored.
+   *
+   * @returns whether the subject was known
    */
-  findFirstStart(key: InstanceKey, transaction?: object): Promise<FirstStart | undefined>;
-  /** Store a start, and return whether the instance existed or another start was pending. */
   publishStart(key: InstanceKey, envelope: Envelope, transaction?: object): Promise<boolean>;
+  /** The instance's first start or, if there is no instance, the first pending start. Undefined unless the subject is known. */
+  findEarlierStart(key: InstanceKey, transaction?: object): Promise<EarlierStart | undefined>;
 }

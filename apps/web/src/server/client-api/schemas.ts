@@ -96,7 +96,7 @@ export const started = accepted.extend({
   alreadyKnown: z
     .boolean()
     .describe(
-      "The subject had an instance or a pending start. Concurrent starts may all answer false.",
+      "The subject had an instance or a pending start. Of concurrent starts, only one answers false.",
     ),
 });
 

@@ -39,12 +39,6 @@ export type StartAnswer =
   | { readonly outcome: "dead-letter"; readonly letterId: string };
 
 const POLL_MS = 100;
-/**
- * Serializes starts of one instance. Without this lock, two concurrent starts would both be audited as accepted, and
- * both would send their first event.
- */
-const LOCK =
-  "SELECT pg_advisory_xact_lock(hashtextextended('sagascope start ' || $1 || '/' || $2, 0))";
 
 class AlreadyKnown extends Error {}
 
@@ -76,7 +70,6 @@ export async function startInstance(
   const failedBefore = await findFailure(prisma, order);
   try {
     await fromPgPool(pool).transaction("start instance", async (sql) => {
-      await sql.query("lock start", LOCK, [machineId, subject]);
       const client = clientOn(sql, async () => ({ close: async () => {} }));
       const input = takes === "input" ? data : undefined;
       if ((await client.start(machineId, subject, input)).alreadyKnown) throw new AlreadyKnown();

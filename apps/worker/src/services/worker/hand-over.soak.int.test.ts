@@ -119,7 +119,7 @@ it("does not overtake a pending event that the worker has not read", async () =>
 
   expect(await client.start("order", "o-1", { note: "first" })).toEqual({ alreadyKnown: true });
   expect(await handedOver()).toEqual([]);
-  expect(await rows("SELECT FROM sagascope.event WHERE direction = 'received'")).toHaveLength(2);
+  expect(await rows("SELECT FROM sagascope.event WHERE direction = 'received'")).toHaveLength(1);
 });
 
 it.each([
@@ -178,9 +178,10 @@ it("dead-letters a start that fails, and reports every outcome as another client
 it("reports a failing start that was sent twice as stuck, with or without the hand-over", async () => {
   const { client, remote, rows } = await setUp();
   for (const [subject, one] of Object.entries({ client, remote })) {
-    await one.start("instant", subject, {});
-    await one.start("instant", subject, {});
-    await expect(one.result("instant", subject)).rejects.toMatchObject({ reason: "stuck" });
+    for (let sent = 0; sent < 2; sent += 1) {
+      await one.start("instant", subject, {});
+      await expect(one.result("instant", subject)).rejects.toMatchObject({ reason: "stuck" });
+    }
     expect(
       await rows(`SELECT FROM sagascope.dead_letter WHERE subject = '${subject}'`),
     ).toHaveLength(2);

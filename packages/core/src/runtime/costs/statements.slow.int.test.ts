@@ -376,7 +376,7 @@ describe("one saga of three steps, from the client's start to its result", () =>
     });
   });
 
-  it("takes only the worker's 23 statements in 4 commits if the start is handed over, and adds the same rows", async () => {
+  it("takes only the worker's 24 statements in 4 commits if the start is handed over, and adds the same rows", async () => {
     const { own, client, takeRoundTrips } = await startWorkerWithClient();
     const run = async (subject: string) => {
       await client.start("fulfil", subject, {});
@@ -391,7 +391,7 @@ describe("one saga of three steps, from the client's start to its result", () =>
     expect({ ...roundTrips, rows: await rowsAdded(own, before) }).toEqual({
       client: [],
       worker: {
-        "write receipts, create instances, check key tags, write starts, write service calls, count work": 1,
+        "write receipts, create instances, check key tags, lock starts, write starts, write service calls, count work": 1,
         [`${step}, write service calls, count work`]: 2,
         [`${step}, count work`]: 1,
       },

@@ -9,25 +9,27 @@ import type { DrivenEngine } from "./driven-engine.ts";
 
 /** {@link StartStore} over the in-memory engine's database. */
 export function memoryStartStore({ database: db }: DrivenEngine): StartStore {
-  const deliveriesOf = ({ machineId, subject }: InstanceKey) =>
-    db.deliveries.rows().filter((row) => row.sink === machineId && row.subject === subject);
+  const findPendingStart = ({ machineId, subject }: InstanceKey) =>
+    db.deliveries
+      .rows()
+      .find((row) => row.sink === machineId && row.subject === subject && row.type === START_EVENT);
   const hasInstance = ({ machineId, subject }: InstanceKey): boolean =>
     db.instances.get(keyOf(machineId, subject)) !== undefined;
 
   return {
-    async findFirstStart(key) {
-      const machine = db.machines.get(key.machineId);
-      if (machine?.ignoresSecondStart) return undefined;
-      if (hasInstance(key)) return findFirstStart(db, key, machine?.startEvent);
-      const [head] = deliveriesOf(key);
-      return head?.type === START_EVENT ? { envelope: head.envelope, isStart: true } : undefined;
+    async publishStart(key, envelope) {
+      if (hasInstance(key) || findPendingStart(key) !== undefined) return true;
+      insertEvents(db, [{ topic: directTopicOf(key.machineId), envelope }], "received");
+      return false;
     },
 
-    async publishStart(key, envelope) {
-      const wasKnown =
-        hasInstance(key) || deliveriesOf(key).some(({ type }) => type === START_EVENT);
-      insertEvents(db, [{ topic: directTopicOf(key.machineId), envelope }], "received");
-      return wasKnown;
+    async findEarlierStart(key) {
+      const machine = db.machines.get(key.machineId);
+      const ignoresSecondStart = machine?.ignoresSecondStart === true;
+      if (hasInstance(key))
+        return { ...findFirstStart(db, key, machine?.startEvent), ignoresSecondStart };
+      const pending = findPendingStart(key);
+      return pending && { envelope: pending.envelope, isStart: true, ignoresSecondStart };
     },
   };
 }

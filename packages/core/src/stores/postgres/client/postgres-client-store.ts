@@ -49,7 +49,7 @@ const BLOCKER_BELOW = `
       AND (reason = 'unknown_outcome' OR (source = 'state' AND d.phase = 'failed')) OFFSET 0) l
   ORDER BY l.source = 'state' DESC, l.last_seen_at DESC LIMIT 1`;
 
-/** Whether a worker is about to process a cancellation of instance `k`. For `OFFSET 0`, see `isKnownSubject`. */
+/** Whether a worker is about to process a cancellation of instance `k`. For `OFFSET 0`, see `PENDING_START`. */
 const AWAITS_CANCELLATION = `EXISTS (
   SELECT FROM (
     SELECT event_seq, event_at FROM sagascope.delivery

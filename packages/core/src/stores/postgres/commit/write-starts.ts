@@ -51,7 +51,15 @@ const insertStarts = overRows(
   SELECT sagascope.expect_rows('start', ${COUNT}::int, (SELECT count(*) FROM stored)::int)`,
 );
 
-/** The statement for the starts that a client handed over. It takes the place of ending their deliveries. */
+/**
+ * Fails if a client's open transaction has started one of the subjects. It is a statement of its own, so that the next one
+ * sees every start that was committed before the lock.
+ */
+const LOCK_STARTS = `
+  SELECT sagascope.expect_rows('start', cardinality($1::text[]),
+    cardinality(array_positions(sagascope.try_lock_starts($1::text[], $2::text[]), true)))`;
+
+/** The statements for the starts that a client handed over. They take the place of ending their deliveries. */
 export function writeStarts(
   { project, workerId }: { readonly project: string; readonly workerId: string },
   texts: SharedTexts,
@@ -66,5 +74,11 @@ export function writeStarts(
       event.concat(historyRow(texts, commit, history), hash, start.fence.token),
     );
   });
-  return rows.length === 0 ? [] : [insertStarts(rows, project, workerId, rows.length)];
+  if (rows.length === 0) return [];
+  const starts = commits.filter(({ start }) => start !== undefined);
+  const values = [starts.map(({ machineId }) => machineId), starts.map(({ subject }) => subject)];
+  return [
+    { operation: "lock starts", text: LOCK_STARTS, values },
+    insertStarts(rows, project, workerId, rows.length),
+  ];
 }

@@ -300,6 +300,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   erasure: "plans that name the customer are cleared last",
   erased_message: "salted digests that expire",
   deleted_instance: "salted digests that expire",
+  start_lock: "no row is ever committed",
   alert_channel: "configuration",
   alert_rule: "configuration",
   abandoned_call: "only the id of a call",

@@ -1,13 +1,13 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { STATE_RELEASE } from "../connections/release-check.ts";
 import { setSchemaVariableSql } from "../connections/stated-schema.ts";
-import { overRows, type Row } from "../over-rows.ts";
+import { overRows, type Row, type RowsStatement } from "../over-rows.ts";
 import { type Sql, schemaParameterOf } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
 import { receivedEventsNotification } from "./conversation-notification.ts";
 import type { Direction } from "./direction.ts";
 import { arrivalOf, EVENT_COLUMNS, type OutgoingEvent, storingEvents } from "./event-rows.ts";
-import { isKnownSubject } from "./known-subject.ts";
+import { type StartVerdict, verdictInTransaction, verdictsOnPool } from "./start-verdict.ts";
 
 /**
  * Notifies workers, feeds and consoles. The server deduplicates identical notifications within a transaction.
@@ -25,15 +25,28 @@ const publishWithTimes = overRows(
   (rows) =>
     `WITH ${arrivalOf(`${rows} a`, "to_timestamp($15::float8 / 1000)", { sent_at: "to_timestamp(a.sent_ms / 1000)" })}${wake("$14", 16)} FROM waiting`,
 );
-const publishStart = storingEvents(
-  "publish events",
-  `${wake("$13", 16)}, ${isKnownSubject("$14::text", "$15::text")} AS known FROM waiting`,
-);
+const startDecidedBy = (verdicts: typeof verdictsOnPool): RowsStatement =>
+  overRows(
+    "publish events",
+    EVENT_COLUMNS,
+    (rows) => `
+    WITH decided (verdicts) AS MATERIALIZED (${verdicts("ARRAY[$14::text]", "ARRAY[$15::text]")}),
+    ${arrivalOf(`${rows} a WHERE (SELECT verdicts[1] FROM decided) = 'new'`)}
+    ${wake("$13", 16)}, (SELECT verdicts[1] FROM decided) AS verdict FROM waiting`,
+  );
+const startOnPool = startDecidedBy(verdictsOnPool);
+const startInTransaction = startDecidedBy(verdictInTransaction);
 
 /** The number of rows that publishing wrote. An envelope without subscribers adds an event but no deliveries. */
 export interface PublishedCounts {
   readonly events: number;
   readonly deliveries: number;
+}
+
+/** An attempt to store the start of an instance. */
+export interface StartAttempt extends InstanceKey {
+  /** Whether an earlier attempt found the subject locked. */
+  readonly isRetry: boolean;
 }
 
 /** One caller's request to publish events. */
@@ -43,18 +56,16 @@ export interface Publication {
   readonly events: readonly OutgoingEvent[];
   /** `events`, encoded as statement rows. */
   readonly rows: readonly Row[];
-  /**
-   * An instance whose existence the same statement checks. The check does not see the events that the statement writes.
-   */
-  readonly lookUp?: InstanceKey | undefined;
-  /** See `IntakeStore.receive`. Not with `lookUp`. */
+  /** Set if the only event is a client's start, which is stored only if its subject is new. */
+  readonly start?: StartAttempt | undefined;
+  /** See `IntakeStore.receive`. Not with `start`. */
   readonly storedAtMs?: number | undefined;
 }
 
 /** The result of a {@link Publication}. */
 export interface Published extends PublishedCounts {
-  /** Whether the instance existed or its start was pending. Set only if `lookUp` was given. */
-  readonly wasKnown?: boolean;
+  /** Set only if `start` was given. */
+  readonly verdict?: StartVerdict | undefined;
 }
 
 /** Whether an intake has given times that only {@link publishAndWake} stores. */
@@ -71,14 +82,15 @@ export async function publishAndWake({
   direction,
   events,
   rows,
-  lookUp,
+  start,
   storedAtMs,
 }: Publication): Promise<Published> {
   const notification = receivedEventsNotification(events, direction);
   const schema = schemaParameterOf(sql);
+  const publishStart = sql.notifier === undefined ? startInTransaction : startOnPool;
   const { operation, text, values } =
-    lookUp !== undefined
-      ? publishStart(rows, notification, lookUp.machineId, lookUp.subject, schema)
+    start !== undefined
+      ? publishStart(rows, notification, start.machineId, start.subject, schema)
       : hasTimes({ events, storedAtMs })
         ? publishWithTimes(
             rows.map((row, at) => [...row, events[at]?.sentAtMs ?? null]),
@@ -87,8 +99,12 @@ export async function publishAndWake({
             schema,
           )
         : publish(rows, notification, schema);
-  const [row] = await sql.query<{ deliveries: unknown; known?: string }>(operation, text, values);
+  const [row] = await sql.query<{ deliveries: unknown; verdict?: StartVerdict }>(
+    operation,
+    text,
+    values,
+  );
   // Convert the count, because the application's connection may have its own type parser for integers.
   const counts = { events: events.length, deliveries: Number(row?.deliveries ?? 0) };
-  return lookUp === undefined ? counts : { wasKnown: row?.known === "true", ...counts };
+  return start === undefined ? counts : { verdict: row?.verdict, ...counts };
 }

@@ -1,6 +1,5 @@
 import { checkIndexable } from "../../../envelope/check-indexable.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
-import type { InstanceKey } from "../../../ports/engine-store.ts";
 import type { Sql } from "../sql.ts";
 import { type Transaction, toSql } from "../transactions/transaction.ts";
 import { type Direction, requireDirection } from "./direction.ts";
@@ -10,6 +9,7 @@ import {
   type Published,
   type PublishedCounts,
   publishAndWake,
+  type StartAttempt,
 } from "./publish-and-wake.ts";
 import { publishOnPool } from "./publish-on-pool.ts";
 
@@ -46,19 +46,19 @@ export async function insertEvents(
   return lookUpAndInsert(toSql(target), events, direction, undefined);
 }
 
-/** Like {@link insertEvents}, but also reports whether the instance `lookUp` was known before the insert. */
+/** Like {@link insertEvents}, but stores a client's `start` only if its subject is new. */
 export async function lookUpAndInsert(
   sql: Sql,
   events: readonly OutgoingEvent[],
   direction: Direction,
-  lookUp: InstanceKey | undefined,
+  start: StartAttempt | undefined,
   storedAtMs?: number,
 ): Promise<Published> {
   if (events.length === 0) return { events: 0, deliveries: 0 };
   requireDirection(direction);
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // encoded here, so that an oversized envelope fails only its own publisher
-  const publication = { sql, direction, events, rows, lookUp, storedAtMs };
+  const publication = { sql, direction, events, rows, start, storedAtMs };
   return sql.notifier === undefined || hasTimes(publication)
     ? publishAndWake(publication)
     : publishOnPool(sql.notifier, publication);

@@ -1,31 +1,38 @@
 import { StoreUnavailableError } from "../../../kernel/errors.ts";
 import { gather } from "../../../kernel/gather.ts";
 import { groupCalls, upToWeight } from "../../../kernel/group-calls.ts";
+import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { setSchemaVariableSql } from "../connections/stated-schema.ts";
+import { overRows } from "../over-rows.ts";
 import type { PoolNotifier } from "../pool-notifier.ts";
 import { schemaParameterOf } from "../sql.ts";
 import { CHANGE_CHANNEL, FEED_CHANNEL, WORK_CHANNEL } from "../workers/channels.ts";
 import { receivedEventsNotification } from "./conversation-notification.ts";
 import type { Direction } from "./direction.ts";
-import { type OutgoingEvent, storingEvents } from "./event-rows.ts";
-import { areKnownSubjects, keyColumns } from "./known-subject.ts";
+import { arrivalOf, EVENT_COLUMNS, type OutgoingEvent, storingEvents } from "./event-rows.ts";
 import { type Publication, type Published, publishAndWake } from "./publish-and-wake.ts";
+import { type StartVerdict, verdictsOnPool } from "./start-verdict.ts";
 
 /**
  * Returns the projects and feed topics for the caller to notify, and the number of deliveries per topic and type. One
  * event of each is counted, because an envelope's consumers depend only on its topic and type.
  */
-const REPORT = `, consumers AS (
+const report = (schemaAt: number): string => `, consumers AS (
     SELECT e.topic, e.type, (SELECT count(*) FROM waiting w WHERE w.event_seq = e.seq) AS n
     FROM (SELECT topic, type, min(seq) AS seq FROM arrived GROUP BY topic, type) e
   )
   SELECT (SELECT json_agg(t) FROM consumers t) AS consumers,
          (SELECT array_agg(DISTINCT project) FROM waiting) AS projects,
-         (SELECT array_agg(topic) FROM fed) AS topics, ${setSchemaVariableSql(13)} AS schema`;
-const publish = storingEvents("publish events", REPORT);
-const publishStarts = storingEvents(
+         (SELECT array_agg(topic) FROM fed) AS topics, ${setSchemaVariableSql(schemaAt)} AS schema`;
+const publish = storingEvents("publish events", report(13));
+/** `start_number` is a start's position in $15 and $16, from 1. It is null for other events. */
+const publishStarts = overRows(
   "publish events",
-  `${REPORT}, ${areKnownSubjects(14)} AS known, (SELECT array_agg(id) FROM arrived) AS stored`,
+  { ...EVENT_COLUMNS, start_number: "int" },
+  (rows) => `
+  WITH decided (verdicts) AS MATERIALIZED (${verdictsOnPool("$15::text[]", "$16::text[]")}),
+  ${arrivalOf(`${rows} a WHERE a.start_number IS NULL OR a.start_number = ANY ((SELECT array_positions(verdicts, 'new') FROM decided)::int[])`)}
+  ${report(14)}, (SELECT verdicts FROM decided) AS verdicts, (SELECT array_agg(id) FROM arrived) AS stored`,
 );
 
 interface GroupRow {
@@ -36,7 +43,7 @@ interface GroupRow {
   }[];
   readonly projects: readonly string[] | null;
   readonly topics: readonly string[] | null;
-  readonly known?: readonly string[];
+  readonly verdicts?: readonly StartVerdict[];
   /** The ids of the stored events. A trigger skips the repeat of an erased start. */
   readonly stored?: readonly string[] | null;
 }
@@ -48,7 +55,7 @@ const GROUPS_MAX = 4;
 
 type Publisher = (publication: Publication) => Promise<Published>;
 
-const publishersOf = new WeakMap<PoolNotifier, Partial<Record<Direction, Publisher>>>();
+const publishersOf = new WeakMap<PoolNotifier, Partial<Record<Direction | "retries", Publisher>>>();
 
 /** Publish on a pool, batched with concurrent calls; see `publishEvents`. */
 export function publishOnPool(
@@ -57,14 +64,15 @@ export function publishOnPool(
 ): Promise<Published> {
   const ofPool = publishersOf.get(notifier) ?? {};
   publishersOf.set(notifier, ofPool);
-  const { direction } = publication;
-  ofPool[direction] ??= groupCalls({
+  // Starts that wait for a lock share one connection, so that they neither slow down other batches nor exhaust the pool.
+  const queue = publication.start?.isRetry ? "retries" : publication.direction;
+  ofPool[queue] ??= groupCalls({
     run: (group) => publishGroup(notifier, group),
     choose: upToWeight(({ events }) => events.length, GROUP_ENVELOPES_MAX),
-    groupsMax: GROUPS_MAX,
+    groupsMax: queue === "retries" ? 1 : GROUPS_MAX,
     isShared: (error) => error instanceof StoreUnavailableError,
   });
-  return ofPool[direction](publication);
+  return ofPool[queue](publication);
 }
 
 /**
@@ -87,11 +95,20 @@ async function publishAndNotify(
   { sql, direction }: Publication,
   group: readonly Publication[],
 ): Promise<readonly Published[]> {
-  const rows = gather(group, (publication) => publication.rows);
-  const keys = group.map(({ lookUp }) => lookUp).filter((key) => key !== undefined);
+  const { keys, numbers } = numberStarts(group);
   const schema = schemaParameterOf(sql);
   const { operation, text, values } =
-    keys.length === 0 ? publish(rows, schema) : publishStarts(rows, schema, ...keyColumns(keys));
+    keys.length === 0
+      ? publish(
+          gather(group, ({ rows }) => rows),
+          schema,
+        )
+      : publishStarts(
+          group.flatMap(({ rows }, at) => rows.map((row) => [...row, numbers[at] ?? null])),
+          schema,
+          keys.map(({ machineId }) => machineId),
+          keys.map(({ subject }) => subject),
+        );
   const [published] = await sql.query<GroupRow>(operation, text, values);
   for (const project of published?.projects ?? []) notify(WORK_CHANNEL, project);
   for (const topic of published?.topics ?? []) notify(FEED_CHANNEL, topic);
@@ -103,27 +120,45 @@ async function publishAndNotify(
   return resultsOf(
     group,
     published?.consumers ?? [],
-    published?.known ?? [],
+    numbers.map((number) =>
+      number === null ? undefined : (published?.verdicts?.[number - 1] ?? "undecided"),
+    ),
     new Set(published?.stored),
   );
+}
+
+/**
+ * The subjects of a group's starts, and each publication's `start_number`. A subject's second start gets 0, which leaves it
+ * undecided, because the statement does not see the first.
+ */
+function numberStarts(group: readonly Publication[]): {
+  readonly keys: readonly InstanceKey[];
+  readonly numbers: readonly (number | null)[];
+} {
+  const keys = new Map<string, InstanceKey>();
+  const numbers = group.map(({ start }) => {
+    if (start === undefined) return null;
+    const name = `${start.machineId}/${start.subject}`;
+    return keys.has(name) ? 0 : keys.set(name, start).size;
+  });
+  return { keys: [...keys.values()], numbers };
 }
 
 function resultsOf(
   group: readonly Publication[],
   consumers: GroupRow["consumers"],
-  known: readonly string[],
+  verdicts: readonly Published["verdict"][],
   stored: ReadonlySet<string>,
 ): readonly Published[] {
   const nameOf = (topic: string, type: string) => `${topic}\0${type}`;
   const byName = new Map(consumers.map(({ topic, type, n }) => [nameOf(topic, type), n]));
   const countConsumers = ({ topic, envelope }: OutgoingEvent) =>
     byName.get(nameOf(topic, envelope.type)) ?? 0;
-  const answers = known.values();
-  return group.map(({ events, lookUp }) => {
+  return group.map(({ events, start }, at) => {
     const kept =
-      lookUp === undefined ? events : events.filter(({ envelope }) => stored.has(envelope.id));
+      start === undefined ? events : events.filter(({ envelope }) => stored.has(envelope.id));
     const deliveries = kept.reduce((sum, event) => sum + countConsumers(event), 0);
     const counts = { events: events.length, deliveries };
-    return lookUp === undefined ? counts : { wasKnown: answers.next().value === "true", ...counts };
+    return start === undefined ? counts : { verdict: verdicts[at], ...counts };
   });
 }

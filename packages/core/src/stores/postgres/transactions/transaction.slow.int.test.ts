@@ -199,6 +199,9 @@ async function writeEverything(transaction: Transaction): Promise<void> {
     alreadyKnown: false,
   });
   expect(await client.start("order", "o-1", data, { transaction })).toEqual({ alreadyKnown: true });
+  await expect(client.start("order", "o-1", {}, { transaction })).rejects.toMatchObject({
+    code: "START_CONFLICT",
+  });
   await client.send("order", "o-1", { type: "PAID", ...data }, { transaction });
   await client.cancel("order", "o-1", { reason: TEXT, transaction });
   for (const count of [1, 2])
@@ -252,7 +255,7 @@ async function committed() {
 
 const NOTHING = { events: [], scheduled: [], messages: [], openLetters: 2 };
 const EVERYTHING = {
-  events: [data, data, data, { reason: TEXT }, data, data, data],
+  events: [data, data, { reason: TEXT }, data, data, data],
   scheduled: [[TEXT, data]],
   messages: [
     [TEXT, "NULL", null, BYTES, data],
@@ -386,8 +389,9 @@ it("starting instances does not make concurrent serializable transactions confli
     for (const transaction of connections)
       await transaction.query("BEGIN ISOLATION LEVEL SERIALIZABLE");
     for (const subject of ["known", "new"]) {
-      for (const transaction of connections) {
-        expect(await client.start("order", subject, {}, { transaction })).toEqual({
+      for (const [at, transaction] of connections.entries()) {
+        const own = subject === "known" ? subject : `${subject}-${at}`;
+        expect(await client.start("order", own, {}, { transaction })).toEqual({
           alreadyKnown: subject === "known",
         });
       }
@@ -396,7 +400,7 @@ it("starting instances does not make concurrent serializable transactions confli
   } finally {
     for (const transaction of connections) transaction.release(true);
   }
-  expect((await committed()).events).toHaveLength(5);
+  expect((await committed()).events).toHaveLength(3);
 });
 
 it.each([
