@@ -8,7 +8,12 @@ export function writeAnswer(db: MemoryDatabase, commit: StepCommit): void {
   if (commit.answer === undefined) return;
   const [scope, key] = [answerScope(commit), commit.answer.answerId];
   if (db.receipts.get(keyOf(scope, key)) !== undefined) return;
-  const result = JSON.stringify(commit.answer.answer);
-  const expiresAtMs = db.nowMs() + ANSWER_TTL_MS;
-  db.receipts.put(keyOf(scope, key), { scope, key, fingerprint: "", result, expiresAtMs });
+  db.receipts.put(keyOf(scope, key), {
+    scope,
+    key,
+    fingerprint: "",
+    result: JSON.stringify(commit.answer.answer),
+    recordedAtMs: db.nowMs(),
+    expiresAtMs: db.nowMs() + ANSWER_TTL_MS,
+  });
 }
