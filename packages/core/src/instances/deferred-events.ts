@@ -59,7 +59,7 @@ function offerAgain(
       return offerAgain(machine, withUnused(result, { event, error }), rest, step);
     }
     if (next.transitions.length > 0) {
-      const joined = joinSteps(result, causedBy(event, next));
+      const joined = joinWaitingEvent(result, event, next);
       return offerAgain(machine, joined, withoutRepeats(machine, next, event, rest), step);
     }
     if (isRejected(machine, result.states, event)) return offerAgain(machine, result, rest, step);
@@ -90,8 +90,11 @@ function withoutRepeats(
   if (status !== "active" || !waiting.some((event) => hasEqualData(taken, event))) return waiting;
   const { hasTransition, isPrerequisite } = eventOutlookOf(chart, states, taken.type);
   if (hasTransition || !isPrerequisite) return waiting;
-  return waiting.flatMap((event) => {
-    if (!hasEqualData(taken, event)) return event;
+  const firstOther = waiting.findIndex(
+    (one) => one.type === taken.type && !hasEqualData(taken, one),
+  );
+  return waiting.flatMap((event, at) => {
+    if (!hasEqualData(taken, event) || (firstOther >= 0 && at > firstOther)) return event;
     return event.kept ? [] : { ...event, isRepeat: true };
   });
 }
@@ -106,11 +109,25 @@ export function withUnused(step: StepResult, unused: UnusedEvent): StepResult {
   return { ...step, unusedEvents: [...(step.unusedEvents ?? []), unused] };
 }
 
-/** Attribute a step's work and publications to the deferred event, which may belong to another conversation. */
-export function causedBy(
-  { envelopeId, correlationId }: MachineEvent,
-  step: StepResult,
+/** Extend a step with that of an event which has waited. The earlier actions do not see that event's changes to the context. */
+export function joinWaitingEvent(
+  first: StepResult,
+  event: MachineEvent,
+  next: StepResult,
 ): StepResult {
+  const effects = first.effects.map((effect) =>
+    effect.kind === "action" ? { ...effect, context: effect.context ?? first.context } : effect,
+  );
+  return joinSteps({ ...first, effects }, causedBy(event, next));
+}
+
+/** Whether an event with the same type and data is among those that a snapshot has deferred or kept. */
+export function holdsEqualEvent(snapshot: JsonValue, event: MachineEvent): boolean {
+  return deferredEventsOf(snapshot).some((one) => !one.isRepeat && hasEqualData(one, event));
+}
+
+/** Attribute a step's work and publications to the deferred event, which may belong to another conversation. */
+function causedBy({ envelopeId, correlationId }: MachineEvent, step: StepResult): StepResult {
   if (envelopeId === undefined || correlationId === undefined) return step;
   const deferredCause = { causeEventId: envelopeId, correlationId };
   return {

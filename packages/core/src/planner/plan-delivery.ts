@@ -131,7 +131,8 @@ function planResolved(handling: ResolvedHandling): Plan {
   }
   if (match === "mismatch" && !isRepeat) {
     const error = new Error(`id '${envelope.id}' was already processed with different content`);
-    return refusedPlan(handling, { reason: "idempotency_mismatch", error });
+    const plan = refusedPlan(handling, { reason: "idempotency_mismatch", error });
+    return work.receipt ? plan : withOwnWorkKey(plan, fingerprint);
   }
   const unawaited = planUnawaitedReply(handling, mapped.event);
   if (unawaited !== undefined) return unawaited;
@@ -174,6 +175,15 @@ function findPreStartReceipt({ dedup, preStartEvents }: DeliveryWork): Receipt |
   const { scope, key } = dedup.key;
   return preStartEvents?.find(({ receipt }) => receipt?.scope === scope && receipt.key === key)
     ?.receipt;
+}
+
+/** Give a dead letter a key of its own, because the first event with its id may still expire and need the usual one. */
+function withOwnWorkKey({ commit, ...plan }: Plan, fingerprint: string): Plan {
+  const deadLetters = (commit?.deadLetters ?? []).map((one) => ({
+    ...one,
+    workKey: `${one.workKey}:${fingerprint}`,
+  }));
+  return { ...plan, commit: commit && { ...commit, deadLetters } };
 }
 
 /** Plan a parent's command that has nothing to act on, because the child has ended or was never started. */

@@ -2,7 +2,12 @@ import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
 import { identityDigestOf } from "../../inbox/fingerprint.ts";
 import { DEFAULT_RECEIPT_TTL_MS, type Receipt, type ReceiptResult } from "../../inbox/receipt.ts";
-import { DEFERRED_MAX, deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
+import {
+  DEFERRED_MAX,
+  deferredEventsOf,
+  holdsEqualEvent,
+  withDeferred,
+} from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { PRE_START_REVISION, type PreStartEvent } from "../../ports/kept-events.ts";
@@ -100,18 +105,22 @@ function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
   if (recentReceipts === "unread" && findRepeatQuery(env, work))
     return { outcome: "held", why: "its receipts have not been read", needsFullRead: true };
   const hasId = hasSenderId(envelope);
-  const original =
-    recentReceipts === "unread" ? undefined : findOriginal(recentReceipts, sent, hasId);
+  // An event that still waits has not led to the current state, so an equal one with a new id does not repeat it.
+  const isComparable =
+    recentReceipts !== "unread" && !(hasId && holdsEqualEvent(instance?.snapshot ?? null, event));
+  const original = isComparable ? findOriginal(recentReceipts, sent, hasId) : undefined;
   const facts = chartFactsOf(runtime.compiled, instance, event, response);
   const isFull = facts.isFull || preStartEvents.length >= DEFERRED_MAX;
-  const isOptedOut =
-    event.type !== CANCEL_EVENT &&
-    ((facts.instance !== "running" && runtime.definition.afterEnd === "ignore") ||
-      (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
   const mayKeep =
     !work.isReplay &&
     parentCommandOf(envelope, delivery.topic) === undefined &&
     env.canKeepEvents?.() === true;
+  // Retention may have deleted the ended instance. An event that can wait for a start is judged when it expires.
+  const mayBeLate = facts.instance === "ended" || (!instance && hasId && !mayKeep);
+  const isOptedOut =
+    event.type !== CANCEL_EVENT &&
+    ((mayBeLate && runtime.definition.afterEnd === "ignore") ||
+      (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
   const isRepeat = original !== undefined;
   const decision = decideEvent({ ...facts, isFull, isOptedOut, isRepeat, hasId, mayKeep });
   if (work.isReplay && decision !== "defer")

@@ -1,3 +1,4 @@
+import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import { deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
@@ -11,7 +12,7 @@ import type { PlanEnvironment } from "../plan-environment.ts";
 import { noInstanceRefusal } from "../refuse-event.ts";
 import { decodeForPlan } from "../work/delivery-work.ts";
 
-/** The resolution of an event whose instance never appeared, on a topic that also carries other consumers' events. */
+/** The resolution of an event whose instance never appeared, if its topic's `onUnknown` or its machine's `afterEnd` is `ignore`. */
 export const NEVER_STARTED = "never started";
 
 /** The step of a kept event's timer, which removes the event from its instance and changes nothing else. */
@@ -79,7 +80,11 @@ export function planPreStartExpiry(
     },
     noInstanceRefusal(sink, envelope.type),
   );
-  if (!plan.commit || !env.ignoresUnknown?.(topic)) return plan;
+  const ignoresLate =
+    lookup.kind === "found" &&
+    lookup.runtime.definition.afterEnd === "ignore" &&
+    found.event.type !== CANCEL_EVENT;
+  if (!plan.commit || !(ignoresLate || env.ignoresUnknown?.(topic))) return plan;
   const deadLetters = plan.commit.deadLetters.map((one) => ({ ...one, resolution: NEVER_STARTED }));
   return { outcome: "ignored", commit: { ...plan.commit, deadLetters } };
 }

@@ -2,10 +2,12 @@
 
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
+import { CANCEL_EVENT } from "../../envelope/event-names.ts";
 import {
-  causedBy,
   deferredEventsOf,
   hasEqualData,
+  holdsEqualEvent,
+  joinWaitingEvent,
   withDeferred,
   withoutMarks,
   withUnused,
@@ -13,8 +15,9 @@ import {
 import { StepFailedError } from "../../instances/errors.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
-import { joinSteps, type StepResult } from "../../instances/step-result.ts";
+import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { phaseOf } from "../phase.ts";
 import { decideEvent } from "./decide-event.ts";
 import { chartFactsOf, responseOf } from "./event-facts.ts";
 import { keepIn } from "./kept-events.ts";
@@ -49,6 +52,7 @@ function receive(
 ): StepResult {
   const event = withoutMarks(kept);
   const isRunning = before.status === "active";
+  if (event.type === CANCEL_EVENT && phaseOf(before) === "compensated") return before;
   let step: StepResult;
   try {
     step = stepInstance(machine, before.snapshot, event);
@@ -61,11 +65,12 @@ function receive(
     isRunning &&
     previous !== undefined &&
     hasEqualData(previous, event) &&
+    !holdsEqualEvent(before.snapshot, event) &&
     eventOutlookOf(machine.chart, before.states, event.type).isPrerequisite;
   const facts = chartFactsOf(machine, before, event, response);
   switch (decideEvent({ ...facts, isRepeat, isOptedOut: false, hasId: true, mayKeep: true })) {
     case "take":
-      return joinSteps(before, causedBy(event, step));
+      return joinWaitingEvent(before, event, step);
     case "defer":
       return withDeferred(before, [
         ...deferredEventsOf(before.snapshot),
