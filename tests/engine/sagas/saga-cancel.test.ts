@@ -48,6 +48,8 @@ async function startOrder({
   return { ...bench, log, failing, pay, state: () => client.get("order", "o-1") };
 }
 
+const MISSED = expect.stringMatching(/^unknown_outcome: step 'payment' missed the event 'PAID'/);
+
 describe("cancelling a saga", () => {
   it.each([
     ["the first step", 500, [], "reserve, release"],
@@ -103,12 +105,12 @@ describe("cancelling a saga", () => {
     await order.advance(HOUR_MS);
 
     expect(order.log).toEqual(["reserve", "release"]);
-    expect(await order.reported()).toEqual([expect.stringMatching(/^unused_event: event 'PAID'/)]);
+    expect(await order.reported()).toEqual([MISSED]);
   });
 
   it.each([
     ["compensates if a last wait follows", true, "cancelled", ["release"], ["unused_event"]],
-    ["completes if the last wait is skipped", false, "done", [], ["instance_done", "unused_event"]],
+    ["completes if the last wait is skipped", false, "done", [], ["too_late", "unused_event"]],
   ])(
     "during an irreversible step %s, although its event has already arrived",
     async (_, waits, status, compensations, reasons) => {
@@ -264,7 +266,7 @@ describe("cancelling an XState machine", () => {
 });
 
 describe("a deferred event that is never used", () => {
-  const UNUSED = expect.stringMatching(/^unused_event: event 'PAID' was deferred and never used/);
+  const UNUSED = expect.stringMatching(/^unused_event: event 'PAID' was kept and never used/);
 
   it("becomes a dead letter with its data and envelope id if it arrives during compensation", async () => {
     const order = await startOrder();
@@ -273,10 +275,14 @@ describe("a deferred event that is never used", () => {
     await order.advance(HOUR_MS);
 
     expect(order.database.letters.rows()).toMatchObject([
-      { reason: "unused_event", envelopeId: "payment-7", envelope: { data: { id: "p1" } } },
+      { reason: "unknown_outcome", envelopeId: "payment-7", envelope: { data: { id: "p1" } } },
     ]);
-    expect(await order.replay()).toMatchObject({ outcome: "dead_lettered" });
-    expect(await order.openLetters()).toHaveLength(1);
+    await order.replay();
+    await order.advance(HOUR_MS);
+    expect([order.log.at(-1), await order.reported()]).toEqual([
+      expect.stringContaining("refund"),
+      [],
+    ]);
   });
 
   it("becomes a dead letter when the saga completes, if the saga already used an earlier event of the same type", async () => {
@@ -295,7 +301,7 @@ describe("a deferred event that is never used", () => {
     order.failing.pop();
     await order.act({ kind: "resume" });
     await order.advance(HOUR_MS);
-    expect(await order.reported()).toEqual([UNUSED]);
+    expect(await order.reported()).toEqual([MISSED]);
   });
 
   it("becomes a dead letter when an operator terminates the saga", async () => {
@@ -304,7 +310,7 @@ describe("a deferred event that is never used", () => {
     await order.runUntilQuiet();
     await order.act({ kind: "cancel" });
     await order.advance(HOUR_MS);
-    expect([order.log, await order.reported()]).toEqual([["reserve"], [UNUSED]]);
+    expect([order.log, await order.reported()]).toEqual([["reserve"], [MISSED]]);
   });
 
   it("becomes a dead letter when an operator's rewind discards it, and replaying the dead letter delivers it again", async () => {

@@ -244,7 +244,8 @@ function* lostEvent(scope: Scope, event: string, sender: Sender): Pausable<reado
     const { stimulus, timer, to } = edge;
     if (phase === "deferred") {
       const isUnused = edge.letters.some(
-        (one) => one.reason === "unused_event" && one.eventType === event,
+        (one) =>
+          ["unused_event", "unknown_outcome"].includes(one.reason) && one.eventType === event,
       );
       if (isUnused) return deadLetter(visit, edge, `'${event}' is deferred and never used`);
       return isKept(to) ? phase : undefined;

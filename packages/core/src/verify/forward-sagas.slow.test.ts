@@ -213,3 +213,10 @@ describe("verify", () => {
     ]);
   });
 });
+
+it("verify finds that an early payment is never used if an earlier step fails", () => {
+  const order = charged().waitFor("payment", { event: "PAID", compensate: invoke }).machine();
+  expect(findingsOf(order).map(({ message }) => message)).toContain(
+    "'PAID' is deferred and never used",
+  );
+});
