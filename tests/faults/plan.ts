@@ -15,6 +15,7 @@ import {
   TICK_MS,
   times,
 } from "../engine/simulation/scenario.ts";
+import { withUntimelyMessages } from "../engine/simulation/untimely-messages.ts";
 
 /** The real duration of a scenario's tick. */
 export const REAL_TICK_MS = 700;
@@ -117,7 +118,9 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
       familyOrders: familyOrdersOf(fault, wave),
       orders: [
         ...Array.from({ length: PROBES_PER_WAVE }, (_, at) => buildProbe(wave, at)),
-        ...orders.filter((_, at) => at % faults.length === wave).map(withinWave),
+        ...orders
+          .filter((_, at) => at % faults.length === wave)
+          .map((order) => withUntimelyMessages(withinWave(order))),
       ],
     })),
   };

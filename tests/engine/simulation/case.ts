@@ -118,6 +118,11 @@ export function distrustsErrors({ saga, parent }: Order): boolean {
 
 /** Whether the ledger says that an operator took responsibility for the effect. */
 export function isDismissed(one: Case, entry: Entry): boolean {
+  const { id, step, request } = entry;
+  // The row of a payment that its wait has missed does not name it. An operator resolves all of a wait's, or none.
+  const isMissed = request === undefined && one.context.results[step.name]?.id !== id;
+  const missed = one.ledger.filter((row) => isMissed && row.isMissed && row.step === step.name);
+  if (missed.length > 0) return missed.every((row) => row.declared === "resolved");
   const declared = rowOf(one, entry)?.declared;
   return declared === "resolved" || declared === "undone";
 }

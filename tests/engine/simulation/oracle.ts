@@ -39,6 +39,7 @@ import {
   ROUND_RULES,
 } from "./round-rules.ts";
 import { isNotification } from "./round-scenario.ts";
+import { doubleClicksNeedNoOperator } from "./untimely-messages.ts";
 import { type Report, refusedMessages } from "./world.ts";
 
 const ALWAYS: readonly Rule[] = [
@@ -70,6 +71,7 @@ const AFTER_OPERATOR: readonly Rule[] = [
   stepsTakeEffectOnce,
   everyEventIsHandledOrDeadLettered,
   cardsAreUsedOrDeadLettered,
+  doubleClicksNeedNoOperator,
 ];
 const AFTER_RESTART: readonly Rule[] = [...AT_THE_END, restartDoublesNothing];
 
@@ -136,9 +138,7 @@ function* everyEffectIsAccountedFor(one: Case): Iterable<string> {
     const { id, step, request } = entry;
     const isResult = context.results[step.name]?.id === id;
     const isNamed = letters.some((letter) =>
-      request === undefined
-        ? letter.source === "envelope" && letter.envelopeId === id
-        : stepOfLetter(letter) === step.name,
+      request === undefined ? letter.envelopeId === id : stepOfLetter(letter) === step.name,
     );
     const isKept = isResult && result === "completed";
     const isPending =
@@ -227,11 +227,14 @@ function* conditionsDecideSteps({
   context,
   result,
   passedOver,
+  ledger,
 }: Case): Iterable<string> {
   const { skipped = [], compensated = [], results } = context;
+  // A payment for a skipped wait is refunded all the same.
+  const missedKeys = ledger.flatMap(({ key, isMissed }) => (isMissed ? key : []));
   for (const name of order.skips) {
     if (
-      requests.some(({ step }) => step.name === name) ||
+      requests.some(({ step, stepKey }) => step.name === name && !missedKeys.includes(stepKey)) ||
       name in results ||
       compensated.includes(name)
     )
@@ -243,12 +246,8 @@ function* conditionsDecideSteps({
       yield `${name} was skipped`;
 }
 
-function* everyEventIsHandledOrDeadLettered({
-  order,
-  context,
-  letters,
-  result,
-}: Case): Iterable<string> {
+function* everyEventIsHandledOrDeadLettered(one: Case): Iterable<string> {
+  const { order, context, letters, result } = one;
   const { results, error } = context;
   for (const message of order.messages) {
     const { id, kind, wait } = message;
@@ -258,15 +257,16 @@ function* everyEventIsHandledOrDeadLettered({
         yield `cancellation ${id} was refused, but the saga has not completed`;
       continue;
     }
+    const payment = one.entries.find((entry) => entry.id === id && results[wait ?? ""]?.id !== id);
+    // The operator has refunded a payment that its wait missed, or has taken responsibility for it.
+    if (payment && (payment.isUndone || isDismissed(one, payment))) continue;
     const isFirst = order.messages.find((other) => other.wait === wait)?.id === id;
     const isHandled =
       kind === "cancel"
         ? result !== "completed"
         : results[wait]?.id === id ||
           (isFirst && error?.step === wait && error.reason === "rejected");
-    const count = letters.filter(
-      ({ source, envelopeId }) => source === "envelope" && envelopeId === id,
-    ).length;
+    const count = letters.filter(({ envelopeId }) => envelopeId === id).length;
     // Allow one dead letter per delivery unless the saga completed: while a failed compensation has stopped the saga,
     // every event is dead-lettered, even a cancellation or a redelivery.
     const countMax =

@@ -14,6 +14,7 @@ import { postgresAccess } from "./postgres-access.ts";
 import type { Backend } from "./worker.ts";
 
 export interface PostgresBackend extends Backend {
+  readonly url: string;
   readonly pool: pg.Pool;
   openPool(max: number): pg.Pool;
   /** @param work - a pool to use in place of the workers' own */
@@ -30,6 +31,7 @@ export async function openPostgresBackend(): Promise<PostgresBackend> {
   const sql = fromPgPool(pool);
   return {
     clock,
+    url,
     pool,
     openPool,
     close: () => pools.close().then(drop),

@@ -1,6 +1,6 @@
 import type { Service } from "../../../packages/core/src/charts/logic.ts";
 import { engineNow } from "../../../packages/core/src/kernel/engine-time.ts";
-import { abandonedCallOf } from "../../../packages/core/src/ports/saga-work-keys.ts";
+import { abandonedCallOf, missedEventOf } from "../../../packages/core/src/ports/saga-work-keys.ts";
 import type {
   MachineDefinition,
   RelayDefinition,
@@ -90,7 +90,8 @@ export function stepOfLetter(letter: {
   readonly eventType: string;
   readonly callRef?: string | null | undefined;
 }): string {
-  return abandonedCallOf(letter)?.step ?? stepNameOf(letter.callRef ?? letter.eventType);
+  const known = abandonedCallOf(letter) ?? missedEventOf(letter);
+  return known?.step ?? stepNameOf(letter.callRef ?? letter.eventType);
 }
 
 /**

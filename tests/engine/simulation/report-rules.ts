@@ -40,6 +40,10 @@ export function* ledgerMatchesTheBooks(one: Case): Iterable<string> {
 
 function isTruthful(one: Case, row: LedgerEntry, entry: Entry | undefined): boolean {
   const calls = one.requests.filter(({ key, step }) => key === row.key && !step.isRequest);
+  if (row.isMissed && row.state === "undone")
+    return one.entries.some(({ undoneBy }) =>
+      undoneBy.some((refund) => refund !== "hand" && refund.stepKey === row.key),
+    );
   switch (row.state) {
     case "applied":
       return entry !== undefined && (!entry.isUndone || isHiddenByError(one, entry, true));

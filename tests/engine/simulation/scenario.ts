@@ -107,7 +107,12 @@ export interface Saga {
 }
 
 /** A message from a customer. A redelivery has the same id. */
-export type Message = { readonly tick: number; readonly id: string } & (
+export type Message = {
+  readonly tick: number;
+  readonly id: string;
+  /** Whether an equal event without an id follows at once. */
+  readonly isClickedTwice?: boolean;
+} & (
   | { readonly kind: "paid" | "declined" | "card"; readonly wait: string }
   | { readonly kind: "cancel"; readonly wait?: undefined }
 );

@@ -111,7 +111,7 @@ export async function simulate(
   const reports = await repair(world, async () => {
     await playUntilRest(DELAY_TICKS_MAX + 1);
     // The operator's purge deletes their dead letters later.
-    claimViolations ??= await findClaimViolations(backend, scenario.lastTick);
+    claimViolations ??= await findClaimViolations(backend, scenario.lastTick, tickNow());
   });
   const published = reports.afterOperator
     .flatMap(({ events }) => events)

@@ -9,6 +9,7 @@ import { buildScenario } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import { listSituations } from "./situations.ts";
 import { findTimingViolations } from "./timing-rules.ts";
+import { withUntimelyMessages } from "./untimely-messages.ts";
 import type { Backend } from "./worker.ts";
 
 /** The faults and outcomes that must each occur in some scenario. Otherwise the rules could pass vacuously. */
@@ -38,8 +39,11 @@ const SITUATIONS = [
   ...["invoked saga completed", "invoked saga cancelled"],
   ...["crash", "stop", "deploy", "hold"],
   ...["completed", "failed", "cancelled", "stuck", "uneventful order", "compensated again"],
-  ...["unknown_outcome", "unstorable_result", "dead_letter_state", "unused_event", "instance_done"],
+  ...["unknown_outcome", "unstorable_result", "dead_letter_state", "unused_event"],
   ...[
+    "event before its start",
+    "double click",
+    "late payment refunded",
     "early event",
     "timely event",
     "late event",
@@ -74,7 +78,10 @@ export function simulationContract(
           );
           const backend = await openBackend();
           if (backend.clientWith) required = [...SITUATIONS, ...HAND_OVERS];
-          const run = await simulate(scenario, backend);
+          const untimely = scenario.orders.map((one) =>
+            withUntimelyMessages(one, scenario.lastTick),
+          );
+          const run = await simulate({ ...scenario, orders: untimely }, backend);
           expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
           expect(run.claimViolations).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);

@@ -38,6 +38,7 @@ export function listSituations(run: Run): readonly string[] {
       ...blockSituations(one),
       ...forwardSituations(one),
       ...itemSituations(one),
+      ...messageSituations(one),
       ...one.entries
         .filter((entry) => entry.followsCompensation && entry.isUndone)
         .map(() => "compensated again"),
@@ -52,6 +53,17 @@ export function listSituations(run: Run): readonly string[] {
       }),
     ]),
   ];
+}
+
+function messageSituations({ order, context, entries }: TimedCase): readonly string[] {
+  return order.messages.flatMap(({ id, tick, wait = "", isClickedTwice }) => {
+    if (context.results[wait]?.id !== id)
+      return entries.some((entry) => entry.id === id && entry.isUndone)
+        ? "late payment refunded"
+        : [];
+    if (tick < order.startTick) return "event before its start";
+    return isClickedTwice ? "double click" : [];
+  });
 }
 
 function ledgerSituations({

@@ -3,6 +3,7 @@
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import type { Envelope } from "../../../packages/core/src/envelope/envelope.ts";
 import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
+import { TICK_MS } from "./scenario.ts";
 import type { Access } from "./world.ts";
 
 export const CLAIM: MachineDefinition = {
@@ -25,15 +26,21 @@ export const CLAIM_ROUTES: readonly Route[] = ["OPEN", "APPROVE", "WITHDRAW"].ma
   machine: "claim",
 }));
 
-/** The events of a claim, and its state and dead letters afterwards. An event that is listed twice is redelivered. */
-const HISTORIES = [
-  { events: ["WITHDRAW", "WITHDRAW"], state: undefined, letters: ["no_instance"] },
-  { events: ["WITHDRAW", "OPEN"], state: "open", letters: ["no_instance"] },
-  { events: ["APPROVE", "OPEN"], state: "approved", letters: [] },
-  { events: ["OPEN", "WITHDRAW"], state: "withdrawn", letters: [] },
-] as const;
+/** For how many ticks an event without an instance is kept. */
+const KEPT_TICKS = (15 * 60_000) / TICK_MS;
 
-const historyOf = (tick: number) => HISTORIES[tick % HISTORIES.length] ?? HISTORIES[0];
+/** The events of a claim, and its state afterwards. An event that is listed twice is redelivered. */
+const HISTORIES = [
+  { events: ["WITHDRAW", "WITHDRAW", "OPEN"], state: "withdrawn" },
+  { events: ["WITHDRAW", "OPEN"], state: "withdrawn" },
+  { events: ["APPROVE", "OPEN"], state: "approved" },
+  { events: ["OPEN", "WITHDRAW"], state: "withdrawn" },
+] as const;
+/** Only the first claim never starts, because the expiries of later ones would prolong the run. */
+const NEVER_OPENED = { events: ["WITHDRAW", "WITHDRAW"], state: undefined } as const;
+
+const historyOf = (tick: number) =>
+  tick === 0 ? NEVER_OPENED : (HISTORIES[tick % HISTORIES.length] ?? HISTORIES[0]);
 
 /** Send the events of this tick's claim. */
 export async function sendClaim(
@@ -53,12 +60,17 @@ export async function sendClaim(
 }
 
 /** Judge the claims of all ticks up to `lastTick`. */
-export async function findClaimViolations(backend: Access, lastTick: number): Promise<string[]> {
+export async function findClaimViolations(
+  backend: Access,
+  lastTick: number,
+  tickNow: number,
+): Promise<string[]> {
   const open = await backend.openLetters();
   const violations: string[] = [];
   for (let tick = 0; tick <= lastTick; tick += 1) {
     const subject = `claim-${tick}`;
-    const { state, letters } = historyOf(tick);
+    const { state } = historyOf(tick);
+    const letters = state === undefined && tickNow > KEPT_TICKS ? ["no_instance"] : [];
     const expected = JSON.stringify([state, letters]);
     const actual = JSON.stringify([
       (await backend.client.get("claim", subject))?.value,

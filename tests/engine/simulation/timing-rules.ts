@@ -107,7 +107,9 @@ function* noFalseAlarm(one: TimedCase): Iterable<string> {
   const mayPause =
     one.requests.some(({ behaviour }) => behaviour !== "succeeds") &&
     stepsOf(one.order.saga).some(({ isPivot, pauseOn }) => isPivot || pauseOn);
-  const alarms = one.letters.filter(({ reason }) => !(mayPause && reason === "paused"));
+  const alarms = one.letters.filter(
+    ({ reason, eventType }) => !(mayPause && reason === "paused") && !eventType.endsWith("_paid"),
+  );
   for (const { source, reason, eventType } of alarms)
     if (source !== "envelope" || /_(ok|failed)$/.test(eventType)) yield `dead letter '${reason}'`;
 }

@@ -93,7 +93,7 @@ export async function sendMessage(
   order: Order,
   message: Message,
 ): Promise<void> {
-  const { kind, wait, id } = message;
+  const { kind, wait, id, isClickedTwice } = message;
   const { saga, subject } = order;
   const step = saga.stages.find(({ name }) => name === wait)?.steps[0];
   if (kind === "paid" && step !== undefined) providers.receivePayment(order, step, id);
@@ -104,6 +104,7 @@ export async function sendMessage(
       refusedMessages.add(message);
     });
   else await client.send(saga.name, subject, { type: `${wait}_${kind}`, id }, { id });
+  if (isClickedTwice) await client.send(saga.name, subject, { type: `${wait}_${kind}`, id });
 }
 
 /** @param wanted - by default all orders, including the children that have started */
