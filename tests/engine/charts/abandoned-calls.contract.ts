@@ -205,7 +205,7 @@ export function abandonedCallsContract(open: () => Promise<Backend>): void {
     expect([await booking.state(), await booking.letters()]).toEqual(["ended", REPORTED]);
     const { diagnosis } = await backend.diagnose("o-1");
     expect(diagnosis?.summary).toContain(
-      "service 'charge' may have taken effect, but its machine handled it as a failure: bank 500",
+      "service 'charge' may have taken effect, although its machine handled it as a failure: bank 500",
     );
     expect(diagnosis?.causes.flatMap(({ actions }) => actions)).toMatchObject([
       { kind: "resolve", answers: ["no-effect", "kept", "undone"] },

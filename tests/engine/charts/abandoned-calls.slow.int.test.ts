@@ -1,6 +1,9 @@
 import { describe, expect, it, onTestFinished } from "vitest";
+import { adviseOn } from "../../../packages/core/src/dead-letters/advise.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
+import { readIncidents } from "../../../packages/core/src/stores/postgres/incidents/read-incidents.ts";
+import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
 import { createTestDatabase } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
@@ -9,6 +12,7 @@ import {
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
 import { openPostgresBackend, type PostgresBackend } from "../simulation/postgres-backend.ts";
 import { abandonedCallsContract } from "./abandoned-calls.contract.ts";
+import { openBooking } from "./booking.ts";
 import { handledErrorsContract } from "./handled-errors.contract.ts";
 
 async function open(): Promise<PostgresBackend> {
@@ -21,6 +25,20 @@ describe("a machine's abandoned call, on PostgreSQL", () => abandonedCallsContra
 
 describe("a machine that handles its errors, on PostgreSQL", () =>
   handledErrorsContract(open, sized(10, 200)));
+
+it("the incident of a machine's unknown outcome advises no replay", async () => {
+  const backend = await open();
+  const booking = await openBooking(backend);
+  await booking.pass(30_000);
+  const sql = fromPgPool(backend.pool);
+  const { incidents } = await readIncidents(sql, undefined, backend.clock.now(), (_name, run) =>
+    run(),
+  );
+  const advised = incidents
+    .flatMap(({ parts }) => parts)
+    .flatMap((part) => (part.kind === "letters" ? adviseOn(part.work).actions : []));
+  expect(advised).toMatchObject([{ kind: "resolve" }]);
+});
 
 it("the next worker reports a late success that a stopped one could not decide yet", async () => {
   const database = await createTestDatabase();

@@ -71,7 +71,7 @@ function errorOfMachine(src: string, evidence: Evidence): Pick<ErrorRecord, "nam
     evidence.kind === "unconfirmed"
       ? [
           "UnknownOutcome",
-          `may have taken effect, but its machine ${evidence.isHandled ? "handled it as a failure" : "had stopped waiting for it"}: ${evidence.why}`,
+          `may have taken effect, ${evidence.isHandled ? "although its machine handled it as a failure" : "but its machine had stopped waiting for it"}: ${evidence.why}`,
         ]
       : ["LateSuccess", "succeeded after its machine had stopped waiting for it"];
   return { name, message: `service '${src}' ${text}` };
