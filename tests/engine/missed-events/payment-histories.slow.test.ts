@@ -94,7 +94,7 @@ it.each(times(sized(40, 1_000), (seed) => seed))(
       const owed = unreturned().filter((one) => !extra.includes(one));
       if (status === "compensated" || status === "cancelled")
         expect(owed, story.join()).toEqual([]);
-      if (status === "needs_decision") expect(unreturned(), story.join()).not.toEqual([]);
+      if (status === "needs_decision") expect(owed, story.join()).not.toEqual([]);
       if (status === "completed")
         expect(refunded, story.join()).not.toContain((await heldBySaga())[0]);
     }

@@ -4,10 +4,11 @@ import type { ActiveWork } from "../../instances/active-work.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { diffContext, snapshotContext } from "../../instances/context-diff.ts";
 import { deferredEventsOf, withDeferred, withoutMarks } from "../../instances/deferred-events.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { PlannedEffect, PlannedTimer, StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
-import { unusedEventLetters } from "../../planner/events/unused-events.ts";
+import { unusedEventLetters, unusedEventWorkKey } from "../../planner/events/unused-events.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import { keyRevisionOf } from "../../planner/machine-calls.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
@@ -98,7 +99,7 @@ export function planRestoration(
     ...cut.settlements,
     ...letters.map(({ id }) => ({ kind: "letter-resolved" as const, letterId: id, resolution })),
   ];
-  const commit = commitOf(situation, withoutMissedEvents(situation, restoration), settlements);
+  const commit = commitOf(situation, withoutReportedEvents(situation, restoration), settlements);
   const show = (value: JsonValue) => env.capture.shown.redact(value, instance.machineId).value;
   const contextBefore = snapshotContext(maskKeptErrors(instance.snapshot));
   const report: InstanceReport = {
@@ -124,17 +125,26 @@ export function planRestoration(
 }
 
 /**
- * A restoration without the deferred events that have since been reported as missed by a wait. An operator may refund those
- * at any time, so the saga must neither use them nor report them again.
+ * A restoration without the waiting events that may have been reported since. An operator may refund or replay those at any
+ * time, so the instance must not use them too. Only a saga's dead letters are known here, so any other machine keeps only
+ * the kept events that it still holds.
  */
-function withoutMissedEvents(
+function withoutReportedEvents(
   { instance, read }: ActionContext,
   restoration: Restoration,
 ): Restoration {
-  const missed = read?.records.letters.flatMap((one) => missedEventOf(one)?.eventDigest ?? []);
-  if (!missed?.length) return restoration;
-  const deferred = deferredEventsOf(restoration.snapshot).filter(
-    (event) => !missed.includes(identifyMissedEvent(instance, event).eventDigest),
+  const letters = read?.records.letters ?? [];
+  const held = instance.status === "active" ? deferredEventsOf(instance.snapshot) : [];
+  const isReported = (event: MachineEvent): boolean =>
+    letters.some(
+      (one) =>
+        one.workKey === unusedEventWorkKey(instance, event) ||
+        missedEventOf(one)?.eventDigest === identifyMissedEvent(instance, event).eventDigest,
+    );
+  const deferred = deferredEventsOf(restoration.snapshot).filter((event) =>
+    event.kept
+      ? held.some(({ kept }) => kept?.timerRef === event.kept?.timerRef)
+      : !isReported(event),
   );
   return withDeferred(restoration, deferred);
 }

@@ -10,6 +10,7 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { canonicalJson } from "../../kernel/canonical-json.ts";
 import { toJsonValue } from "../../kernel/to-json-value.ts";
+import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { directTopicOf } from "../../projects/names.ts";
 import { quotedStates } from "../../sagas/saga-labels.ts";
@@ -59,7 +60,8 @@ export function unusedEventLetters(
   why: string,
 ): readonly NewDeadLetter[] {
   const events = waiting.filter(({ isRepeat }) => !isRepeat).map(withoutMarks);
-  const texts = events.map((event) => identityOf(runtime, position, event));
+  const key = { machineId: runtime.machineId, subject: position.subject };
+  const texts = events.map((event) => identityOf(key, event));
   return events.map((event, index) => {
     const wait = "saga" in runtime && findMissedWait(runtime, { ...position, status }, event.type);
     if (wait) return missedWaitLetter(env, runtime, position, wait, event);
@@ -87,16 +89,22 @@ function failedEventLetter(
     at: env.clock.now(),
     scrub: (text) => env.capture.scrub(maskKeptErrors(text, snapshot), runtime.machineId, known),
   });
-  const identity = `0${identityOf(runtime, position, withoutMarks(event))}`;
+  const identity = `0${identityOf({ machineId: runtime.machineId, subject: position.subject }, event)}`;
   return eventLetter(env, runtime, position, event, { identity, reason: "max_attempts", error });
 }
 
-function identityOf(
-  { machineId }: LetterMachine,
-  { subject }: LetterPosition,
-  event: MachineEvent,
-): string {
-  return canonicalJson([machineId, subject, toJsonValue(event)]);
+/** The work key of the dead letter that reports a waiting event as unused. */
+export function unusedEventWorkKey(instance: InstanceKey, event: MachineEvent): string {
+  const id = envelopeIdOf(`0${identityOf(instance, event)}`);
+  return envelopeWorkKey({ id, source: UNUSED_EVENT_SOURCE });
+}
+
+function identityOf({ machineId, subject }: InstanceKey, event: MachineEvent): string {
+  return canonicalJson([machineId, subject, toJsonValue(withoutMarks(event))]);
+}
+
+function envelopeIdOf(identity: string): string {
+  return createHash("sha256").update(identity).digest("hex").slice(0, 32);
 }
 
 function unusedError(message: string): LetterOfEvent["error"] {
@@ -137,7 +145,7 @@ function eventLetter(
   { identity, reason, error }: LetterOfEvent,
 ): NewDeadLetter {
   const at = env.clock.now().toISOString();
-  const id = createHash("sha256").update(identity).digest("hex").slice(0, 32);
+  const id = envelopeIdOf(identity);
   const text = JSON.stringify({
     specversion: "1.0",
     id,

@@ -140,6 +140,7 @@ export function findPastLetters(
     .filter(
       ({ reason, source, revision, resolvedAtMs }) =>
         reason === "unknown_outcome" ||
+        reason === "unused_event" ||
         (source === "state" && revision === current) ||
         (source === "effect" && resolvedAtMs === undefined),
     )

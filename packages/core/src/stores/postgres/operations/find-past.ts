@@ -79,7 +79,7 @@ const LETTERS = `
          CASE WHEN l.resolved_at IS NOT NULL THEN l.resolution END AS resolution
   FROM sagascope.dead_letter l
   WHERE l.subject = i.subject AND l.consumer = i.machine_id AND ${isOwnLetter("l", "i")}
-    AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND l.revision = i.revision)
+    AND (l.reason IN ('unknown_outcome', 'unused_event') OR (l.source = 'state' AND l.revision = i.revision)
          OR (l.source = 'effect' AND l.resolved_at IS NULL))
   ORDER BY l.last_seen_at, l.id`;
 
