@@ -13,6 +13,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import { PRE_START_REVISION, type PreStartEvent } from "../../ports/kept-events.ts";
 import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
+import type { ModelStep } from "../../sagas/saga-model.ts";
 import { buildStepCommit, type StepCause } from "../build-step-commit.ts";
 import { causationDepthOf } from "../causation-depth.ts";
 import { refusedPlan } from "../failures/failure-plans.ts";
@@ -44,6 +45,8 @@ interface Arrival {
   readonly cause: StepCause;
   /** Undefined if the instance has ended, or is missing and the event may not create it. */
   readonly step: StepResult | undefined;
+  /** The wait that would have compensated the event, if it can no longer take it. */
+  readonly missedWait: ModelStep | undefined;
 }
 
 /**
@@ -80,7 +83,7 @@ export function planEvent(
   const step = isOffered
     ? takeStep(runtime.compiled, instance, event, delivery.subject)
     : undefined;
-  const arrival = { handling, sent, fingerprint, event, cause, step };
+  const arrival = { handling, sent, fingerprint, event, cause, step, missedWait };
   const isCommand = command !== undefined && instance !== undefined;
   const response =
     step && !isCommand ? responseOf(runtime.compiled, instance, event, step) : "none";
@@ -122,7 +125,17 @@ function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
     ((mayBeLate && runtime.definition.afterEnd === "ignore") ||
       (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
   const isRepeat = original !== undefined;
-  const decision = decideEvent({ ...facts, isFull, isOptedOut, isRepeat, hasId, mayKeep });
+  // The event of a wait with a compensation stands for an effect, even without data.
+  const hasContent = facts.hasContent || arrival.missedWait !== undefined;
+  const decision = decideEvent({
+    ...facts,
+    hasContent,
+    isFull,
+    isOptedOut,
+    isRepeat,
+    hasId,
+    mayKeep,
+  });
   if (work.isReplay && decision !== "defer")
     return { outcome: "ignored", droppedEvent: event.type };
   if (decision === "report") return planReport(arrival, isFull);
@@ -224,10 +237,9 @@ function planPreStart(arrival: Arrival): Plan {
 }
 
 function planReport(arrival: Arrival, isFull: boolean): Plan {
-  const { handling, sent, event } = arrival;
+  const { handling, sent, event, missedWait: wait } = arrival;
   const { env, work, settlements, runtime } = handling;
   const { instance } = work;
-  const wait = instance && findMissedWait(runtime, instance, event.type);
   if (!instance || !wait) return refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
   const letter = missedWaitLetter(env, runtime, positionOf(instance), wait, event);
   // The receipt keeps a redelivery from reopening the dead letter after its refund.
