@@ -126,7 +126,7 @@ export const insertLetters = ({ subjects, letters }: SeedSizes): string => `
                  (3, 'warehouse', 'max_attempts', 'packing.begun', 'the shelf is empty'),
                  (4, 'fulfil', 'unknown_event', 'mail.asked', 'no transition takes this event'),
                  (5, 'order', 'corrupt', 'order.placed', 'data is no JSON'),
-                 (6, 'payment', 'instance_done', 'payment.captured', 'the instance has ended'))
+                 (6, 'payment', 'unused_event', 'payment.captured', 'the instance has ended'))
       AS c (cause, machine_id, reason, type, title)
     WHERE c.cause = CASE WHEN k % 2 = 0 THEN 1 WHEN k % 10 < 6 THEN 2 WHEN k % 100 < 60 THEN 3 WHEN k % 1000 < 600 THEN 4
       WHEN k % 10000 < 6000 THEN 5 ELSE 6 END) l`;

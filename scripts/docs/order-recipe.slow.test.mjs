@@ -277,7 +277,7 @@ describe("the invoice recipe", () => {
       state: "failed",
       effects: ["decline bad1", "decline bad2", "decline bad3"],
       mails: [DECLINED, DECLINED, UNPAID],
-      letters: ["instance_done"],
+      letters: ["unused_event"],
     });
     const { shownStatus, ledger } = await engine.client.get("invoice", "o-1");
     expect(shownStatus).toBe("compensated");

@@ -76,7 +76,7 @@ it.each([
   ["APPROVE", 1.5, ["pay DE1", "send reminder"]],
   ["APPROVE", 5, ["pay DE1", "send escalation", "send reminder"]],
   ["REJECT", 1.5, ["send reminder"]],
-  ["APPROVE", 10, ["send escalation", "send reminder", "dead letter instance_done"]],
+  ["APPROVE", 10, ["send escalation", "send reminder", "dead letter unused_event"]],
 ])("an expense that receives %s after %d days", async (type, days, books) => {
   const { after, send } = await start("expense", { iban: "DE1" });
   await after(days);

@@ -221,7 +221,7 @@ describe("a saga that waits for an event", () => {
   it("times out if its timer is overdue, although the event is sent before the workers start", async () => {
     expect(await loseApproval(2 * DAY_MS)).toMatchObject({
       states: ["failed"],
-      letters: ["instance_done"],
+      letters: ["unused_event"],
     });
   });
 });

@@ -38,21 +38,14 @@ describe.concurrent("two workers with default settings", { timeout: 900_000 }, a
 
         await shop.sendAll(["placed", "paid", "reserved"], ordersOf("early", 3));
         await shop.sendAll(["reserved"], ordersOf("unstarted", 3));
-        await shop.until("sagascope.dead_letter WHERE reason = 'no_instance'", 3);
+        await shop.until("sagascope.timer WHERE pre_start_event IS NOT NULL", 3);
         expect.soft(await shop.count(orders("unstarted", "new")), "without a start").toBe(0);
         await shop.sendAll(["placed"], ordersOf("unstarted", 3));
-        await shop.until(orders("unstarted", "reserving"), 3);
-        await shop.until(orders("early", "paying"), 3);
-        for (const { id } of await shop.openLetters()) {
-          const by = { project: "shop", actor: "operator", reason: "paid", dryRun: false };
-          await shop.request({ ...by, kind: "replay", target: { letterId: id } });
-        }
-        await shop.until(orders("early", "paying"), 0);
-        expect.soft(await shop.count(orders("early", "paid")), "replayed early payments").toBe(3);
-
+        await shop.until(orders("early", "paid"), 3);
         await shop.until(orders("unstarted", "paying"), 3);
         await shop.sendAll(["paid"], ordersOf("unstarted", 3));
         await shop.until(orders("unstarted", "paid"), 3);
+        expect.soft(await shop.openLetters(), "early events").toEqual([]);
 
         await shop.loseAcknowledgement();
         await shop.credit(10);

@@ -203,9 +203,9 @@ describe("a dead letter", () => {
     expect(reasons.sort()).toEqual([
       "corrupt",
       "idempotency_mismatch",
-      "instance_done",
       "max_attempts",
       "unknown_event",
+      "unused_event",
     ]);
   });
 

@@ -71,8 +71,8 @@ describe("handling an envelope", () => {
     const close = command("CLOSE");
     await engine.handle(close);
     expect(await engine.handle(close)).toBe("duplicate");
-    expect(await engine.handle(command("ADD"))).toBe("dead_lettered:instance_done");
-    expect(await engine.openLetters()).toMatchObject([{ reason: "instance_done", attempts: 1 }]);
+    expect(await engine.handle(command("ADD"))).toBe("dead_lettered:unused_event");
+    expect(await engine.openLetters()).toMatchObject([{ reason: "unused_event", attempts: 1 }]);
   });
 
   it("dead-letters it without retrying if its subject is missing or its data is not an object [DSP-14]", async () => {

@@ -63,6 +63,8 @@ const throwing = {
  * routing.
  */
 const OUTCOME_OVERRIDES: Readonly<Record<string, string>> = {
+  // One reason covers every event that its instance does not use.
+  "new event for a finished instance": "dead_lettered:unused_event",
   "redactor cannot walk payload": "dead_lettered:corrupt",
 };
 

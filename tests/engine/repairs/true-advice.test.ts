@@ -174,14 +174,14 @@ it("a parent's diagnosis includes the payment that came too late for its child",
       {
         status: "blocked",
         letterId: expect.any(String),
-        problem: { kind: "dead-letter", reason: "instance_done" },
+        problem: { kind: "dead-letter", reason: "unused_event" },
         actions: [{ kind: "resolve" }],
       },
     ],
     causesWithoutLateEvents: [
       {
         problem: { kind: "step-failed" },
-        lateEvents: [{ machineId: "payment", event: "PAID", reason: "instance_done" }],
+        lateEvents: [{ machineId: "payment", event: "PAID", reason: "unused_event" }],
       },
     ],
   });

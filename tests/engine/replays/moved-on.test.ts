@@ -64,7 +64,9 @@ describe("the replay of an early event whose instance has moved on", () => {
     ["ignores it", { on: { packed: {} } }],
   ])("is refused despite an earlier dry run, if the state %s", async (_why, cancelling) => {
     const shop = openShop(cancelling);
-    await shop.send("place", "pack", "confirm");
+    await shop.send("place", "pack");
+    await shop.engine.advance(15 * 60_000);
+    await shop.send("confirm");
     const [letter] = await shop.engine.openLetters();
     const replay = { kind: "replay", letterId: letter?.id, force: true };
     expect(await shop.ask(replay)).toMatchObject({ outcome: "processed" });
@@ -75,7 +77,7 @@ describe("the replay of an early event whose instance has moved on", () => {
       outcome: "refused",
       refusals: [expect.stringContaining("does not take 'packed' in 'cancelling'")],
     });
-    expect(await shop.engine.openLetters()).toMatchObject([{ reason: "early_event" }]);
+    expect(await shop.engine.openLetters()).toMatchObject([{ reason: "unused_event" }]);
     expect(await shop.engine.findInstance("order", "o-1")).toEqual(before);
   });
 });

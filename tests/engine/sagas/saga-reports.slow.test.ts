@@ -169,9 +169,7 @@ describe("a cancellation", () => {
     const bench = await cancel(declare);
     expect(await bench.client.result("order", "o-1")).toHaveProperty("send");
     expect((await bench.client.get("order", "o-1"))?.context).not.toHaveProperty("cancellation");
-    expect(await bench.openLetters()).toMatchObject([
-      { reason: "instance_done", envelopeId: "c-1" },
-    ]);
+    expect(await bench.openLetters()).toMatchObject([{ reason: "too_late", envelopeId: "c-1" }]);
     expect(countCompensated(bench)).toBe(0);
   });
 

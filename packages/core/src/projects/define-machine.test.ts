@@ -126,7 +126,9 @@ describe("a JSON chart", () => {
   });
 
   it("is not started by a route with starts: false", async () => {
-    const { status, letters } = await run({ on: { SELL: "over" } }, {}, ["SELL"]);
+    const { status, engine } = await run({ on: { SELL: "over" } }, {}, ["SELL"]);
+    await engine.advance(15 * 60_000);
+    const letters = (await engine.openLetters()).map(({ reason }) => reason);
     expect([status, letters]).toEqual([undefined, ["no_instance"]]);
   });
 

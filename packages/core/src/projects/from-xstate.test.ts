@@ -566,7 +566,9 @@ describe("a project with an XState machine", () => {
     );
     const send = (event: string, subject: string) =>
       engine.handle(createEnvelope({ type: `xsm.m.${event}`, subject, data: { n: 1 } }));
-    expect(await send("GO", "early")).toBe("dead_lettered:no_instance");
+    await send("GO", "early");
+    await engine.advance(15 * 60_000);
+    expect(await engine.openLetters()).toMatchObject([{ subject: "early", reason: "no_instance" }]);
     expect(await send("sagascope.start", SUBJECT)).toBe("processed");
     expect(await send("GO", SUBJECT)).toBe("processed");
     expect(await engine.client.get("m", SUBJECT)).toMatchObject({

@@ -217,7 +217,7 @@ describe("the engine over Postgres", () => {
     await drained();
 
     expect((await letters("o-4")).sort()).toEqual(
-      ["corrupt", "idempotency_mismatch", "instance_done", "unknown_event"].sort(),
+      ["corrupt", "idempotency_mismatch", "unknown_event", "unused_event"].sort(),
     );
   });
 

@@ -26,7 +26,7 @@ function withoutFallbacks(project: Project, path: Finding["path"], steps: Reprod
     const hasInterrupted = path.slice(0, at + 1).some(({ interrupted }) => interrupted.length > 0);
     const hasAbandoned = !isSaga && (hasInterrupted || path[at]?.kind === "cancel");
     const isFallback = (reason: string) =>
-      (reason === "early_event" && isIgnored) || (reason === "unknown_outcome" && hasAbandoned);
+      (reason === "unused_event" && isIgnored) || (reason === "unknown_outcome" && hasAbandoned);
     return { states, deadLetters: deadLetters.filter((reason) => !isFallback(reason)) };
   });
 }

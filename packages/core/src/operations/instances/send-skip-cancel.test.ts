@@ -272,7 +272,7 @@ describe("cancelling an instance", () => {
     expect(await engine.inspect.timers()).toEqual([]);
     expect(await engine.inspect.effects()).toMatchObject([{ status: "cancelled" }]);
     expect(clock.count()).toBe(0);
-    expect(await engine.handle(orderEvent("SHIPPED"))).toBe("dead_lettered:instance_done");
+    expect(await engine.handle(orderEvent("SHIPPED"))).toBe("dead_lettered:unused_event");
     expect((await operate(engine, { kind: "cancel" })).refusals).toEqual([
       "the instance is cancelled: diagnose it to see what can still be done",
     ]);
