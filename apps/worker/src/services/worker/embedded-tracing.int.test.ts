@@ -111,16 +111,20 @@ it("a saga continues the trace of client.start: directly, in a transaction and h
   }
 });
 
-it("a start or an event that is repeated under another trace is a duplicate", async () => {
+it("under another trace, a repeated start reaches no worker and a repeated event is a duplicate", async () => {
   const start = () => client.start(approval, "twice", {});
   const send = () => client.send(approval, "twice", { type: "YES" }, { id: "yes" });
   const cancel = () => client.cancel(approval, "cancelled");
   const ids: string[] = [];
   for (const request of [start, start, send, send]) ids.push(await inRequest(request));
-  const spans = await spansOf("twice", 4);
+  const spans = await spansOf("twice", 3);
   expect(
     spans.map((span) => [span.spanContext().traceId, span.attributes["sagascope.outcome"]]),
-  ).toEqual(ids.map((id, at) => [id, at % 2 === 0 ? "processed" : "duplicate"]));
+  ).toEqual([
+    [ids[0], "processed"],
+    [ids[2], "processed"],
+    [ids[3], "duplicate"],
+  ]);
   await client.start(approval, "cancelled", {});
   const id = await inRequest(cancel);
   expect((await tracesOf("cancelled", 2))[1]).toBe(id);
