@@ -15,6 +15,11 @@ const MIGRATIONS = [
     index: "effect_turn_idx",
     undo: "DROP INDEX sagascope.effect_turn_idx",
   },
+  {
+    migration: "action_order",
+    index: "effect_action_idx",
+    undo: "DROP INDEX sagascope.effect_action_idx",
+  },
 ];
 
 it.each(
