@@ -24,7 +24,9 @@ describe("describeInstances", () => {
     }
     const timer = { label: "after.5000", state: "idle", dueAt };
     await seedTimer(prisma, { ...timer, machineId: "loud", subject: "order-2" });
-    const [{ ref, ...like } = expect.fail("no timer")] = await prisma.timer.findMany();
+    const [{ ref, ...like } = expect.fail("no timer")] = await prisma.timer.findMany({
+      omit: { preStartEvent: true },
+    });
     await prisma.timer.createMany({
       data: Array.from({ length: MORE_THAN_ARE_READ }, (_, n) => ({ ...like, ref: `${ref}${n}` })),
     });
