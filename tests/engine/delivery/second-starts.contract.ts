@@ -137,11 +137,11 @@ export function secondStartsContract(open: () => Promise<Backend>): void {
     expect(starts).toMatchObject([{ value: { alreadyKnown: false } }, { reason: CONFLICT }]);
   });
 
-  it("two starts with one id are told apart by their data", async () => {
+  it("a start with the id of the first is a duplicate, even with other data", async () => {
     const shop = await openPayouts(await open());
     for (const cents of [1, 2, 1]) await shop.publish({ cents }, "e-1");
     await shop.pass();
-    expect(await shop.letters()).toEqual(["start_conflict"]);
+    expect(await shop.letters()).toEqual([]);
     expect(await shop.start({ cents: 1 })).toEqual({ alreadyKnown: true });
   });
 

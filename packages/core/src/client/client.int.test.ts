@@ -96,7 +96,9 @@ describe("a client connected directly to the database", () => {
   it("gets a separate dead letter per subject when undeliverable events for different subjects share an id", async () => {
     const subjects = Array.from({ length: 12 }, (_, n) => `absent-${10 + n}`);
     await Promise.all(
-      subjects.map((by) => client.send(booking, by, { type: "APPROVE", by }, { id: "shared" })),
+      subjects.map((by) =>
+        client.send(booking, by, { type: "MISSPELT" as "APPROVE", by }, { id: "shared" }),
+      ),
     );
     const letters = await eventually("the dead letters", async () => {
       const { rows } = await database.pool.query(

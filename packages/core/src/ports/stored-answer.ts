@@ -1,5 +1,4 @@
 import { inboxScope } from "../inbox/scope.ts";
-import type { InstanceKey } from "./engine-store.ts";
 
 /** Set by a client that waits for the answer to its event. The value is unique per request, even if the event is a repeat. */
 export const ANSWER_ID_EXTENSION = "xsmanswerid";
@@ -57,6 +56,12 @@ export interface AnswerWrite {
 }
 
 /** Answers are stored in the inbox, so they expire and are erased like receipts. This scope keeps the two apart. */
-export function answerScope({ machineId, subject }: InstanceKey): string {
+export function answerScope({
+  machineId,
+  subject,
+}: {
+  readonly machineId: string;
+  readonly subject: string;
+}): string {
   return inboxScope("sagascope/answer", machineId, subject);
 }

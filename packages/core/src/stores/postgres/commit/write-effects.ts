@@ -1,7 +1,6 @@
 import { gather } from "../../../kernel/gather.ts";
 import type { PiecedText } from "../../../kernel/pieced-text.ts";
 import { findCachedText } from "../../../kernel/result-texts.ts";
-import { laneKey } from "../../../planner/work/work.ts";
 import { isOrderedAction } from "../../../ports/ordered-actions.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
@@ -188,8 +187,10 @@ export function writtenEffects(
   return requested
     .map(({ commit, effect }, at): EffectRecord => {
       const record = toRecord(commit, effect, sorted[at] ?? []);
-      if (!isOrderedAction(effect) || withAction.has(laneKey(commit))) return record;
-      withAction.add(laneKey(commit));
+      if (!isOrderedAction(effect)) return record;
+      const instance = `${commit.machineId}\0${commit.subject}`;
+      if (withAction.has(instance)) return record;
+      withAction.add(instance);
       return sorted[at]?.[2] === "t" ? { ...record, isNextAction: true } : record;
     })
     .filter((_, at) => !requested[at]?.effect.isQueued);
