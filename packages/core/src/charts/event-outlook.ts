@@ -1,15 +1,15 @@
 import type { Chart } from "./chart.ts";
 import { hasTransitionOn, laterUseOf, liesBehindEvent } from "./reachability.ts";
 
-/** What a chart can do with an event, from given states on. Guards are assumed to pass. */
+/** What a chart can do with an event in the given states and in those reachable from them. Guards are assumed to pass. */
 export interface EventOutlook {
   /** Whether an active state has a transition for it. */
   readonly hasTransition: boolean;
   /** Whether a state that may follow has a transition for it. */
   readonly isTakenLater: boolean;
-  /** Whether there are such transitions, and each of them has no action and leads back to an active state. */
+  /** Whether such later transitions exist, and each of them has no action and leads back to a currently active state. */
   readonly onlyRestoresState: boolean;
-  /** Whether every path from the chart's start to the active states has a transition on it. */
+  /** Whether every path from the chart's start to the active states includes a transition on the event. */
   readonly isPrerequisite: boolean;
 }
 
@@ -18,7 +18,7 @@ const OUTLOOKS_MAX = 1_000;
 
 const outlooks = new WeakMap<Chart, Map<string, EventOutlook>>();
 
-/** Cached, because it searches the whole chart. */
+/** The outlook of an event in the given states. The result is cached, because computing it searches the whole chart. */
 export function eventOutlookOf(
   chart: Chart,
   states: readonly string[],

@@ -10,8 +10,9 @@ export interface AnswerRequest {
 /** The database operations with which `send` and `cancel` get their answers. */
 export interface AnswerStore {
   /**
-   * One answer per request, in the same order; undefined where it may still come. It is `pending` if none will come soon: no
-   * worker runs, or the instance has no delivery left, as when a worker of release 0.11 has handled the event.
+   * Returns one answer per request, in the same order, or undefined for an answer that may still come. An answer is
+   * `pending` if none will come soon: either no worker is running, or the instance has no pending delivery, as when a
+   * worker of release 0.11 has handled the event.
    */
   readAnswers(requests: readonly AnswerRequest[]): Promise<readonly (StoredAnswer | undefined)[]>;
   /** Resolve a refused event's dead letter, unless it has been resolved, or reopened for another reason. */

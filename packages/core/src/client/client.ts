@@ -63,7 +63,7 @@ export interface SendOptions extends WriteOptions {
   readonly id?: string;
   /**
    * How long to wait for a worker's answer; default 0 for `send` and 5,000 ms for `cancel`. Over HTTP, at most 25,000 ms.
-   * Nothing waits in a `transaction`, or while no worker runs.
+   * The call does not wait if it is given a `transaction`, or if no worker is running.
    */
   readonly waitMs?: number;
 }
@@ -72,7 +72,8 @@ export interface SendOptions extends WriteOptions {
 export interface SendResult {
   /**
    * `taken`: the instance has used the event, or an earlier copy of it. `pending`: the event is stored, and its outcome is not
-   * known yet. No worker has answered, the event is kept for a later state, or a running step may overrule the cancellation.
+   * known yet, because no worker has answered, the event is kept for a later state, or a running step may overrule the
+   * cancellation.
    */
   readonly status: "taken" | "pending";
 }
@@ -159,7 +160,7 @@ type StartArguments<Input> = undefined extends Input
 export interface Client {
   /**
    * Start the instance of a subject. Resolves once the request is stored, before a worker runs it. Repeating a start
-   * changes nothing. If an open transaction has started the subject, this waits for its end.
+   * changes nothing. If an open transaction has started the subject, this call waits until that transaction ends.
    *
    * @throws {UnknownMachineError} if no worker has registered the machine
    * @throws {InvalidInputError} if `machine` is a saga whose schema refuses the input; `setting` names the field
@@ -254,6 +255,6 @@ export interface Client {
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   wake(machine: MachineRef, subject: string, options?: WakeOptions): Promise<void>;
-  /** Release the connections. A waiting `result`, `step` or `watch` is rejected, and a waiting `send` or `cancel` is `pending`. */
+  /** Release the connections. A waiting `result`, `step` or `watch` is rejected, and a waiting `send` or `cancel` resolves as `pending`. */
   close(): Promise<void>;
 }

@@ -10,12 +10,12 @@ import { EventRefusedError } from "./errors.ts";
 import { DEFAULT_CANCEL_WAIT_MS } from "./requests.ts";
 import type { InTurn } from "./start-instance.ts";
 
-/** The key of the option by which the console passes on a {@link ServedRequest}. See `REQUEST_TRACE` for why it is registered. */
+/** The option key under which the console passes a {@link ServedRequest}. See `REQUEST_TRACE` for why it uses `Symbol.for`. */
 export const SERVED_REQUEST: unique symbol = Symbol.for("sagascope.servedRequest");
 
 /** The HTTP request for which a console sends an event. */
 export interface ServedRequest {
-  /** Aborts when the caller disconnects. A refusal that it will not receive must not resolve a dead letter. */
+  /** Aborts when the HTTP caller disconnects, so that a refusal which the caller never receives leaves its dead letter open. */
   readonly signal: AbortSignal;
   /** Runs `publish` in a transaction of the console's, which commits before the wait begins. */
   readonly inTransaction:

@@ -2,7 +2,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { FirstStart } from "../ports/first-start.ts";
 
-/** The start that a further one is compared with. */
+/** A subject's earlier start, with which a second start is compared. */
 export interface EarlierStart extends FirstStart {
   /** Whether the machine has `secondStart: "ignore"`. */
   readonly ignoresSecondStart: boolean;

@@ -12,7 +12,7 @@ export interface EffectCalls {
   holdings(): CallHoldings;
   /** Report a step that this worker committed, before its calls are started. */
   noteStep(instance: InstanceKey, revision: number): void;
-  /** Report that a call's result has left its lane, so that the next action of its instance may start. */
+  /** Report that a call's result is no longer queued in its lane, so that the next action of its instance may start. */
   noteSettled(effect: EffectRecord): void;
   /** Abort these calls if they are still running, because a step exited the states that invoked them. */
   cancel(machineId: string, subject: string, refs: readonly string[]): void;

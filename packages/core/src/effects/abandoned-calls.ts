@@ -158,7 +158,10 @@ async function decide(deps: AbandonedCallDependencies, call: AbandonedCall): Pro
   );
 }
 
-/** Whether the late refusal of one attempt shows that a failed call's idempotency key had no effect. */
+/**
+ * Whether a failed call had exactly one attempt with an unknown outcome, and no resume has reused its idempotency key.
+ * Only then does a late refusal of that attempt prove that the call had no effect.
+ */
 function hasOneAttemptInDoubt(
   effect: EffectRecord,
   { status, errors, deaths, calls }: LaterWork,
@@ -170,8 +173,9 @@ function hasOneAttemptInDoubt(
 }
 
 /**
- * A call is decided again if the response to one of its writes was lost. A dead letter that was resolved before a resume
- * repeated the call says nothing about that repeat.
+ * Whether an earlier dead letter already reports this outcome. That can happen because a call is decided again if the
+ * response to one of its writes was lost. A dead letter that was resolved before a resume repeated the call does not
+ * cover the repeated call.
  */
 function isAlreadyReported(
   effect: EffectRecord,

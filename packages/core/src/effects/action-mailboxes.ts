@@ -3,9 +3,12 @@ import type { EffectStore, InstanceKey } from "../ports/engine-store.ts";
 import { isOrderedAction } from "../ports/ordered-actions.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
-/** How soon a released action is claimed again, if its predecessor runs on another worker or waits for a limit. */
+/** The minimum delay before a released action is claimed again, if its predecessor runs on another worker or waits for a limit. */
 const RELEASE_MS_MIN = 500;
-/** The longest release, because an operator may end the predecessor during its backoff. */
+/**
+ * The maximum delay before a released action is claimed again. It is capped because an operator may end the predecessor
+ * during its backoff.
+ */
 const RELEASE_MS_MAX = 60_000;
 
 /**
@@ -14,7 +17,7 @@ const RELEASE_MS_MAX = 60_000;
  * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits.
  */
 export interface ActionMailboxes {
-  /** Keep an action that must wait for its turn. Every leased call must be passed. @returns whether it was kept */
+  /** Queue a call if it is an action that must wait for its turn. Call this for every leased call. @returns whether it was queued */
   keeps(effect: EffectRecord): boolean;
   /** Report that this worker no longer holds a call, because it has ended or waits for a retry. */
   noteEnd(effect: EffectRecord): void;
@@ -87,7 +90,8 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
         const [box, next] = [boxes.get(key), nextByInstance.get(key)];
         const own = next && box?.get(next.id);
         if (own !== undefined && own.token === next?.token) ready.push(take(own));
-        // If the mailbox was marked during the query, the answer may be outdated, and the next query decides.
+        // If the mailbox became unchecked again during the query, the result may be outdated, so the next query
+        // decides.
         else if (box !== undefined && !unchecked.has(key) && !held.has(next?.id)) {
           const delayMs = Math.min(Math.max(next?.dueInMs ?? 0, RELEASE_MS_MIN), RELEASE_MS_MAX);
           deps.release([...box.values()].map(take), delayMs);

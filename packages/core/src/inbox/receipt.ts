@@ -17,7 +17,10 @@ export interface ReceiptResult {
   readonly revision: number;
   /** The paths of the states that were active after the step. */
   readonly states: readonly string[];
-  /** What the sender is told. Absent with `event` means taken. Releases before 0.12 wrote neither field. */
+  /**
+   * The status reported to the sender. If it is absent and `event` is set, the status is `taken`. Releases before 0.12
+   * wrote neither field.
+   */
   readonly answer?: "taken" | "pending" | "refused" | undefined;
   /** The chart's name for the event. Set only if a later equal event may count as a repeat of this one. */
   readonly event?: string;

@@ -104,12 +104,12 @@ export function hasEqualData(one: MachineEvent, other: MachineEvent): boolean {
   return one.type === other.type && isDeepStrictEqual(one.payload, other.payload);
 }
 
-/** Add an event to those that a step reports. */
+/** Add an event to a step's `unusedEvents`, each of which becomes a dead letter. */
 export function withUnused(step: StepResult, unused: UnusedEvent): StepResult {
   return { ...step, unusedEvents: [...(step.unusedEvents ?? []), unused] };
 }
 
-/** Extend a step with that of an event which has waited. The earlier actions do not see that event's changes to the context. */
+/** Append the step of a deferred or kept event to `first`. The actions of `first` do not see that event's changes to the context. */
 export function joinWaitingEvent(
   first: StepResult,
   event: MachineEvent,
@@ -141,7 +141,7 @@ function causedBy({ envelopeId, correlationId }: MachineEvent, step: StepResult)
   };
 }
 
-/** A waiting event as it arrived. */
+/** A deferred or kept event without the `kept` and `isRepeat` fields that the engine added. */
 export function withoutMarks({
   kept: _kept,
   isRepeat: _isRepeat,

@@ -19,7 +19,7 @@ export interface MachineEvent {
   readonly correlationId?: string;
   /** Set for an event in `deferred` that the engine keeps, although no state defers it. */
   readonly kept?: KeptMark;
-  /** Set for an event in `deferred` that repeats another one. It is not reported if it is never used. */
+  /** Set for an event in `deferred` that repeats another one. It does not become a dead letter if it is never used. */
   readonly isRepeat?: true;
   /** How to restore the payload's non-JSON values. Set only together with `address`. */
   readonly revive?: readonly Revival[];
@@ -34,7 +34,7 @@ export interface MachineEvent {
 
 /** How long a kept event may still wait. */
 export interface KeptMark {
-  /** The ref of the timer that reports the event. */
+  /** The ref of the timer that dead-letters the event when it expires. */
   readonly timerRef: string;
   readonly leftMs: number;
   /** The engine time from which `leftMs` counts; absent while the timer is paused. */

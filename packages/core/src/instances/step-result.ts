@@ -114,7 +114,10 @@ export interface StepResult {
   readonly unusedEvents?: readonly UnusedEvent[];
 }
 
-/** An event that its instance will not use, because no state can take it any more unless a field says otherwise. */
+/**
+ * An event that its instance will not use. Unless `error` or `hasExpired` is set, the reason is that no state can take
+ * it any more.
+ */
 export interface UnusedEvent {
   readonly event: MachineEvent;
   /** What the event's transition threw. */

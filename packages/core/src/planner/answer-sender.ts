@@ -12,10 +12,13 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import type { DeliveryWork } from "./work/delivery-work.ts";
 
-/** Any producer can set an extension, and the id becomes part of a primary key. */
+/**
+ * The valid form of an answer id. It is checked because any producer can set the extension, and the id becomes part of
+ * a primary key.
+ */
 const ANSWER_ID = /^[\w-]{1,64}$/;
 
-/** The dead letters that refuse their event. Any other is a failure, whose event may still run when it is replayed. */
+/** The dead-letter reasons that count as a refusal. Any other reason is a failure, whose event may still run when it is replayed. */
 const REFUSALS: Partial<Record<DeadLetterReason, RefusalReason>> = {
   too_late: "too_late",
   unused_event: "unused_event",

@@ -11,7 +11,8 @@ export function doneSettlements(effect: EffectRecord, output: JsonValue): readon
   return [
     { kind: "effect-done", effectId: effect.id, token: effect.token, output },
     ...resolved(effect),
-    // The machine now has the result of a key that an earlier call may have left in doubt.
+    // A resume repeated this call with the same idempotency key, so its result resolves the earlier call's unknown
+    // outcome.
     ...(effect.call.keyRevision === undefined ? [] : [resolveOutcomeLetter(effect, "resumed")]),
     ...concluded(effect, "processed"),
   ];

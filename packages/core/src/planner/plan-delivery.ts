@@ -160,8 +160,8 @@ function planResolved(handling: ResolvedHandling): Plan {
 }
 
 /**
- * Whether a start has the id of one that was processed. Its data may differ, because providers add fields such as a
- * delivery counter. A project's own `dedupKey` proves no such thing.
+ * Whether a start event is a redelivery, because its id has already been processed. Its data may differ, because
+ * providers add fields such as a delivery counter. A match on a project's own `dedupKey` does not prove a redelivery.
  */
 function isRedeliveredStart({ work, runtime }: ResolvedHandling, type: string): boolean {
   const { instance, receipt } = work;
@@ -177,7 +177,10 @@ function findPreStartReceipt({ dedup, preStartEvents }: DeliveryWork): Receipt |
     ?.receipt;
 }
 
-/** Give a dead letter a key of its own, because the first event with its id may still expire and need the usual one. */
+/**
+ * Append the fingerprint to the work keys of a plan's dead letters. An earlier event with the same id is still kept,
+ * and needs the plain work key if it expires.
+ */
 function withOwnWorkKey({ commit, ...plan }: Plan, fingerprint: string): Plan {
   const deadLetters = (commit?.deadLetters ?? []).map((one) => ({
     ...one,

@@ -33,9 +33,12 @@ export interface PlanEnvironment {
   readonly ignoresEarly?: RouteTest;
   /** Whether a topic has `onUnknown: "ignore"`. If absent, none has. */
   readonly ignoresUnknown?: (topic: string) => boolean;
-  /** See `EngineStores.canKeepEvents`. If absent, an early event is reported at once. */
+  /** See `EngineStores.canKeepEvents`. If absent, an early event becomes a dead letter at once. */
   readonly canKeepEvents?: () => boolean;
-  /** Set by `verify` and the history preview, which judge for themselves an event that no state takes or defers. */
+  /**
+   * If set, an event that no state takes or defers is ignored. `verify` and the history preview set it, because they
+   * handle that case themselves.
+   */
   readonly ignoresUnusedEvents?: true;
   /** The routes whose machines get a published context unmasked. If absent, there are none. */
   readonly ownRoutes?: readonly OwnRoute[];

@@ -26,7 +26,7 @@ export interface Plan {
   readonly step?: StepResult;
   /** For a replay: the chart's name for the event, if the instance neither takes nor defers it. */
   readonly droppedEvent?: string | undefined;
-  /** For an event that is not dead-lettered, retried or held: what its sender is told. A repeat gets the original's answer. */
+  /** The answer for the event's sender, unless the event is dead-lettered, retried or held. A repeat gets the original's answer. */
   readonly answer?: EventAnswer;
   readonly error?: { readonly name: string; readonly message: string };
   /** Why the work is held. */

@@ -47,7 +47,7 @@ export function mayCreateInstance({ env, work, envelope, runtime }: ResolvedHand
     : type === START_EVENT || type === runtime.definition.logic.startEvent;
 }
 
-/** The reason and error for an event that is reported on its arrival, because its instance cannot use it. */
+/** The reason and error for an event that is dead-lettered on arrival, because its instance cannot use it. */
 export function unusedEventRefusal(
   { work: { instance }, runtime, envelope }: ResolvedHandling,
   { type }: MachineEvent,

@@ -1,4 +1,4 @@
-/** What the sender of an event or cancellation is told, unless it became a dead letter. */
+/** The answer for the sender of an event or cancellation that did not become a dead letter. */
 export type EventAnswer =
   | { readonly status: "taken" }
   /** The event is kept for a later state, or a running step may still overrule the cancellation. */

@@ -1,7 +1,7 @@
 import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 
-/** The `event` of a timer that reports a kept event. No chart receives it. */
+/** The `event` of the timer that dead-letters a kept event when it expires. No chart receives it. */
 export const KEPT_TIMER_EVENT = "sagascope.kept";
 
 /** The label of that timer, which the history shows once it has fired. */
@@ -10,12 +10,15 @@ export function keptTimerLabelOf(eventType: string): string {
 }
 
 /**
- * An event that has arrived before its instance. It is stored in the row of the timer that would report it, so it is
- * ordered, sharded and erased like any timer of its subject.
+ * An event that arrived before its instance started. It is stored in the row of its expiry timer, so it is ordered,
+ * sharded and erased like any timer of its subject.
  */
 export interface PreStartEvent {
   readonly event: MachineEvent & Required<Pick<MachineEvent, "kept">>;
-  /** Written only by the commit that creates the instance, so that the replay of an expired event is no duplicate. */
+  /**
+   * The receipt is written only by the commit that creates the instance, so that replaying an expired event does not
+   * count as a duplicate.
+   */
   readonly receipt?: Receipt | undefined;
   /** The topic and text of the envelope, for its dead letter. */
   readonly topic: string;

@@ -63,7 +63,7 @@ export function pausedRequestIdOf({ workKey }: { readonly workKey: string }): st
   return new RegExp(`^effect:(.+)${PAUSED_SUFFIX}$`, "s").exec(workKey)?.[1];
 }
 
-/** An event that a saga's wait would have compensated, but did not take. */
+/** An event that a saga's wait step did not take, and whose effect that step's compensation would undo. */
 export interface MissedEvent {
   readonly step: string;
   /** Equal for events of one instance that have the same type and data. */

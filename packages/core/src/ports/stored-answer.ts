@@ -12,7 +12,8 @@ export const REFUSAL_RESOLUTION = "refused";
 /**
  * Why an event or cancellation was refused.
  *
- * - `too_late`: a cancellation came after the end or the pivot, or an event after its wait with a compensation.
+ * - `too_late`: a cancellation arrived after the instance had ended or passed its pivot, or an event arrived too late
+ *   for a wait that has a compensation.
  * - `unused_event`: the instance could not use the event in its state, or has ended.
  * - `ignored`: the instance ignored the event, as when a guard is false.
  * - `no_instance`: the subject has no instance.

@@ -190,8 +190,8 @@ export interface WaitOptions<
   readonly onTimeout?: OnTimeout;
   /**
    * The compensation, which runs if an event was received and the saga then fails or is cancelled. An event that the
-   * wait misses becomes a dead letter, whose replay runs it. A function is registered as the service `compensate_<step>`.
-   * Default: none.
+   * wait misses becomes a dead letter, whose replay runs the compensation. A function is registered as the service
+   * `compensate_<step>`. Default: none.
    */
   readonly compensate?:
     | string

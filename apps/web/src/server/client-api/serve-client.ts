@@ -75,7 +75,7 @@ export const answerStart: Answer = operation("/start", async (call) => {
 /** `POST …/events` */
 export const answerSend: Answer = operation("/events", async (call) => {
   const { event, reason, ...options } = await bodyOf(call, sendBody);
-  const sending = served(call, { action: "send", reason, event: event.type }, options);
+  const sending = withServedRequest(call, { action: "send", reason, event: event.type }, options);
   const { display } = processClients(database().pool);
   return answerOf(await display.send(call.machine, call.subject, event, sending));
 });
@@ -83,7 +83,7 @@ export const answerSend: Answer = operation("/events", async (call) => {
 /** `POST …/cancel` */
 export const answerCancel: Answer = operation("/cancel", async (call) => {
   const options = await bodyOf(call, cancelBody);
-  const cancelling = served(call, { action: "cancel", reason: options.reason }, options);
+  const cancelling = withServedRequest(call, { action: "cancel", reason: options.reason }, options);
   const { display } = processClients(database().pool);
   return answerOf(await display.cancel(call.machine, call.subject, cancelling));
 });
@@ -157,7 +157,7 @@ function isAudited({ token }: Operation): boolean {
   return token.scopes.includes("operate");
 }
 
-/** Run a change that does not wait, and audit it if necessary. */
+/** Run a write that does not wait for a worker's answer, and audit it if the token requires that. */
 function write<Result>(call: Operation, { run, ...audited }: ClientWrite<Result>): Promise<Result> {
   const { pool } = database();
   if (!isAudited(call)) return run(processClients(pool).display);
@@ -169,7 +169,7 @@ function write<Result>(call: Operation, { run, ...audited }: ClientWrite<Result>
 }
 
 /** The options of a `send` or `cancel`, whose audit entry must commit before it waits for its answer. */
-function served<Options extends object>(
+function withServedRequest<Options extends object>(
   call: Operation,
   audited: AuditedRequest,
   options: Options,

@@ -10,9 +10,9 @@ export function undoesMissedEvent({ replays }: PastCall): boolean {
 }
 
 /**
- * The evidence for each event that a wait has missed. Only its dead letter records it.
+ * The evidence for each event that the wait `name` has missed. A missed event is recorded only in its dead letter.
  *
- * @param calls - of the whole saga
+ * @param calls - the calls of the whole saga, not only those of this step
  */
 export function missedEvidence(
   name: string,

@@ -154,7 +154,7 @@ export function clauseOf(problem: Problem, wording: Wording = {}): string {
     case "event-queued": {
       const { event = "an event", error, waitingTimer, keptUntil } = problem;
       if (keptUntil)
-        return `${event} came before its start, and becomes a dead letter ${when?.(new Date(keptUntil)) ?? `at ${keptUntil}`} unless it starts first`;
+        return `${event} came before its instance started, and becomes a dead letter ${when?.(new Date(keptUntil)) ?? `at ${keptUntil}`} unless the instance starts first`;
       const timer = waitingTimer
         ? `; its timer ${waitingTimer} is due and waits for that event`
         : "";

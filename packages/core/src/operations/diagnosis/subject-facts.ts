@@ -212,7 +212,7 @@ export interface DeliveryFacts extends Position {
   readonly error: string | undefined;
   /** The label of a due timer that waits for this event, because the event was stored first. */
   readonly waitingTimer?: string | undefined;
-  /** Set if the event has come before its instance: when it will be reported, in ISO 8601. */
+  /** Set if the event arrived before its instance started: the time at which it becomes a dead letter, in ISO 8601. */
   readonly keptUntil?: string | undefined;
 }
 

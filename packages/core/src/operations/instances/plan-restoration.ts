@@ -125,9 +125,9 @@ export function planRestoration(
 }
 
 /**
- * A restoration without the waiting events that may have been reported since. An operator may refund or replay those at any
- * time, so the instance must not use them too. Only a saga's dead letters are known here, so any other machine keeps only
- * the kept events that it still holds.
+ * Remove from a restoration the deferred and kept events that may have become dead letters since the restored revision.
+ * An operator may refund or replay those at any time, so the instance must not use them too. Dead letters are loaded
+ * only for sagas, so a kept event is restored only if the instance still holds it.
  */
 function withoutReportedEvents(
   { instance, read }: ActionContext,

@@ -75,7 +75,8 @@ export function planEvent(
         ? {}
         : { payload: env.capture.shown.redact(payload, machineId).value }),
     };
-    // An operator's event has no id, and the operator waits for the answer, so nothing is left to report.
+    // An operator's event has no id, so it is never kept. It needs no dead letter either, because the operator sees the
+    // outcome.
     const response = responseOf(runtime.compiled, instance, event, step);
     const facts = chartFactsOf(runtime.compiled, instance, event, response);
     const decision = decideEvent({ ...facts, ...FROM_OPERATOR });

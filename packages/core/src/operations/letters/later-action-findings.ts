@@ -4,8 +4,9 @@ import type { Member } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 
 /**
- * The findings for repeating a dead-lettered action after later ones of its instance. Later dead letters need no force,
- * so that the actions of an outage can be replayed in order.
+ * The findings for replaying a dead-lettered action when its instance has later actions. Later actions that are dead
+ * letters themselves do not make the replay require force, so the actions that failed in an outage can be replayed in
+ * order.
  */
 export function laterActionFindings(
   member: Member | undefined,

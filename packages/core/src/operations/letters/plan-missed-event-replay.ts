@@ -91,8 +91,9 @@ export async function planMissedEventReplay(
 }
 
 /**
- * The event's unmasked data. Without a seal key, that may be only in the stored envelope, which is retained while the dead
- * letter is open. It is parsed like its route's data, and the digest shows whether the result is the event's.
+ * Find the event's unmasked data. Without a seal key, it may exist only in the stored envelope, which is retained while
+ * the dead letter is open. The envelope's data is tried as it is and as parsed by each route's schema, and `dataDigest`
+ * identifies the form that the event had.
  */
 async function findEventData(
   { env, keys, lanes, routes }: Planning,
@@ -118,7 +119,10 @@ async function findEventData(
   return [dataOf(text), ...parsed].find(isOfEvent);
 }
 
-/** A restart or rewind discards the wait's result. The revision at which the saga compensated that result still has it. */
+/**
+ * Warn if the saga has already compensated an event with equal data. A restart or rewind discards the wait's result, so
+ * the result is read from the revision at which it was compensated.
+ */
 async function compensatedResultFindings(
   { commands }: Planning,
   { instance, step, records }: LetterEntry,

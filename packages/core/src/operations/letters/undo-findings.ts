@@ -99,7 +99,7 @@ export function describeEqualEvent(found: LetterEntry): string | undefined {
     isResultOf(instance, step, progressOf(step, instance).result, missed),
   );
   if (isTaken) return "the saga has taken an event";
-  // A further replay only repeats the key of the first.
+  // A second replay cannot compensate twice, because it reuses the idempotency key of the first.
   if (entry.compensation !== undefined) return undefined;
   const isUndone = records.letters
     .filter((one) => one !== letter && missedEventOf(one)?.dataDigest === missed.dataDigest)

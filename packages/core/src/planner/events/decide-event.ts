@@ -25,9 +25,9 @@ export interface EventFacts {
   readonly isRepeat: boolean;
   /** Whether the instance has yet to start, or a state that it can still reach has a transition for the event. */
   readonly isEarly: boolean;
-  /** Whether those transitions would only restore the current state, in which no timer or call is running. */
+  /** Whether those transitions would only lead back to the current state, and that state has no running timer or call. */
   readonly onlyRestoresState: boolean;
-  /** Whether the sender gave the event an id. An event without one applies now or never. */
+  /** Whether the sender gave the event an id. The engine never keeps an event without one, although the chart may defer it. */
   readonly hasId: boolean;
   /** Whether the event has data or is a cancellation, so that ignoring it would lose something. */
   readonly hasContent: boolean;

@@ -7,7 +7,7 @@ import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { EventDecision } from "./decide-event.ts";
 import type { Position } from "./event-facts.ts";
 
-/** What the sender of an event is told, with the instance as it is after that event. */
+/** The status reported to an event's sender. `after` is the instance after the event's step. */
 export function answerStatusOf(
   { saga }: MachineRuntime,
   decision: Exclude<EventDecision, "repeat" | "report">,
@@ -29,7 +29,7 @@ export function answerOf(
 ): EventAnswer {
   const status = answer ?? (event === undefined ? "pending" : "taken");
   if (status !== "refused") return { status };
-  // Of refused events, only one that has missed its wait has its type in the receipt.
+  // A refused event has its type in the receipt only if it has missed its wait.
   if (event !== undefined)
     return { status, reason: "too_late", message: `the saga no longer waits for '${type}'` };
   const message =

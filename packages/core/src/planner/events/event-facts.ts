@@ -14,7 +14,7 @@ import type { InstanceRecord } from "../../ports/records.ts";
 import { sagaOfMachine } from "../../sagas/saga-model.ts";
 import type { ChartResponse, EventFacts } from "./decide-event.ts";
 
-/** An instance before an event. */
+/** An instance's status, active states and snapshot at one point in time. */
 export type Position = Pick<InstanceRecord, "status" | "states" | "snapshot">;
 
 /** The facts that follow from the chart and the instance alone. */

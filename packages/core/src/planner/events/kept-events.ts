@@ -1,4 +1,4 @@
-// An early event waits in its instance's `deferred` list, and a timer reports it once its time has run out.
+// An early event waits in its instance's `deferred` list, and a timer dead-letters it when it expires.
 
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { isDeferred } from "../../charts/deferrals.ts";
@@ -17,7 +17,7 @@ import type { Position } from "./event-facts.ts";
 /** How long an early event is kept. */
 export const KEEP_MS = 15 * 60_000;
 
-/** The event with the mark of one that has just been kept. */
+/** Mark an event as kept, with the full `KEEP_MS` left. */
 export function markKept(event: MachineEvent, timerRef: string): MachineEvent {
   return { ...event, kept: { timerRef, leftMs: KEEP_MS } };
 }
@@ -27,7 +27,7 @@ export function keepIn(step: StepResult, event: MachineEvent): StepResult {
   return withDeferred(step, [...deferredEventsOf(step.snapshot), event]);
 }
 
-/** The timer that reports a kept event. */
+/** The timer that dead-letters a kept event when it expires. */
 export function keptTimerOf({ type }: MachineEvent, { timerRef, leftMs }: KeptMark): PlannedTimer {
   return {
     ref: timerRef,

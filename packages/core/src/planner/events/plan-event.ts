@@ -37,15 +37,15 @@ import { findOriginal, findRepeatQuery } from "./repeats.ts";
 /** A valid event whose id has not been processed, and the step that it would cause. */
 interface Arrival {
   readonly handling: ResolvedHandling;
-  /** As it was sent. Receipts compare this form. */
+  /** The event as it was sent. Receipts compare this form. */
   readonly sent: MachineEvent;
   readonly fingerprint: string;
-  /** After its route's schema has run, and with its cause. */
+  /** The event after its route's schema has parsed it, with the ids that record its cause. */
   readonly event: MachineEvent;
   readonly cause: StepCause;
   /** Undefined if the instance has ended, or is missing and the event may not create it. */
   readonly step: StepResult | undefined;
-  /** The wait that would have compensated the event, if it can no longer take it. */
+  /** The saga's wait step for this event, if that step has a compensation and can no longer take the event. */
   readonly missedWait: ModelStep | undefined;
 }
 
@@ -118,14 +118,15 @@ function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
     !work.isReplay &&
     parentCommandOf(envelope, delivery.topic) === undefined &&
     env.canKeepEvents?.() === true;
-  // Retention may have deleted the ended instance. An event that can wait for a start is judged when it expires.
+  // A missing instance may have ended and been deleted by retention. If the event can be kept, `afterEnd` applies only
+  // when it expires.
   const mayBeLate = facts.instance === "ended" || (!instance && hasId && !mayKeep);
   const isOptedOut =
     event.type !== CANCEL_EVENT &&
     ((mayBeLate && runtime.definition.afterEnd === "ignore") ||
       (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
   const isRepeat = original !== undefined;
-  // The event of a wait with a compensation stands for an effect, even without data.
+  // If a wait has a compensation, its event reports an effect such as a payment, even when the event has no data.
   const hasContent = facts.hasContent || arrival.missedWait !== undefined;
   const decision = decideEvent({
     ...facts,
@@ -242,7 +243,7 @@ function planReport(arrival: Arrival, isFull: boolean): Plan {
   const { instance } = work;
   if (!instance || !wait) return refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
   const letter = missedWaitLetter(env, runtime, positionOf(instance), wait, event);
-  // The receipt keeps a redelivery from reopening the dead letter after its refund.
+  // The receipt prevents a redelivery from reopening the dead letter after the event has been compensated.
   const result = resultOf(sent, instance, "refused", true);
   const writes = { deadLetters: [letter], receipt: receiptOf(arrival, result) };
   return {

@@ -1,4 +1,5 @@
-// Events that arrive before their instance wait in timers, until the instance's first step receives them.
+// An event that arrives before its instance has started is stored in a timer row, until the instance's first step
+// receives it.
 
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
@@ -38,7 +39,8 @@ export function receivePreStartEvents(
     const previous = events.slice(0, at).findLast(({ type }) => type === event.type);
     return receive(machine, before, event, previous);
   }, first);
-  // The history needs them to repeat this step, because it records only the start as its cause.
+  // The snapshot stores the events so that this step can be replayed, because the history records only the start as its
+  // cause.
   const preStartEvents = events as unknown as JsonValue;
   return { ...step, snapshot: { ...(step.snapshot as JsonObject), preStartEvents } };
 }

@@ -14,8 +14,9 @@ import type { DeliveryWork } from "../work/delivery-work.ts";
 const REPEAT_WINDOW_MS = 15 * 60_000;
 
 /**
- * The receipts to read for an event that may be a repeat under a new id; undefined if it cannot be one. An event with an
- * id can be one only if its running instance could not be in its state without an event of that type.
+ * The query for the receipts of events that this one may repeat under a new id; undefined if it cannot be a repeat. An
+ * event whose sender chose its id can be a repeat only if every path to the running instance's current state takes an
+ * event of that type.
  */
 export function findRepeatQuery(
   { machines }: PlanEnvironment,

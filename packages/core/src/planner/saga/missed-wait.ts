@@ -17,7 +17,10 @@ import { instanceLetter, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 
-/** The first wait that would have compensated this event, if it has taken none and no current or later state can take one. */
+/**
+ * The first wait with a compensation that accepts this event type but has received no event. Undefined if a current or
+ * later state can still take the event.
+ */
 export function findMissedWait(
   { saga, compiled: { chart } }: MachineRuntime,
   position: SagaPosition,

@@ -96,7 +96,8 @@ export function fromPg(client: Pool | PoolClient, { prepared = false }: SqlOptio
       values: readonly unknown[] = [],
     ): Promise<Row[]> {
       try {
-        // The suffix keeps it apart from the same statement in a batch, which prepares it without the driver knowing.
+        // The suffix avoids a name clash with the same statement in a batch, which prepares it without the driver's
+        // knowledge.
         const name = prepared && values.length > 0 ? { name: `${statementName(text)}_q` } : {};
         // Pool wrappers use `operation` to identify statements.
         const query = { text, values: [...values], types: DEFAULT_TYPES, ...name, operation };

@@ -25,7 +25,7 @@ export function InstanceNotices({ instance }: { readonly instance: Instance }) {
               becomes a dead letter.
             </>
           ) : (
-            "An early event is kept for 15 minutes, which do not run while a call is open."
+            "An early event is kept for 15 minutes. That time is paused while a call is in flight."
           )}
         </Note>
       )}

@@ -70,7 +70,7 @@ export interface InstanceView {
   readonly heldBecause: string | undefined;
   /** The types of the events that the instance has deferred, oldest first. */
   readonly deferred: readonly string[];
-  /** The early events that the engine keeps. `until` is absent while an open call pauses their time. */
+  /** The early events that the engine keeps. `until` is the expiry time, and is absent while an open call pauses the expiry. */
   readonly kept: readonly { readonly type: string; readonly until?: Date }[];
   /** Undefined unless this is a child saga. */
   readonly parent?: RelatedInstance | undefined;

@@ -106,7 +106,7 @@ export async function listHistory(
   return { steps, more, earlier };
 }
 
-/** What a step without transitions did to the events that its instance holds. */
+/** Whether a step without transitions deferred an event, kept an early one, or removed a kept one that had expired. */
 function waitingChangeOf(
   { transitions, causeKind }: ReturnType<typeof toStep>,
   before: ReturnType<typeof deferredEventsOf> = [],

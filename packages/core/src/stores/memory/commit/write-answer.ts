@@ -3,7 +3,7 @@ import { ANSWER_TTL_MS, answerScope } from "../../../ports/stored-answer.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import { keyOf } from "../table.ts";
 
-/** Store the answer for which a client waits. An envelope that is delivered again leaves its first answer. */
+/** Store the answer for which a client waits. If the envelope is delivered again, its first answer is not overwritten. */
 export function writeAnswer(db: MemoryDatabase, commit: StepCommit): void {
   if (commit.answer === undefined) return;
   const [scope, key] = [answerScope(commit), commit.answer.answerId];

@@ -38,8 +38,9 @@ export const IS_FAILED_START = `(l.event_type = '${START_EVENT}' OR (l.reason <>
   SELECT 1 FROM sagascope.delivery d WHERE hashtext(d.subject) = hashtext(k.subject) AND d.subject = k.subject AND d.sink = k.machine_id)`;
 
 /**
- * See `StartStore.findEarlierStart`. A transaction with an older snapshot is read last, for a start of its own: it may see an
- * outdated one, and its read can make unrelated serializable transactions conflict.
+ * See `StartStore.findEarlierStart`. If the caller's transaction cannot see recent commits, the pool is queried first,
+ * and the transaction only afterwards, to find a start that it stored itself. Such a transaction may see an outdated
+ * start, and its read can make unrelated serializable transactions conflict.
  */
 export async function findEarlierStart(
   pool: Sql,

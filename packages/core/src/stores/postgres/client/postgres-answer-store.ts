@@ -11,7 +11,10 @@ export const hasWorker = (machineId: string): string => `EXISTS (
   SELECT 1 FROM sagascope.machine m JOIN sagascope.lane_shard s ON s.project = m.project
   WHERE m.machine_id = ${machineId} AND s.owner IS NOT NULL AND s.leased_until > clock_timestamp())`;
 
-/** One statement, because the commit that writes an answer also deletes its delivery. */
+/**
+ * Answers and deliveries are read in one statement, because one commit writes an answer and deletes its delivery.
+ * Separate reads could miss both.
+ */
 const READ_ANSWERS = `
   SELECT coalesce(
     (SELECT receipt::text FROM sagascope.inbox WHERE scope = k.scope AND key = k.answer_id),
@@ -56,7 +59,7 @@ export function postgresAnswerStore(sql: Sql): AnswerStore {
         subject,
       ]);
       const snapshot = row && JSON.parse(row.snapshot);
-      // Only a saga's snapshot refers to its results.
+      // Only a saga's snapshot stores references to its results, so such references identify a saga.
       return row !== undefined && (isReferring(snapshot) || isSaga(snapshot));
     },
   };

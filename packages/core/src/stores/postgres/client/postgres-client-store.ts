@@ -161,7 +161,7 @@ export function postgresClientStore(sql: Sql, listed?: Share): ClientStore {
       const on = await connectionFor(machineId, transaction);
       const events = [{ topic: directTopicOf(machineId), envelope }];
       const { deliveries } = await insertEvents(on, events, "received");
-      // No delivery may mean that the machine is unknown.
+      // If no delivery was created, the machine may be unknown, in which case `findMachine` throws.
       if (deliveries === 0) await findMachine(machineId, on);
     },
 

@@ -3,7 +3,7 @@ import { ANSWER_TTL_MS, answerScope } from "../../../ports/stored-answer.ts";
 import { overRows } from "../over-rows.ts";
 import type { Statement } from "../statement.ts";
 
-/** An envelope that is delivered again, as after it was kept, leaves its first answer. */
+/** If an envelope is delivered again, for example after it was kept, its first answer is not overwritten. */
 const insertAnswers = overRows(
   "write answers",
   { scope: "text", key: "text", answer: "json" },

@@ -2,8 +2,9 @@
 // for an instance or a pending start. Each function takes SQL expressions of the type `text[]`.
 
 /**
- * A start is stored only if its subject is `new`. It is `undecided` on a pool if another transaction has locked the subject,
- * and in a transaction if that cannot see what others have committed since it began.
+ * A start is stored only if its subject is `new`. On a pool, the verdict is `undecided` if another transaction has
+ * locked the subject. In a transaction, it is `undecided` if the isolation level hides what others have committed since
+ * the transaction began.
  */
 export type StartVerdict = "new" | "known" | "undecided";
 
@@ -22,7 +23,10 @@ export function verdictsOnPool(machineIds: string, subjects: string): string {
     FROM sagascope.try_lock_starts(${machineIds}, ${subjects}) locks`;
 }
 
-/** {@link verdictsOnPool} for one subject, whose lock it waits for. A repeat takes no lock, because it would hold up others. */
+/**
+ * Like {@link verdictsOnPool}, but for one subject, and it waits for the lock. A known subject is not locked, because
+ * that would block other starts.
+ */
 export function verdictInTransaction(machineIds: string, subjects: string): string {
   const isKnown = isKnownSql(machineIds, subjects);
   return `SELECT ARRAY[CASE

@@ -1,11 +1,11 @@
 import { KEPT_TIMER_EVENT } from "../../../ports/kept-events.ts";
 
-/** Whether the timer `t` can move its instance. The timer of a kept event only reports that event. */
+/** Whether the timer `t` can move its instance. The timer of a kept event only dead-letters that event. */
 export const IS_CHART_TIMER: string = `t.event <> '${KEPT_TIMER_EVENT}'`;
 
 /**
- * The FROM and WHERE clauses for the timers `t` that hold the events which wait for the instance that `row` names. The
- * range forces the primary key, even in a plan that was made for an empty table.
+ * The FROM and WHERE clauses that select the timers `t` holding the pre-start events of the instance in `row`.
+ * `BETWEEN` forces PostgreSQL to use the primary key, even in a plan that was made for an empty table.
  */
 export const preStartTimersOf = (row: string): string => `
   FROM sagascope.timer t
