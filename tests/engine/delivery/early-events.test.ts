@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { MachineLogic } from "../../../packages/core/src/charts/logic.ts";
 import { adviceText, adviseOn } from "../../../packages/core/src/dead-letters/reasons.ts";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
+import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type {
   MachineDefinition,
@@ -295,5 +296,47 @@ describe("a routed event without an instance", () => {
     expect(actions()).toEqual([]);
     await shop.send("reserved");
     expect(actions()).toMatchObject([{ kind: "replay" }, { kind: "resolve" }]);
+  });
+});
+
+describe("an event that was reported as unused", () => {
+  it("is neither reported again nor used when it is redelivered, and its replay uses it once", async () => {
+    const shop = openShop({ ...ORDER, paying: { on: { paid: "new" } } });
+    await shop.send("reserved", 0, "r-1");
+    await shop.expire();
+    const [{ id: letterId = "" } = {}] = await shop.early();
+    await shop.send("placed");
+    await shop.send("reserved", 0, "r-1");
+    expect([await shop.state(), await shop.early()]).toMatchObject([
+      "reserving",
+      [{ occurrences: 1 }],
+    ]);
+    await shop.replay(letterId);
+    await shop.send("paid");
+    await shop.send("placed", 1);
+    await shop.replay(letterId);
+    expect([await shop.state(), await shop.early()]).toEqual(["reserving", []]);
+  });
+
+  it("needs force for a replay into a restarted saga that has refunded an equal payment", async () => {
+    const saga = defineSaga("order", { startEvent: "placed" })
+      .waitFor("pay", { event: "paid", compensate: async () => {} })
+      .step("issue", {
+        invoke: () => Promise.reject(new NonRetryableError("sold out")),
+        compensate: false,
+      });
+    const shop = openShop({}, {}, saga.machine());
+    for (const type of ["placed", "paid", "paid"]) await shop.send(type);
+    const [{ id: letterId = "" } = {}] = await shop.early();
+    const by = { reason: "test", dryRun: false };
+    shop.engine.request({ action: { kind: "restart" }, machineId: "order", subject: "o-1", ...by });
+    await shop.engine.runUntilQuiet();
+    const id = shop.engine.request({ kind: "replay", letterId, ...by });
+    await shop.engine.runUntilQuiet();
+    expect(shop.engine.database.commands.get(id)?.result).toMatchObject({
+      outcome: "refused",
+      refusals: [expect.stringContaining("already received an event with the same data")],
+    });
+    expect(await shop.state()).toBe("steps.pay");
   });
 });

@@ -24,6 +24,8 @@ export interface ReceiptResult {
   readonly answer?: "taken" | "pending" | "refused" | undefined;
   /** The chart's name for the event. Set only if a later equal event may count as a repeat of this one. */
   readonly event?: string;
+  /** Set if the event was not used, and became a dead letter with this reason. */
+  readonly reportedAs?: "unused_event" | "no_instance";
   /** See `identityDigestOf`. */
   readonly identity?: string;
 }

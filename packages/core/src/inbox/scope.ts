@@ -7,6 +7,11 @@ export function inboxScope(principal: string, machineId: string, instanceKey: st
   return [principal, machineId, instanceKey].map(escapePart).join("/");
 }
 
+/** The scope for the replays of a scope's reported events. An escaped principal never contains `%:`. */
+export function replayScope(scope: string): string {
+  return `replay%:${scope}`;
+}
+
 function escapePart(part: string): string {
   return part.replaceAll("%", "%25").replaceAll("/", "%2F");
 }

@@ -34,7 +34,13 @@ export interface Planning extends Omit<OperationDependencies, "lanes" | "command
   readonly facts: RepairFacts;
   readonly lanes: Pick<
     LaneStore,
-    "load" | "findEnvelope" | "findLedger" | "findPastLetters" | "findKeyCalls" | "findFirstStart"
+    | "findRecentReceipts"
+    | "load"
+    | "findEnvelope"
+    | "findLedger"
+    | "findPastLetters"
+    | "findKeyCalls"
+    | "findFirstStart"
   >;
   readonly commands: Omit<CommandStore, "findWork">;
 }

@@ -132,7 +132,9 @@ function planResolved(handling: ResolvedHandling): Plan {
   if (match === "mismatch" && !isRepeat) {
     const error = new Error(`id '${envelope.id}' was already processed with different content`);
     const plan = refusedPlan(handling, { reason: "idempotency_mismatch", error });
-    return work.receipt ? plan : withOwnWorkKey(plan, fingerprint);
+    return work.receipt && !work.receipt.result.reportedAs
+      ? plan
+      : withOwnWorkKey(plan, fingerprint);
   }
   const unawaited = planUnawaitedReply(handling, mapped.event);
   if (unawaited !== undefined) return unawaited;
@@ -166,7 +168,13 @@ function planResolved(handling: ResolvedHandling): Plan {
 function isRedeliveredStart({ work, runtime }: ResolvedHandling, type: string): boolean {
   const { instance, receipt } = work;
   const { dedupKey = "id" } = runtime.definition;
-  return !!instance && dedupKey === "id" && !!receipt && (receipt.result.event ?? type) === type;
+  return (
+    !!instance &&
+    dedupKey === "id" &&
+    !!receipt &&
+    !receipt.result.reportedAs &&
+    (receipt.result.event ?? type) === type
+  );
 }
 
 /** The receipt of an event with the same deduplication key that waits for the instance's start. */
@@ -178,8 +186,8 @@ function findPreStartReceipt({ dedup, preStartEvents }: DeliveryWork): Receipt |
 }
 
 /**
- * Append the fingerprint to the work keys of a plan's dead letters. An earlier event with the same id is still kept,
- * and needs the plain work key if it expires.
+ * Append the fingerprint to the work keys of a plan's dead letters. An earlier event with the same id is still kept or has
+ * been reported, so the plain work key belongs to its dead letter.
  */
 function withOwnWorkKey({ commit, ...plan }: Plan, fingerprint: string): Plan {
   const deadLetters = (commit?.deadLetters ?? []).map((one) => ({

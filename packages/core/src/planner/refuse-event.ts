@@ -53,7 +53,15 @@ export function unusedEventRefusal(
   { type }: MachineEvent,
   isFull: boolean,
 ): Refusal {
-  if (instance === undefined) return noInstanceRefusal(runtime.machineId, envelope.type);
+  if (instance === undefined)
+    return type === CANCEL_EVENT
+      ? {
+          reason: "no_instance",
+          error: new Error(
+            `machine '${runtime.machineId}' has no instance for this subject, so nothing was cancelled`,
+          ),
+        }
+      : noInstanceRefusal(runtime.machineId, envelope.type);
   const where = quotedStates(instance.states, runtime.saga);
   const hasEnded = instance.status !== "active";
   if (type === CANCEL_EVENT && hasEnded) {

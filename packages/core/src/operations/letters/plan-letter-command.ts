@@ -36,6 +36,7 @@ import { planReplayOnce } from "./plan-replay-once.ts";
 import { planRequestReplay } from "./plan-request-replay.ts";
 import { planResolution } from "./plan-resolution.ts";
 import { hasDestination, type ReplayTarget } from "./replay-destination.ts";
+import { equalsEarlierEvent, readReplayReceipt } from "./replay-receipts.ts";
 
 /**
  * Plan a command on a dead letter. Nothing is written.
@@ -210,8 +211,8 @@ export async function planStoredReplay(
   const loaded = await deps.lanes.load([key], receiptKeysOf(versioned));
   const instance = loaded.instance(key);
   await deps.prepareCharts(instance === undefined ? [] : [instance.chartId]);
-  const dedup = dedupFor(deps.env.machines, versioned, instance);
-  const receipt = dedup.kind === "key" ? loaded.receipt(dedup.key) : undefined;
+  const ownDedup = dedupFor(deps.env.machines, versioned, instance);
+  const { dedup, receipt } = await readReplayReceipt(deps.lanes, loaded, ownDedup);
   const { keys } = deps;
   const event = target.kind === "machine" ? target.event : undefined;
   const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
@@ -226,7 +227,8 @@ export async function planStoredReplay(
   const ledger = instance && mayBeContradicted(instance) && (await deps.lanes.findLedger(key));
   const letters = ledger ? await deps.lanes.findPastLetters(key) : undefined;
   const env = withContradiction(deps.env, instance, ledger || undefined, letters);
-  return planEnvelopeReplay(env, edit === undefined ? replay : { ...replay, edit });
+  const isCopy = !receipt && (await equalsEarlierEvent(env, deps.lanes, replay, ownDedup));
+  return planEnvelopeReplay(env, { ...replay, isCopy, ...(edit && { edit }) });
 }
 
 async function findSagaCorrelationId(

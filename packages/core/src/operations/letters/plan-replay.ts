@@ -53,10 +53,15 @@ export interface EnvelopeReplay {
   readonly keyTag?: string | undefined;
   /** See `LoadedWork.preStartEvents`. */
   readonly preStartEvents?: readonly PreStartEvent[] | undefined;
+  /** See `equalsEarlierEvent`. */
+  readonly isCopy?: boolean;
   /** The edit applied to the envelope before the replay. */
   readonly edit?: LetterEdit;
   readonly keys: SealKeyRing | undefined;
 }
+
+const COPY_TEXT =
+  "the saga has already received an event with the same data, and may have compensated it: resolve the dead letter if this is a repeat";
 
 const OUTCOMES: Readonly<Record<Plan["outcome"], ReplayOutcome>> = {
   processed: "processed",
@@ -79,6 +84,7 @@ export function planEnvelopeReplay(env: PlanEnvironment, replay: EnvelopeReplay)
   const findings = [
     ...checkReplay(env, { ...replay, letter: withChosenVersion(command, letter) }),
     ...(second.length > 0 ? unlessDuplicate : editFindings(command, letter)),
+    ...(replay.isCopy ? [finding("Event", "forcible", COPY_TEXT)] : []),
     ...(replay.edit?.warnings ?? []).map((warning) => finding("Request", "warning", warning)),
   ];
   if (original.kind === "none" || !decoded || target.kind === "none") return { findings };

@@ -190,7 +190,12 @@ async function planOne(
       keys,
       routes: project.routes,
       prepareCharts: env.machines.prepare,
-      lanes: { ...page, load, findEnvelope: async () => undefined },
+      lanes: {
+        ...page,
+        load,
+        findEnvelope: async () => undefined,
+        findRecentReceipts: async () => [],
+      },
     },
     command,
     letter,

@@ -25,8 +25,12 @@ export function answerStatusOf(
 export function answerOf(
   { saga }: MachineRuntime,
   type: string,
-  { answer, event, states }: Omit<ReceiptResult, "revision">,
+  { answer, event, states, reportedAs }: Omit<ReceiptResult, "revision">,
 ): EventAnswer {
+  if (reportedAs !== undefined) {
+    const message = `'${type}' has already become a dead letter under this id`;
+    return { status: "refused", reason: reportedAs, message };
+  }
   const status = answer ?? (event === undefined ? "pending" : "taken");
   if (status !== "refused") return { status };
   // A refused event has its type in the receipt only if it has missed its wait.

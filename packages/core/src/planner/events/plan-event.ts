@@ -33,6 +33,7 @@ import { chartFactsOf, responseOf } from "./event-facts.ts";
 import { KEEP_MS, keepIn, keptTimerOf, markKept } from "./kept-events.ts";
 import { receivePreStartEvents } from "./pre-start-events.ts";
 import { findOriginal, findRepeatQuery } from "./repeats.ts";
+import { withReportReceipt } from "./report-receipt.ts";
 
 /** A valid event whose id has not been processed, and the step that it would cause. */
 interface Arrival {
@@ -241,7 +242,12 @@ function planReport(arrival: Arrival, isFull: boolean): Plan {
   const { handling, sent, event, missedWait: wait } = arrival;
   const { env, work, settlements, runtime } = handling;
   const { instance } = work;
-  if (!instance || !wait) return refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
+  if (!instance || !wait) {
+    const plan = refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
+    const receipt = receiptOf(arrival, { revision: instance?.revision ?? 0, states: [] });
+    const isIdentified = hasSenderId(handling.envelope);
+    return isIdentified ? withReportReceipt(env, runtime, plan, receipt) : plan;
+  }
   const letter = missedWaitLetter(env, runtime, positionOf(instance), wait, event);
   // The receipt prevents a redelivery from reopening the dead letter after the event has been compensated.
   const result = resultOf(sent, instance, "refused", true);

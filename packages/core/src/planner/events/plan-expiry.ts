@@ -11,6 +11,7 @@ import type { Plan } from "../plan.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { noInstanceRefusal } from "../refuse-event.ts";
 import { decodeForPlan } from "../work/delivery-work.ts";
+import { withReportReceipt } from "./report-receipt.ts";
 
 /** The resolution of an event whose instance never appeared, if its topic's `onUnknown` or its machine's `afterEnd` is `ignore`. */
 export const NEVER_STARTED = "never started";
@@ -84,7 +85,9 @@ export function planPreStartExpiry(
     lookup.kind === "found" &&
     lookup.runtime.definition.afterEnd === "ignore" &&
     found.event.type !== CANCEL_EVENT;
-  if (!plan.commit || !(ignoresLate || env.ignoresUnknown?.(topic))) return plan;
+  if (!plan.commit || lookup.kind === "missing") return plan;
+  if (!ignoresLate && !env.ignoresUnknown?.(topic))
+    return withReportReceipt(env, lookup.runtime, plan, found.receipt);
   const deadLetters = plan.commit.deadLetters.map((one) => ({ ...one, resolution: NEVER_STARTED }));
   return { outcome: "ignored", commit: { ...plan.commit, deadLetters } };
 }

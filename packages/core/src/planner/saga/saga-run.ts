@@ -1,4 +1,5 @@
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type CarriedKeys, runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
@@ -14,19 +15,23 @@ const MOVES: readonly string[] = ["operator.rewind", "operator.resume", "operato
  * The run that a saga's next step belongs to.
  *
  * @param carried - given only by a restart
+ * @param preStartEvents - the events that arrived before the start, if this step creates the instance
  */
 export function runOfStep(
   saga: SagaModel,
   instance: InstanceRecord | undefined,
   cause: { readonly kind: string; readonly id: string; readonly event: string },
   carried: CarriedKeys | undefined,
+  preStartEvents: readonly MachineEvent[],
 ): SagaRun | undefined {
   const revision = (instance?.revision ?? 0) + 1;
   const stored = runOf(instance?.snapshot);
   if (instance === undefined || carried !== undefined) {
     const hasRequests = saga.steps.some(({ kind }) => kind === "request");
     const origin = hasRequests && { origin: stored?.origin ?? cause.id };
+    const cancellationId = preStartEvents.find(({ type }) => type === CANCEL_EVENT)?.envelopeId;
     return {
+      ...(cancellationId && { cancellationId }),
       number: revision,
       revision,
       ...origin,
