@@ -152,7 +152,9 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
       received.push({ ...one, fate: "ignored", acceptedAtMs: undefined });
       one.reasons = [];
     }
-    one.lacksReceipt = one.fate !== "kept" || path.length === 0;
+    // The redelivery of a missed payment leaves an operator's answer in force.
+    const isRecorded = one.fate === "kept" || reasons[0] === "unknown_outcome";
+    one.lacksReceipt = !isRecorded || path.length === 0;
     Object.assign(one, { fate: "reported", isOpen: true, expiresAtMs: undefined });
     one.reasons = [...reasons, ...(one.reasons ?? [])];
     note(`reported: ${reasons[0]}`);
