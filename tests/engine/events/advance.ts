@@ -7,6 +7,9 @@ import { TIMER } from "./project.ts";
 import { type Decision, rulesOf } from "./rules.ts";
 import { type Event, labelOf } from "./scenario.ts";
 
+/** The redelivery of an event with such a dead letter is a duplicate, so only a replay can use the event. */
+const REASONS_WITH_RECEIPT = ["unused_event", "no_instance", "unknown_outcome"];
+
 /** Apply one moment to the model. */
 export function advance(machine: Machine, model: Model, moment: Moment, select: Choose): void {
   const { received, path } = model;
@@ -147,14 +150,13 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
   }
 
   function report(one: Received, reasons = reasonsFor(one)): void {
-    const wasMissing = path.length > 0 && one.reasons?.[0] === "no_instance";
-    if (wasMissing && choose("letterOfEarlierDelivery", one.sentAtMs)) {
+    // An event that was recorded as already resolved keeps that dead letter beside its new one.
+    if (path.length > 0 && one.reasons?.[0] === "no_instance") {
       received.push({ ...one, fate: "ignored", acceptedAtMs: undefined });
       one.reasons = [];
     }
-    // The redelivery of a missed payment leaves an operator's answer in force.
-    const isRecorded = one.fate === "kept" || reasons[0] === "unknown_outcome";
-    one.lacksReceipt = !isRecorded || path.length === 0;
+    const isKept = one.fate === "kept" && path.length > 0;
+    one.lacksReceipt = !isKept && !REASONS_WITH_RECEIPT.includes(reasons[0] ?? "");
     Object.assign(one, { fate: "reported", isOpen: true, expiresAtMs: undefined });
     one.reasons = [...reasons, ...(one.reasons ?? [])];
     note(`reported: ${reasons[0]}`);
@@ -261,7 +263,7 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
         settleLeftover(one);
         // Retention may have deleted the instance, so this may be an event after its end.
         if (path.length === 0 && machine.ignoresAfterEnd && one.event.type !== CANCEL)
-          one.isOpen = false;
+          Object.assign(one, { isOpen: false, lacksReceipt: true });
       }
       const { timer } = current() ?? {};
       if (timer === undefined || timerDueMs > untilMs) return;

@@ -7,7 +7,7 @@ import { openInMemory } from "./installation.ts";
 const SITUATIONS = [
   ...["kept event taken", "deferred event taken", "kept through a long call"],
   ...["expired", "expired without an instance", "leftover repeat dropped"],
-  ...["taken", "kept", "ignored"].map((fate) => `duplicate of ${fate}`),
+  ...["taken", "kept", "ignored", "reported"].map((fate) => `duplicate of ${fate}`),
   ...["repeat with a new id", "repeat without an id", "redelivery decided again"],
   ...["rejected", "onEarly", "afterEnd", "punctual", "button"].map((why) => `ignored: ${why}`),
   ...["no_instance", "unused_event", "too_late", "unknown_event"].map((why) => `reported: ${why}`),

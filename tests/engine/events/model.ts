@@ -20,9 +20,7 @@ export type Exemption =
   /** A leftover with a new id and the data of a taken event may count as a repeat. */
   | "leftoverEqualsTaken"
   /** A double click on a late payment may share its dead letter. */
-  | "repeatOfLatePayment"
-  /** An event that found no instance may get a second dead letter if it is redelivered after the start. */
-  | "letterOfEarlierDelivery";
+  | "repeatOfLatePayment";
 /** Selects one of the two outcomes, of which the oracle tries both. Within a moment, equal arguments give the same outcome. */
 export type Choose = (exemption: Exemption, variant?: string | number) => boolean;
 
@@ -41,7 +39,7 @@ export interface Received {
   expiresAtMs?: number | undefined;
   /** Whether it was ever kept, which its repeats may still be told. */
   wasPending?: boolean;
-  /** Whether it was reported or ignored before an instance had accepted it, so that a redelivery is decided again. */
+  /** Whether its id does not count as processed, so that a redelivery is decided again. */
   lacksReceipt?: boolean;
   /** Whether it is dropped, and not reported, if it is left over. */
   isRepeat?: boolean;

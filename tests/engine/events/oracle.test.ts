@@ -39,7 +39,7 @@ const SAGA: Machine = {
 
 interface Case {
   readonly machine: Machine;
-  /** One word per tick, and seven ticks per period: `A:a` sends A with the data `a`, `#` adds a new id, `#0` the id of tick 0, and `-` is a pause. */
+  /** One word per tick, and seven ticks per period: `A:a` sends A with the data `a`, `#` adds a new id, and `-` is a pause. */
   readonly script: string;
   readonly fault: string;
   falsify(view: View): View;
@@ -70,19 +70,13 @@ const CASES: Record<Exemption, Case> = {
   leftoverOfSaga: { machine: SAGA, script: "start A:a# A:b# B", ...losing("b") },
   leftoverEqualsTaken: { machine: SAGA, script: "start A:a# A:a# A:b# B", ...losing("b") },
   repeatOfLatePayment: { machine: SAGA, script: "start - - - - - - A:a A:a A:b", ...losing("b") },
-  letterOfEarlierDelivery: {
-    machine: FORK,
-    script: "B:a# - - - - - - - - - - - - - start B:a#0",
-    ...losing("a"),
-  },
 };
 
 function eventOf(subject: string, word: string, at: number): Event | undefined {
   if (word === "-") return undefined;
-  const [event = "", idTick] = word.split("#");
-  const [name = "", data] = event.split(":");
+  const [name = "", data] = word.replace("#", "").split(":");
   const type = { start: START, cancel: CANCEL }[name] ?? name;
-  const id = idTick === undefined ? undefined : `${subject}-e${idTick || at}`;
+  const id = word.endsWith("#") ? `${subject}-e${at}` : undefined;
   return { type, data: data === undefined ? "" : `ref=${data}`, id };
 }
 

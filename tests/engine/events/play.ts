@@ -86,8 +86,10 @@ export async function play(
   const act = async (order: Order, at: number, lettersOf: LettersOf) => {
     const move = order.moves.get(at);
     if (move?.kind === "send" && move.event.data === CHANGED_DATA) {
-      // A reported id may have no receipt to differ from.
-      const labels = lettersOf(order, false).map(({ label }) => label);
+      // With any other reason, the id may have no receipt to differ from.
+      const labels = lettersOf(order, false)
+        .filter(({ reason }) => reason !== "unused_event")
+        .map(({ label }) => label);
       if (labels.some((label) => label.endsWith(`#${move.event.id}`))) return undefined;
     }
     if (move?.kind === "send") {
