@@ -236,6 +236,16 @@ describe("an event that only a later state takes", () => {
     ]);
   });
 
+  it("is no repeat of an equal event that has expired", async () => {
+    const shop = openShop({ ...ORDER, paying: { on: { placed: "done" } } });
+    await shop.send("placed");
+    for (const _payment of [1, 2]) {
+      await shop.send("placed", 1);
+      await shop.expire();
+    }
+    expect(await shop.early()).toHaveLength(2);
+  });
+
   it("needs a known onEarly", () => {
     expect(() => openShop(ORDER, { onEarly: "drop" as "ignore" })).toThrow(
       "routes[0].onEarly must be",

@@ -36,6 +36,8 @@ export interface MachineEvent {
 export interface KeptMark {
   /** The ref of the timer that dead-letters the event when it expires. */
   readonly timerRef: string;
+  /** The inbox scope of the event's receipt, if it has one. */
+  readonly scope?: string | undefined;
   readonly leftMs: number;
   /** The engine time from which `leftMs` counts; absent while the timer is paused. */
   readonly runningSinceMs?: number;

@@ -8,7 +8,7 @@ import { KEPT_TIMER_EVENT, type PreStartEvent } from "../ports/kept-events.ts";
 import type { InstanceRecord, TimerRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { buildStepCommit } from "./build-step-commit.ts";
-import { expiryStep, planPreStartExpiry } from "./events/plan-expiry.ts";
+import { expiryReceiptOf, expiryStep, planPreStartExpiry } from "./events/plan-expiry.ts";
 import { DEFAULT_ATTEMPTS_MAX } from "./failures/settle-failure.ts";
 import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
@@ -51,7 +51,16 @@ export function planTimer(
       correlationId: correlationIdOf(timer, instance),
       ...(timer.traceparent === undefined ? {} : { traceparent: timer.traceparent }),
     };
-    const commit = buildStepCommit(env, runtime, timer.subject, instance, step, cause, settlements);
+    const commit = buildStepCommit(
+      env,
+      runtime,
+      timer.subject,
+      instance,
+      step,
+      cause,
+      settlements,
+      { receipt: expiryReceiptOf(instance, step) },
+    );
     return { outcome: "processed", step, commit };
   } catch (error) {
     return planTimerFailure(env, timer, instance, error);

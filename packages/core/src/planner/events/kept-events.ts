@@ -12,14 +12,15 @@ import {
 } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import { KEPT_TIMER_EVENT, keptTimerLabelOf } from "../../ports/kept-events.ts";
+import type { Dedup } from "../work/delivery-work.ts";
 import type { Position } from "./event-facts.ts";
 
 /** How long an early event is kept. */
 export const KEEP_MS = 15 * 60_000;
 
-/** Mark an event as kept, with the full `KEEP_MS` left. */
-export function markKept(event: MachineEvent, timerRef: string): MachineEvent {
-  return { ...event, kept: { timerRef, leftMs: KEEP_MS } };
+/** The mark of an event that has just been kept. */
+export function newKeptMark(timerRef: string, dedup: Dedup): KeptMark {
+  return { timerRef, ...(dedup.kind === "key" && { scope: dedup.key.scope }), leftMs: KEEP_MS };
 }
 
 /** Add a kept event to the end of a step's `deferred` list. */
@@ -56,11 +57,12 @@ export function trackKeptEvents(
   const tracked = events.map(({ kept, ...event }): MachineEvent => {
     if (kept === undefined || isDeferred(machine.internals.deferrals, step.states, event.type))
       return event;
-    const { timerRef } = kept;
+    const { runningSinceMs: _since, ...mark } = kept;
+    const { timerRef } = mark;
     // A rewind may restore an event whose timer has ended, so only the current snapshot shows which timers run.
     const current = earlier.find((one) => one.timerRef === timerRef);
     const { leftMs, runningSinceMs = nowMs } = current ?? { leftMs: kept.leftMs };
-    const paused = { timerRef, leftMs: Math.max(0, leftMs - Math.max(0, nowMs - runningSinceMs)) };
+    const paused = { ...mark, leftMs: Math.max(0, leftMs - Math.max(0, nowMs - runningSinceMs)) };
     if (isPaused) return { ...event, kept: paused };
     if (current?.runningSinceMs !== undefined && !step.stoppedTimers.includes(timerRef))
       return { ...event, kept: current };

@@ -30,7 +30,7 @@ import { laneOfDelivery } from "../work/delivery-work.ts";
 import { type ChartResponse, decideEvent, type EventDecision } from "./decide-event.ts";
 import { answerOf, answerStatusOf } from "./event-answers.ts";
 import { chartFactsOf, responseOf } from "./event-facts.ts";
-import { KEEP_MS, keepIn, keptTimerOf, markKept } from "./kept-events.ts";
+import { keepIn, keptTimerOf, newKeptMark } from "./kept-events.ts";
 import { receivePreStartEvents } from "./pre-start-events.ts";
 import { findOriginal, findRepeatQuery } from "./repeats.ts";
 import { withReportReceipt } from "./report-receipt.ts";
@@ -212,7 +212,8 @@ function markedStep(
   isRepeat: boolean,
 ): StepResult {
   if (step === undefined) throw new Error("the event has no step");
-  if (decision === "keep") return keepIn(step, markKept(event, handling.env.newId()));
+  if (decision === "keep")
+    return keepIn(step, { ...event, kept: newKeptMark(handling.env.newId(), handling.work.dedup) });
   if (decision !== "defer" || !isRepeat) return step;
   const deferred = deferredEventsOf(step.snapshot);
   return withDeferred(
@@ -224,7 +225,7 @@ function markedStep(
 function planPreStart(arrival: Arrival): Plan {
   const { handling, sent, cause } = arrival;
   const { env, work, settlements } = handling;
-  const kept = { timerRef: env.newId(), leftMs: KEEP_MS };
+  const kept = newKeptMark(env.newId(), work.dedup);
   const event = { ...arrival.event, kept };
   const { topic, envelope } = work.delivery;
   const receipt = receiptOf(arrival, resultOf(sent, { revision: 1, states: [] }, "pending", true));

@@ -1,8 +1,9 @@
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import { DEFAULT_RECEIPT_TTL_MS, type Receipt } from "../../inbox/receipt.ts";
 import { deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject } from "../../kernel/json.ts";
-import type { PreStartEvent } from "../../ports/kept-events.ts";
+import { KEPT_TIMER_EVENT, type PreStartEvent } from "../../ports/kept-events.ts";
 import type { InstanceRecord, TimerRecord } from "../../ports/records.ts";
 import { type Settlement, settleOnly } from "../../ports/step-commit.ts";
 import { refusedPlan } from "../failures/failure-plans.ts";
@@ -47,6 +48,26 @@ export function expiryStep(
     step,
     events.filter((event) => !expired.includes(event)),
   );
+}
+
+/**
+ * A receipt that follows the expired event's own, and matches no event. The expired event is then no longer the latest of
+ * its type, so an equal one with a new id does not count as its repeat.
+ */
+export function expiryReceiptOf(
+  { revision }: InstanceRecord,
+  step: StepResult,
+): Receipt | undefined {
+  const { type, kept } = step.unusedEvents?.find(({ hasExpired }) => hasExpired)?.event ?? {};
+  if (kept?.scope === undefined) return undefined;
+  return {
+    scope: kept.scope,
+    key: `${KEPT_TIMER_EVENT}/${kept.timerRef}`,
+    fingerprint: "expired",
+    result: { revision: revision + 1, states: step.states, event: type },
+    ttlMs: DEFAULT_RECEIPT_TTL_MS,
+    lastsWithInstance: true,
+  };
 }
 
 /** Dead-letter the original envelope of an event whose instance has not started in time. */
