@@ -22,7 +22,8 @@ const SHOWN = {
   },
   needs_decision: {
     label: "Needs decision",
-    meaning: "It ended without the result of a call that took effect. Undo that call, or keep it.",
+    meaning:
+      "It ended without the result of a call that took effect, or missed a payment. Undo that, or keep it.",
   },
   failed: {
     label: "Failed",
@@ -39,7 +40,8 @@ const SHOWN = {
   terminated: { label: "Terminated", meaning: "An operator stopped it without compensation." },
   in_doubt: {
     label: "In doubt",
-    meaning: "It completed, but a call without a result may have taken effect.",
+    meaning:
+      "It completed, but a call without a result may have taken effect, or it missed a payment.",
   },
   effect_remains: {
     label: "Effect remains",

@@ -2,7 +2,7 @@ import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 
 /** The `event` of the timer that dead-letters a kept event when it expires. No chart receives it. */
-export const KEPT_TIMER_EVENT = "sagascope.kept";
+export const KEPT_TIMER_EVENT = "kept-event-expired";
 
 /** The label of that timer, which the history shows once it has fired. */
 export function keptTimerLabelOf(eventType: string): string {
