@@ -1,11 +1,12 @@
 import { LOG_ACTION, RECEIVE_ACTION } from "../instances/actors/actor-call.ts";
-import type { InstanceKey } from "./engine-store.ts";
 import type { PastCall } from "./records.ts";
 
 type NamedCall = Pick<PastCall, "ref" | "src">;
 
 /** The earliest pending action of an instance, which is the only one that may run. */
-export interface NextAction extends InstanceKey {
+export interface NextAction {
+  readonly machineId: string;
+  readonly subject: string;
   readonly id: string;
   readonly token: string;
   /** The time until it may be attempted; 0 if it is due or running. */
