@@ -34,7 +34,9 @@ describe("the inbox", () => {
     await engine.advance(DAY_MS);
     expect(await engine.handle(first)).toBe("duplicate");
     expect(engine.database.receipts.rows()).toEqual(expect.arrayContaining(written));
-    expect(written).toMatchObject([{ key: first.id, result: '{"revision":1,"states":["open"]}' }]);
+    expect(written).toMatchObject([
+      { key: first.id, result: '{"revision":1,"states":["open"],"event":"ADD"}' },
+    ]);
   });
 
   it("detects a duplicate of any earlier message, not only of the most recent one [INB-22]", async () => {

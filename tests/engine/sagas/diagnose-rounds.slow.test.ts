@@ -138,7 +138,7 @@ it("offers to replay a card that came too late, once the restarted order waits f
   await bench.runUntilQuiet();
   expect(actionsNow()).toEqual(["replay", "resolve"]);
   expect(diagnoseInMemory(bench.database, "o-1").diagnosis?.summary).toContain(
-    "NEW_CARD arrived when an earlier run had ended, and can be replayed now.",
+    "NEW_CARD was not used, and can be replayed now.",
   );
 
   await bench.replay();

@@ -58,3 +58,13 @@ export function matchReceipt(
   if (stored === undefined) return "new";
   return stored.fingerprint === fingerprint ? "duplicate" : "mismatch";
 }
+
+/** Read a stored result. A corrupt one is treated as empty, so that its receipt still deduplicates. */
+export function readReceiptResult(text: string): ReceiptResult {
+  const empty = { revision: 0, states: [] };
+  try {
+    return { ...empty, ...JSON.parse(text) };
+  } catch {
+    return empty;
+  }
+}

@@ -7,6 +7,7 @@ import {
   type RefusalReason,
   type StoredAnswer,
 } from "../ports/stored-answer.ts";
+import { hasCompensatedWait } from "../sagas/saga-model.ts";
 import { versionOf } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
@@ -75,8 +76,6 @@ function endsCompensatedWait(
   type: string,
 ): boolean {
   const lookup = versionOf(machines, { machineId: delivery.sink, chartId: instance?.chartId });
-  const steps = lookup.kind === "found" ? (lookup.runtime.saga?.steps ?? []) : [];
-  return steps.some(
-    (step) => step.kind === "wait" && step.compensation !== undefined && step.events.includes(type),
-  );
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  return saga !== undefined && hasCompensatedWait(saga, type);
 }

@@ -142,6 +142,13 @@ export function isIrreversible({ kind, compensation, isReadOnly }: ModelStep): b
   return kind !== "wait" && kind !== "sleep" && compensation === undefined && !isReadOnly;
 }
 
+/** Whether a wait with a compensation takes this event, which therefore stands for an effect such as a payment. */
+export function hasCompensatedWait({ steps }: SagaModel, eventType: string): boolean {
+  return steps.some(
+    (step) => step.kind === "wait" && !!step.compensation && step.events.includes(eventType),
+  );
+}
+
 /** The steps that are declared with `compensate: false` or `readOnly`. Empty unless the chart is a saga's. */
 export function stepsThatMayRemain(chart: Chart): readonly string[] {
   const steps = sagaModelOf(chart)?.steps ?? [];

@@ -6,6 +6,7 @@ import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { toMachineEvent } from "../../planner/to-machine-event.ts";
 import type { Dedup } from "../../planner/work/delivery-work.ts";
 import type { LaneStore, LoadedWork } from "../../ports/engine-store.ts";
+import { hasCompensatedWait } from "../../sagas/saga-model.ts";
 import type { EnvelopeReplay } from "./plan-replay.ts";
 
 /**
@@ -24,7 +25,7 @@ export async function readReplayReceipt(
 }
 
 /**
- * Whether a saga has received an event with the same source, type and data as this unused one. After a restart, the saga
+ * Whether a saga has received an event with the same source, type and data as this unused one, for a wait with a compensation. After a restart, the saga
  * would take such a copy, although it may have refunded the original.
  *
  * @param dedup - the key of the event itself, rather than of its replay
@@ -41,7 +42,8 @@ export async function equalsEarlierEvent(
   const lookup = versionOf(machines, instance);
   if (lookup.kind === "missing" || lookup.runtime.saga === undefined) return false;
   const mapped = toMachineEvent(decoded.envelope, target.event, lookup.runtime, letter.topic ?? "");
-  if (mapped.kind !== "event") return false;
+  if (mapped.kind !== "event" || !hasCompensatedWait(lookup.runtime.saga, mapped.event.type))
+    return false;
   const recent = await lanes.findRecentReceipts(dedup.key.scope, mapped.event.type);
   return recent.some((one) => findOriginal([one], mapped.event, true));
 }

@@ -1,6 +1,7 @@
 import {
   RECENT_RECEIPTS_MAX,
   type RecentReceipt,
+  readReceiptResult,
   type StoredReceipt,
 } from "../../../inbox/receipt.ts";
 import type { JsonValue } from "../../../kernel/json.ts";
@@ -73,7 +74,7 @@ export function findRecentReceipts(
 }
 
 function toStoredReceipt({ fingerprint, result }: ReceiptRow): StoredReceipt {
-  return { fingerprint, result: JSON.parse(result) };
+  return { fingerprint, result: readReceiptResult(result) };
 }
 
 /** Convert a row to the engine's record. The snapshot is a copy. */
