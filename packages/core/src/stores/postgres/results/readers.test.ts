@@ -7,6 +7,7 @@ const FOLDERS = ["packages/core/src/stores/postgres", "apps/web/src/server", "ap
 
 /** How often each file names `snapshot` or `call` outside `sagascope.whole`, and what restores it or why nothing must. */
 const STORED_READS: Record<string, readonly [count: number, why: string]> = {
+  "client/postgres-answer-store.ts": [1, "only detects a saga, and reads no result"],
   "client/postgres-client-store.ts": [1, "parseWhole"],
   "client/read-progress.ts": [1, "searches the text for a field of the engine"],
   "dead-letters/describe-letters.ts": [1, "a dead letter has its own, whole snapshot"],
