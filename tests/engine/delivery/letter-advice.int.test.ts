@@ -138,21 +138,47 @@ it.each([
   expect(JSON.stringify(found)).not.toContain("hunter");
 });
 
-it("does not call a deferred event that was never used a repeat, of itself or of its twin", async () => {
-  const { backend, read } = await open();
-  const order = defineSaga("order")
-    .waitFor("approval", { event: "APPROVE", timeoutMs: HOUR_MS })
-    .waitFor("payment", { event: "PAID", timeoutMs: HOUR_MS });
-  const shop = await openShop(backend, order.machine());
-  await shop.client.start("order", "o-1", {});
-  for (const _copy of [1, 2]) await shop.client.send("order", "o-1", { type: "PAID" });
-  await shop.pass();
-  await shop.pass(2 * HOUR_MS);
-  expect(await read()).toMatchObject({
-    letter: { reason: "unused_event", standing: { earlierEvents: "none" } },
-    part: { count: 2, standing: { earlierEvents: "none" } },
-  });
-});
+it.each([
+  ["a double click", [undefined, undefined], 1],
+  ["two events with ids", ["a", "b"], 2],
+])(
+  "does not call a deferred event that was never used a repeat, of itself or of its twin: %s",
+  async (_what, ids, count) => {
+    const { backend, read } = await open();
+    const order = defineSaga("order")
+      .waitFor("approval", { event: "APPROVE", timeoutMs: HOUR_MS })
+      .waitFor("payment", { event: "PAID", timeoutMs: HOUR_MS });
+    const shop = await openShop(backend, order.machine());
+    await shop.client.start("order", "o-1", {});
+    for (const id of ids) await shop.client.send("order", "o-1", { type: "PAID" }, { id });
+    await shop.pass();
+    await shop.pass(2 * HOUR_MS);
+    expect(await read()).toMatchObject({
+      letter: { reason: "unused_event", standing: { earlierEvents: "none" } },
+      part: { count, standing: { earlierEvents: "none" } },
+    });
+  },
+);
+
+it.each([
+  ["p-1", "equal"],
+  ["p-2", "different"],
+])(
+  "compares the late payment %s with one that was kept until the start",
+  async (payment, earlierEvents) => {
+    const { backend, read } = await open();
+    const order = defineSaga("order").waitFor("payment", { event: "PAID", timeoutMs: HOUR_MS });
+    const shop = await openShop(backend, order.machine());
+    await shop.client.send("order", "o-1", { type: "PAID", payment: "p-1" }, { id: "a" });
+    await shop.pass();
+    await shop.client.start("order", "o-1", {});
+    await shop.client.send("order", "o-1", { type: "PAID", payment }, { id: "b" });
+    await shop.pass();
+    expect(await read()).toMatchObject({
+      letter: { reason: "unused_event", standing: { earlierEvents } },
+    });
+  },
+);
 
 it("warns everywhere that cancelling a paused order leaves its doubtful charge", async () => {
   const { backend, read } = await open();

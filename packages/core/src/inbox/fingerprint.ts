@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { canonicalJson } from "../kernel/canonical-json.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
+import type { StoredReceipt } from "./receipt.ts";
 
 /** Top-level payload fields that identify the message rather than carry content. */
 const IDENTITY_FIELDS = new Set(["id", "idempotency_key"]);
@@ -36,6 +37,14 @@ export function identityDigestOf({
   if (fields.length === 0) return undefined;
   const text = canonicalJson(Object.fromEntries(fields.map((key) => [key, payload[key] ?? null])));
   return createHash("sha256").update(text).digest("base64url");
+}
+
+/** Whether a receipt is that of an event with this type and all of this data. */
+export function isReceiptOf(
+  { fingerprint, result }: StoredReceipt,
+  event: { readonly type: string; readonly payload?: JsonValue },
+): boolean {
+  return fingerprint === fingerprintOf(event) && result.identity === identityDigestOf(event);
 }
 
 function withoutIdentity(payload: JsonValue): JsonValue {

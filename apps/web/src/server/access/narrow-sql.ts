@@ -40,6 +40,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   history: "machine_id = ANY($M)",
   effect: "machine_id = ANY($M)",
   timer: "machine_id = ANY($M)",
+  inbox: "split_part(scope, '/', 2) = ANY($M)",
   machine: "machine_id = ANY($M)",
   machine_version: "machine_id = ANY($M)",
   dead_letter: "$OWN",

@@ -1,6 +1,6 @@
+import { isReceiptOf } from "../../inbox/fingerprint.ts";
 import type { StoredReceipt } from "../../inbox/receipt.ts";
 import { replayScope } from "../../inbox/scope.ts";
-import { findOriginal } from "../../planner/events/repeats.ts";
 import { versionOf } from "../../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { toMachineEvent } from "../../planner/to-machine-event.ts";
@@ -45,5 +45,5 @@ export async function equalsEarlierEvent(
   if (mapped.kind !== "event" || !hasCompensatedWait(lookup.runtime.saga, mapped.event.type))
     return false;
   const recent = await lanes.findRecentReceipts(dedup.key.scope, mapped.event.type);
-  return recent.some((one) => findOriginal([one], mapped.event, true));
+  return recent.some((one) => isReceiptOf(one, mapped.event));
 }

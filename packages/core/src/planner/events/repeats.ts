@@ -1,7 +1,7 @@
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
 import { START_EVENT } from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
-import { fingerprintOf, identityDigestOf } from "../../inbox/fingerprint.ts";
+import { isReceiptOf } from "../../inbox/fingerprint.ts";
 import type { RecentReceipt } from "../../inbox/receipt.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import { versionOf } from "../machines/machine-runtime.ts";
@@ -53,9 +53,5 @@ export function findOriginal(
   const candidates = hasId
     ? recent.slice(0, 1)
     : recent.filter(({ ageMs }) => ageMs <= REPEAT_WINDOW_MS);
-  if (candidates.length === 0) return undefined;
-  const [fingerprint, identity] = [fingerprintOf(event), identityDigestOf(event)];
-  return candidates.find(
-    (one) => one.fingerprint === fingerprint && one.result.identity === identity,
-  );
+  return candidates.find((one) => isReceiptOf(one, event));
 }

@@ -5,6 +5,9 @@ import type { LetterStanding } from "../../../dead-letters/advise.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
 import { looksMasked } from "../../../envelope/looks-masked.ts";
 import { readEnvelope } from "../../../envelope/read-envelope.ts";
+import { isReceiptOf } from "../../../inbox/fingerprint.ts";
+import type { Receipt } from "../../../inbox/receipt.ts";
+import { inboxScope } from "../../../inbox/scope.ts";
 import { isSameInput } from "../../../ports/first-start.ts";
 import { isOwnStep } from "../instances/life-sql.ts";
 import { isCauseOfStep, isEventOfLetter } from "../outbox/event-identity.ts";
@@ -18,6 +21,7 @@ const STEPS_MAX = 20;
  */
 const READ = `
   SELECT (SELECT e.envelope::text FROM sagascope.event e WHERE ${isEventOfLetter("e", "d")} ORDER BY e.seq DESC LIMIT 1) AS own,
+         d.machine_id AS "machineId", d.subject,
          EXISTS (SELECT FROM sagascope.history h WHERE ${isOwnStep("h", "i")} AND h.revision = 1) AS "hasFirstStep",
          ARRAY(SELECT json_build_object('states', h.states, 'hasMoved', h.transitions::text <> '[]', 'envelope', (
                  SELECT e.envelope::text FROM sagascope.event e WHERE ${isCauseOfStep("e", "h")} ORDER BY e.seq LIMIT 1))
@@ -27,7 +31,15 @@ const READ = `
                ORDER BY h.revision DESC LIMIT ${STEPS_MAX}) AS steps
   FROM sagascope.dead_letter d JOIN sagascope.instance i USING (machine_id, subject) WHERE d.id = $1`;
 
+/** The receipts in scope $1 of events that no state took on arrival, unless instance $2/$3 has since reported them. */
+const READ_UNTAKEN = `
+  SELECT x.key, x.fingerprint, x.receipt AS result FROM sagascope.inbox x
+  WHERE x.scope = $1 AND x.receipt ->> 'answer' IS NOT NULL AND NOT EXISTS (
+    SELECT FROM sagascope.dead_letter l WHERE l.envelope_id = x.key AND l.machine_id = $2 AND l.subject = $3 AND l.resolution IS DISTINCT FROM 'replayed')`;
+
 interface Row {
+  readonly machineId: string;
+  readonly subject: string;
   readonly own: string | null;
   readonly hasFirstStep: boolean;
   readonly steps: readonly {
@@ -53,9 +65,34 @@ export async function compareEarlierEvents(
   if (row === undefined) return undefined;
   const deferrals = deferralsOf(indexStates(chart));
   const own = readStored(row.own);
-  const matches = row.steps
-    .filter(({ hasMoved, states }) => hasMoved || isDeferred(deferrals, states, event))
-    .map(({ envelope }) => isEqual(own, readStored(envelope)));
+  const { machineId, subject } = row;
+  const values = own && [inboxScope(own.source, machineId, subject), machineId, subject];
+  const untaken = values
+    ? await sql.query<Omit<Receipt, "scope" | "ttlMs">>(
+        "read receipts of waiting events",
+        READ_UNTAKEN,
+        values,
+      )
+    : [];
+  // A step does not show whether its event was kept or was a repeat, and an event before the start has no step.
+  const hasReceipt = (envelope: Envelope | undefined): boolean =>
+    envelope?.source === own?.source && untaken.some(({ key }) => key === envelope?.id);
+  const matches = [
+    ...row.steps
+      .map((step) => ({ ...step, envelope: readStored(step.envelope) }))
+      .filter(
+        ({ hasMoved, states, envelope }) =>
+          hasMoved || (isDeferred(deferrals, states, event) && !hasReceipt(envelope)),
+      )
+      .map(({ envelope }) => isEqual(own, envelope)),
+    ...untaken
+      .filter(({ result }) => result.event === event && result.answer === "pending")
+      .map((receipt) =>
+        own && !looksMasked(own)
+          ? isReceiptOf(receipt, { type: event, payload: own.data ?? {} })
+          : undefined,
+      ),
+  ];
   if (matches.includes(true)) return "equal";
   const isComplete = row.hasFirstStep && row.steps.length < STEPS_MAX;
   if (!isComplete || matches.includes(undefined)) return undefined;
