@@ -9,6 +9,7 @@ import {
   generateSealKey,
   parseSealKeys,
 } from "../../../packages/core/src/kernel/seal/seal-key-ring.ts";
+import { KEPT_TIMER_EVENT } from "../../../packages/core/src/ports/kept-events.ts";
 import type { Project } from "../../../packages/core/src/projects/define-project.ts";
 import { runRound } from "../../../packages/core/src/runtime/single-runs/round.ts";
 import { createRoundContext } from "../../../packages/core/src/runtime/single-runs/run-once.ts";
@@ -33,6 +34,8 @@ const LETTERS = `SELECT id, consumer AS "machineId", subject, envelope_id AS "en
 /** The worker counts as alive however long the orders take to judge. */
 const STAY_ALIVE = "UPDATE sagascope.worker SET heartbeat_at = now() + interval '1 day'";
 const EXPIRE = "UPDATE sagascope.timer SET due_at = now() WHERE machine_id = $1 AND subject = $2";
+/** More than 15 minutes pass between two waves of events, so an event that is still kept after its wave is reported. */
+const EXPIRE_KEPT = `UPDATE sagascope.timer SET due_at = now() WHERE event = '${KEPT_TIMER_EVENT}'`;
 const CALL_ERRORS = `SELECT error ->> 'message' AS message FROM sagascope.effect, json_array_elements(errors) error
   WHERE machine_id = $1 AND subject = $2`;
 const PROJECTS = "SELECT FROM sagascope.project_revision LIMIT 1";
@@ -116,6 +119,7 @@ export async function openEngine(url: string, project: Project): Promise<Engine>
         const tally = createTally();
         await runRound(context, tally);
         isBusy = !isQuiet(tally.result()) || (await pool.query(DUE)).rows.length > 0;
+        isBusy ||= (await pool.query(EXPIRE_KEPT)).rowCount !== 0;
       }
       await pool.query(STAY_ALIVE);
       const [instances, letters] = [await pool.query(INSTANCES), await pool.query(LETTERS)];

@@ -4,11 +4,7 @@ import { adviceText, adviseOn } from "../../../packages/core/src/dead-letters/re
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
-import type {
-  MachineDefinition,
-  ProjectDefinition,
-  Route,
-} from "../../../packages/core/src/projects/project.ts";
+import type { MachineDefinition, Route } from "../../../packages/core/src/projects/project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
@@ -27,13 +23,11 @@ function openShop(
   states: object,
   route: Partial<Route> = {},
   machine: Partial<MachineDefinition> = {},
-  topics?: ProjectDefinition["topics"],
 ) {
   const chart = { id: "order", initial: "new", states };
   const engine = createMemoryEngine(
     defineProject({
       name: "shop",
-      topics,
       machines: [{ chart, logic: { guards: { never: () => false } }, ...machine }],
       routes: TYPES.map((type) => ({ topic: "bus", type, machine: "order", ...route })),
     }),
@@ -284,8 +278,8 @@ describe("a routed event without an instance", () => {
     expect([await shop.state(), letters.map(({ reason }) => reason)]).toEqual([state, reasons]);
   });
 
-  it("is recorded as resolved if its topic ignores unknown events, and used if it is sent again after the start", async () => {
-    const shop = openShop(ORDER, {}, {}, [{ name: "bus", onUnknown: "ignore" }, "events"]);
+  it("is recorded as resolved if its machine ignores late events, and used if it is sent again after the start", async () => {
+    const shop = openShop(ORDER, {}, { afterEnd: "ignore" });
     await shop.send("reserved", 0, "r-1");
     await shop.expire();
     expect(await shop.engine.inspect.letters()).toMatchObject([

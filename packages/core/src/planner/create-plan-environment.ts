@@ -66,8 +66,6 @@ export function createPlanEnvironment(
     dataParser: dataParsersOf(project),
     mayStart: mayStartOf(project.routes),
     ignoresEarly: ignoresEarlyOf(project.routes),
-    ignoresUnknown: (topic) =>
-      project.topics.some(({ name, onUnknown }) => name === topic && onUnknown === "ignore"),
     ownRoutes: ownRoutesOf(project),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,

@@ -31,8 +31,6 @@ export interface PlanEnvironment {
   readonly mayStart?: MayStart;
   /** Decides whether a route ignores an early event. If absent, none does. */
   readonly ignoresEarly?: RouteTest;
-  /** Whether a topic has `onUnknown: "ignore"`. If absent, none has. */
-  readonly ignoresUnknown?: (topic: string) => boolean;
   /** See `EngineStores.canKeepEvents`. If absent, an early event becomes a dead letter at once. */
   readonly canKeepEvents?: () => boolean;
   /**

@@ -101,8 +101,7 @@ export interface TopicDefinition {
   /**
    * What happens to an envelope whose type matches no route: it is dead-lettered, or ignored (still recorded and shown in
    * conversations). The default is to dead-letter it, except on a topic that an observer names, or that has no routes and is
-   * consumed in full by a relay or feed. With `ignore`, an event whose instance never starts becomes a dead letter that is
-   * already resolved.
+   * consumed in full by a relay or feed.
    */
   readonly onUnknown?: "dead_letter" | "ignore";
   /**

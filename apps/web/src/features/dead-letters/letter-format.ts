@@ -23,7 +23,7 @@ const RESOLUTIONS: Readonly<Record<string, string>> = {
   compensated: "the step was compensated",
   "failure reply": "a late failure reply confirmed that the step had no effect",
   superseded: "replaced by the dead letter of its late success",
-  "never started": "its instance never started, and its topic or machine ignores such events",
+  "never started": "its instance never started, and its machine ignores such events",
   "moved on": "an event moved its instance out of the dead-letter state",
   cancelled: "its instance was terminated",
   refused: "its sender received the refusal",

@@ -14,7 +14,7 @@ import { noInstanceRefusal } from "../refuse-event.ts";
 import { decodeForPlan } from "../work/delivery-work.ts";
 import { withReportReceipt } from "./report-receipt.ts";
 
-/** The resolution of an event whose instance never appeared, if its topic's `onUnknown` or its machine's `afterEnd` is `ignore`. */
+/** The resolution of an event whose instance never appeared, if its machine has `afterEnd: "ignore"`. */
 export const NEVER_STARTED = "never started";
 
 /** The step of a kept event's timer, which removes the event from its instance and changes nothing else. */
@@ -107,8 +107,7 @@ export function planPreStartExpiry(
     lookup.runtime.definition.afterEnd === "ignore" &&
     found.event.type !== CANCEL_EVENT;
   if (!plan.commit || lookup.kind === "missing") return plan;
-  if (!ignoresLate && !env.ignoresUnknown?.(topic))
-    return withReportReceipt(env, lookup.runtime, plan, found.receipt);
+  if (!ignoresLate) return withReportReceipt(env, lookup.runtime, plan, found.receipt);
   const deadLetters = plan.commit.deadLetters.map((one) => ({ ...one, resolution: NEVER_STARTED }));
   return { outcome: "ignored", commit: { ...plan.commit, deadLetters } };
 }
