@@ -18,7 +18,8 @@ export function judgeEnding(truth: EndingTruth, answer: Answer): Finding[] {
       `${mentioned.map(({ letterId }) => letterId).sort()}` !== `${notes.toSorted()}`,
     "a dead letter that can no longer change anything does not say so":
       kind !== "abandoned" &&
-      notes.some((id) => !undelivered.includes(id)) &&
+      // A stray event can still be replayed, if its instance starts after all.
+      notes.some((id) => !undelivered.includes(id) && id !== strays?.letters[0]?.id) &&
       !/replay would change nothing/.test(diagnosis.summary),
     "a dead letter is not resolved first":
       notes.length > 0 &&
@@ -71,7 +72,9 @@ function paymentFaults(
   return {
     "a payment that nothing has refunded does not lead": all.some(
       ({ status, causes, lead = "" }) =>
-        status !== "blocked" || causes[0]?.letterId !== payment || !/not compensated/.test(lead),
+        status !== "blocked" ||
+        causes[0]?.letterId !== payment ||
+        !/not (been )?compensated/.test(lead),
     ),
     "a restart is advised before a payment is settled": all.some(({ causes }) =>
       causes.some(({ actions }) => actions.some(({ kind }) => kind === "restart")),

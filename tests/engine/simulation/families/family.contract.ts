@@ -50,7 +50,11 @@ export function familyContract(
       const occurred = new Set<string>();
       const violations: string[] = [];
       const listMissing = () => required.filter((situation) => !occurred.has(situation));
-      for (let seed = first; seed <= (listMissing().length > 0 ? lastExtra : last); seed += 1) {
+      const seeds = Array.from({ length: lastExtra - first + 1 }, (_, at) => first + at);
+      // PostgreSQL does not run a seed's concurrent work in the same order each time, so a sample may need further runs.
+      if (first === sample?.seed) seeds.push(first, first);
+      for (const [at, seed] of seeds.entries()) {
+        if (at > last - first && listMissing().length === 0) break;
         const run = await simulate(seed);
         for (const violation of run.violations) {
           violations.push(`seed ${seed}: ${violation}`);
