@@ -25,6 +25,14 @@ const OWN_SELECTION =
   "hash <> '' AND (machine_id = ANY($M) OR (machine_id IS NULL AND NOT EXISTS ($OTHERS WHERE i.selection_no = letter_selection.no AND $OTHER)))";
 
 /**
+ * SQL condition for the gates and pauses of the role's services. A named limit belongs to no machine, so it is visible only
+ * while a call of one of the role's machines waits for it.
+ */
+const OWN_TARGETS = `substring(target FROM '^service:([^/]*)/') = ANY($M)
+  OR (starts_with(target, 'limit:') AND (project, target) IN (
+    SELECT project, gate FROM sagascope.effect WHERE gate IS NOT NULL AND status = 'pending' AND machine_id = ANY($M)))`;
+
+/**
  * For each table, the SQL condition for the rows that a limited role may read; any other table is refused. `$M` stands
  * for the role's machines, `$S` for its dead-letter sources, and `$OWN` for the condition that a dead letter belongs to
  * one of them.
@@ -88,6 +96,8 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   worker: "true", // needed for the banner that warns that no worker is running; the workers page is still refused
   call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
+  service_gate: OWN_TARGETS,
+  service_pause: OWN_TARGETS,
   lane_shard: "true", // needed to report stalled work; the rows name no machine
   share: "true", // names no machine
   // Holds decide whether the role's own instances are overdue. No query returns their values.
