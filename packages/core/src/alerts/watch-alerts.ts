@@ -1,6 +1,6 @@
 import { MissingExtraError } from "../kernel/errors.ts";
 import type { Logger } from "../kernel/logger.ts";
-import { retryAfterMsOf } from "../kernel/retry-errors.ts";
+import { requestedDelayOf } from "../kernel/retry-errors.ts";
 import { errorMessage } from "../kernel/thrown.ts";
 import type { AlertChannel, AlertMessage } from "./alert-channel.ts";
 import type { AlertStore, ClaimedNotice, NoticeOutcome } from "./alert-store.ts";
@@ -141,7 +141,7 @@ async function attemptSend(
     if (error instanceof MissingExtraError || error instanceof HostNotAllowedError)
       return leftToOthers(error.message);
     if (error instanceof NoticeRejectedError) return { kind: "gave up", error: error.message };
-    return outcomeOfFailure(attempts, errorMessage(error), retryAfterMsOf(error, new Date()));
+    return outcomeOfFailure(attempts, errorMessage(error), requestedDelayOf(error, new Date())?.ms);
   }
 }
 

@@ -77,6 +77,12 @@ export interface ErrorRecord {
   readonly hasLookup?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
+  /** Set if the error shows that the service is unreachable, too slow or overloaded. */
+  readonly isOutage?: true;
+  /** Set for HTTP 500, which points to an outage only if several instances get it. */
+  readonly isServerError?: true;
+  /** Set if the client failed to connect, so that this attempt sent nothing. */
+  readonly isUnsent?: true;
   /** For a second start: the fields in which its input differs from the first. Never their values. */
   readonly differingFields?: readonly string[];
   /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */

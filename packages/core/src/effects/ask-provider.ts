@@ -1,6 +1,6 @@
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { systemTimers } from "../kernel/clock.ts";
-import { retryAfterMsOf } from "../kernel/retry-errors.ts";
+import { requestedDelayOf } from "../kernel/retry-errors.ts";
 import { inSpan } from "../kernel/tracing.ts";
 import { hasReturned, LookupRefusedError, withBug } from "../planner/errors.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
@@ -62,7 +62,7 @@ export async function askProvider(
   // `found` may have been set after the timeout, or beside a result that is a failure.
   if (!hasReturned(outcome)) {
     const error = errorOf(outcome);
-    const retryAfterMs = retryAfterMsOf(error, env.clock.now());
+    const retryAfterMs = requestedDelayOf(error, env.clock.now())?.ms;
     const failure = withBug(new LookupFailedError(effect.src, error, retryAfterMs), error);
     return { found: "failure", outcome: { kind: "failed", error: failure }, thrown: error };
   }

@@ -135,9 +135,16 @@ export class LookupFailedError extends SagascopeError {
   readonly fault = "message";
   readonly outcomeUnknown = true;
   readonly retryAfterMs: number | undefined;
+  readonly #lookupError: unknown;
 
   constructor(service: string, error: unknown, retryAfterMs: number | undefined) {
     super(`the lookup of '${callLabel(service)}' failed: ${describeThrown(error).message}`);
     this.retryAfterMs = retryAfterMs;
+    this.#lookupError = error;
+  }
+
+  /** What the lookup threw. It is not the `cause`, because it says nothing about the outcome of the call. */
+  get lookupError(): unknown {
+    return this.#lookupError;
   }
 }

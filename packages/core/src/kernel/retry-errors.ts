@@ -1,3 +1,5 @@
+import { chainOf, type Failure } from "./outcomes/failure.ts";
+import { httpStatusIn, retryAfterHeaderIn } from "./outcomes/reply-status.ts";
 import { isDate } from "./realm.ts";
 
 /**
@@ -36,8 +38,8 @@ interface RetryAfterOptions extends ErrorOptions {
 }
 
 /**
- * Throw this from a service to choose the delay before its next attempt, up to 7 days. The failure uses an attempt like any other.
- * Any error with a numeric `retryAfterMs` works as well. In an outbox, `retryAfter` can only lengthen the backoff.
+ * Throw this from a service to choose the delay before its next attempt, up to 7 days.
+ * Any error with a numeric `retryAfterMs` works as well. A `retryAfter` header reports an outage, and can only lengthen the backoff.
  */
 export class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";
@@ -57,22 +59,41 @@ export class RetryAfterError extends Error {
   }
 }
 
-/** Whether the delay that a thrown value requests is that of a `Retry-After` header, rather than one that the code chose. */
-export function isRetryAfterHeader(error: unknown): boolean {
-  return (error as { readonly [FROM_HEADER]?: unknown } | null | undefined)?.[FROM_HEADER] === true;
+/** The delay that a thrown value requests before the next attempt. */
+interface RequestedDelay {
+  readonly ms: number;
+  /** Whether a `Retry-After` header gave the delay, rather than the code that threw. */
+  readonly isHeader: boolean;
 }
 
-/** The retry delay in milliseconds that a thrown value requests, if any. */
-export function retryAfterMsOf(error: unknown, now: Date): number | undefined {
+/** The delay that an error or the outermost of its causes requests: its `retryAfterMs`, or a failed response's `Retry-After`. */
+export function requestedDelayOf(error: unknown, now: Date): RequestedDelay | undefined {
   try {
-    const { retryAfterMs, retryAt } = error as Partial<RetryAfterError>;
-    const isDated = typeof retryAt?.getTime === "function" && "retryAfterMs" in (error as object);
-    const ms = retryAfterMs ?? (isDated ? retryAt.getTime() - now.getTime() : undefined);
-    if (typeof ms !== "number" || Number.isNaN(ms)) return undefined;
-    return Math.min(RETRY_AFTER_MAX_MS, Math.max(0, Math.ceil(ms)));
+    return chainOf(error)
+      .map((failure) => ownDelayOf(failure, now) ?? headerDelayOf(failure, now))
+      .find((delay) => delay !== undefined);
   } catch {
-    return undefined; // not an object, or a getter threw
+    return undefined; // a getter threw
   }
+}
+
+function ownDelayOf(failure: object, now: Date): RequestedDelay | undefined {
+  const { retryAfterMs, retryAt } = failure as Partial<RetryAfterError>;
+  const isDated = typeof retryAt?.getTime === "function" && "retryAfterMs" in failure;
+  const ms = retryAfterMs ?? (isDated ? retryAt.getTime() - now.getTime() : undefined);
+  if (typeof ms !== "number" || Number.isNaN(ms)) return undefined;
+  return {
+    ms: Math.min(RETRY_AFTER_MAX_MS, Math.max(0, Math.ceil(ms))),
+    isHeader: Reflect.get(failure, FROM_HEADER) === true,
+  };
+}
+
+function headerDelayOf(failure: Failure, now: Date): RequestedDelay | undefined {
+  // With a 202 or a redirect, the header says when to fetch the result.
+  if ((httpStatusIn(failure) ?? 400) < 400) return undefined;
+  const header = retryAfterHeaderIn(failure);
+  if (header === undefined) return undefined;
+  return ownDelayOf(new RetryAfterError("", { retryAfter: String(header) }), now);
 }
 
 function parseDate(text: string): Date | undefined {

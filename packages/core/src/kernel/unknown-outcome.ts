@@ -1,5 +1,6 @@
 import { SagascopeError } from "./errors.ts";
 import {
+  causesOf,
   type ErrorOutcome,
   type Failure,
   fieldAt,
@@ -94,13 +95,6 @@ function ownSignal(failure: Failure, isOfRequest: boolean): Signal | undefined {
     outcomeOfTransport(failure, isOfRequest) ??
     (isBug ? "unknown" : undefined);
   return failure instanceof SagascopeError ? signal : withProviderCode(failure, signal);
-}
-
-/** The errors that this one wraps. Sequelize and Prisma have their own fields for the driver's error. */
-function causesOf(failure: Failure): readonly unknown[] {
-  const { name, errors, cause, original } = failure;
-  if (name === "AggregateError" && Array.isArray(errors)) return [cause, ...errors];
-  return [cause ?? original ?? fieldAt(failure, "meta", "driverAdapterError")];
 }
 
 /** Whether the AWS SDK or got retried, or fetch or axios followed a redirect. The error then describes only the last request. */

@@ -1,7 +1,7 @@
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { errorFieldsOf } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
-import { retryAfterMsOf } from "../kernel/retry-errors.ts";
+import { classifySendFailure } from "../kernel/send-failure.ts";
 import { NotDurableError } from "../kernel/stored-value.ts";
 import { isUnmarkedRefusal, outcomeOfError } from "../kernel/unknown-outcome.ts";
 import type { EffectRecord } from "../ports/records.ts";
@@ -31,7 +31,13 @@ export function effectError(
     scrub,
   });
   const outcome = outcomeOfCall(env, effect, error);
-  const retryAfterMs = retryAfterMsOf(error, env.clock.now());
+  const { kind, retryAfterMs, isServerError, isUnsent } = classifySendFailure(
+    error,
+    env.clock.now(),
+    {
+      isServiceCall: true,
+    },
+  );
   const child = childReportOf(error);
   return {
     ...record,
@@ -41,6 +47,9 @@ export function effectError(
     ...(outcome === "refused" ? { refused: true, refusal: "definite" } : {}),
     // Without `refused`, a restart by a 0.4 worker keeps the key too.
     ...(outcome === "inconclusive" ? { refusal: "inconclusive" } : {}),
+    ...(kind === "outage" && { isOutage: true }),
+    ...(isServerError && { isServerError }),
+    ...(isUnsent && { isUnsent }),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
     ...(retryAfterMs === undefined && isUnmarkedRefusal(error) && { isUnmarkedRefusal: true }),
     ...(error instanceof LookupRefusedError && { found: "refused" }),

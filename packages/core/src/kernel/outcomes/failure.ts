@@ -31,3 +31,29 @@ export function matches(field: unknown, ...patterns: readonly RegExp[]): boolean
 export function isNamed(failure: Failure, ...patterns: readonly RegExp[]): boolean {
   return [failure.name, failure.constructor?.name].some((name) => matches(name, ...patterns));
 }
+
+/** The errors that this one wraps. Sequelize and Prisma have their own fields for the driver's error. */
+export function causesOf(failure: Failure): readonly unknown[] {
+  const { name, errors, cause, original } = failure;
+  if (name === "AggregateError" && Array.isArray(errors)) return [cause, ...errors];
+  return [cause ?? original ?? fieldAt(failure, "meta", "driverAdapterError")];
+}
+
+/** Limits a walk through causes, which a getter could generate without end. */
+const CHAIN_MAX = 100;
+
+/**
+ * An error and its causes, outermost first and each once.
+ *
+ * @param isFinal - whether an error speaks for its causes, which are then left out
+ */
+export function chainOf(error: unknown, isFinal?: (failure: Failure) => boolean): Failure[] {
+  const chain = new Set<Failure>();
+  const add = (one: unknown): void => {
+    if (typeof one === "object" && one !== null && chain.size < CHAIN_MAX)
+      chain.add(one as Failure);
+  };
+  add(error);
+  for (const failure of chain) if (!isFinal?.(failure)) causesOf(failure).forEach(add);
+  return [...chain];
+}

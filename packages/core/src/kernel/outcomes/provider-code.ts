@@ -22,6 +22,11 @@ export function withProviderCode(failure: Failure, signal: Signal | undefined): 
   return signal === "refused" && has(THROTTLED) ? "inconclusive" : signal;
 }
 
+/** Whether the provider's own code reports a rate limit. */
+export function isThrottled(failure: Failure): boolean {
+  return codesOf(failure).some((code) => matches(code, THROTTLED));
+}
+
 /** The codes on an SDK's error, and in the parsed response body that axios, got or an SDK attached to it. */
 function codesOf(failure: Failure): readonly unknown[] {
   const bodies = [

@@ -13,6 +13,8 @@ const HTTP_TRANSIENT: readonly number[] = [
 const HTTP_DOUBTFUL: readonly number[] = [408, 409, 522];
 /** 303 points to the result of a processed request, and 499 reports one that was abandoned while it ran. */
 const HTTP_UNDECIDED: readonly number[] = [303, 499];
+/** A rate limit, a timeout, or a proxy whose server is down. */
+const HTTP_UNAVAILABLE: readonly number[] = [408, 429, 502, 503, 504, 521, 522, 523, 524];
 
 /** CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const GRPC_UNDECIDED: readonly number[] = [1, 2, 4, 13, 14, 15];
@@ -20,6 +22,8 @@ const GRPC_UNDECIDED: readonly number[] = [1, 2, 4, 13, 14, 15];
 const GRPC_REFUSED: readonly number[] = [3, 5, 9, 11];
 /** PERMISSION_DENIED and UNAUTHENTICATED. */
 const GRPC_DENIED: readonly number[] = [7, 16];
+/** DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED and UNAVAILABLE. */
+const GRPC_UNAVAILABLE: readonly number[] = [4, 8, 14];
 const GRPC_NOT_SENT = /^14 UNAVAILABLE: (\w+: )?(No connection established|Name resolution failed)/;
 /** gRPC itself uses these two statuses for a response that is too large, missing or unreadable. */
 const GRPC_UNREADABLE =
@@ -29,12 +33,34 @@ const GRPC_UNREADABLE =
 const SQLSTATE_UNDECIDED = /^(08...|57P0[12]|40003|58...|XX...)$/;
 /** A duplicate, which may be this step's own row, or a passing condition such as a deadlock, a timeout or a refused login. */
 const SQLSTATE_DOUBTFUL = /^(23505|23P01|42(P0[467]|701|710|723)|(25|28|40|53|55)...|57014|57P03)$/;
+/** The server is unreachable, shutting down, starting up or out of connections. 08P01 is a malformed request. */
+const SQLSTATE_UNAVAILABLE = /^(080..|57P0[123]|53300)$/;
+/** Redis is loading its data after a restart, or is failing over. */
+const REDIS_UNAVAILABLE = /^(LOADING|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN) /;
 
 /** The outcome according to the HTTP, gRPC, PostgreSQL or SMTP status that an error carries, if any. */
 export function outcomeOfStatus(failure: Failure): Signal | undefined {
   return (
     httpOutcome(failure) ?? grpcOutcome(failure) ?? sqlOutcome(failure) ?? smtpOutcome(failure)
   );
+}
+
+/** Whether the HTTP, gRPC, PostgreSQL, Redis or SMTP reply that an error carries says that its server is unavailable. */
+export function isUnavailableReply(failure: Failure): boolean {
+  const grpc = grpcStatusIn(failure);
+  if (grpc !== undefined)
+    return GRPC_UNAVAILABLE.includes(grpc.status) && !matches(grpc.message, GRPC_UNREADABLE);
+  return (
+    HTTP_UNAVAILABLE.includes(httpStatusIn(failure) ?? 0) ||
+    matches(failure.originalCode ?? failure.code, SQLSTATE_UNAVAILABLE) ||
+    matches(failure.message, REDIS_UNAVAILABLE) ||
+    (typeof failure.command === "string" && failure.responseCode === 421)
+  );
+}
+
+/** Whether a gRPC client failed to connect. */
+export function isUnsentGrpcCall(failure: Failure): boolean {
+  return matches(grpcStatusIn(failure)?.message, GRPC_NOT_SENT);
 }
 
 /** The HTTP status that a response or a client's error carries, if any. */
@@ -63,18 +89,25 @@ function httpOutcome(failure: Failure): Signal | undefined {
 
 /** Only the header counts: a `retryAfterMs` may be the caller's own default. */
 function hasRetryAfter(failure: Failure): boolean {
-  return [failure, failure.response, failure.$response].some((holder) => {
-    const headers = (fieldAt(holder, "headers") ?? {}) as Failure;
-    const value =
-      typeof headers.get === "function"
+  return retryAfterHeaderIn(failure) !== undefined;
+}
+
+/** The `Retry-After` header of a response, or of the response in a client's error. */
+export function retryAfterHeaderIn(failure: Failure): unknown {
+  return [failure, failure.response, failure.$response]
+    .map((holder): unknown => {
+      const headers = (fieldAt(holder, "headers") ?? {}) as Failure;
+      return typeof headers.get === "function"
         ? headers.get("retry-after")
         : Object.entries(headers).find(([name]) => name.toLowerCase() === "retry-after")?.[1];
-    return (value ?? "") !== "";
-  });
+    })
+    .find((value) => (value ?? "") !== "");
 }
 
 /** Reads the message, `4 DEADLINE_EXCEEDED: …`, because a small numeric `code` alone could be any library's. */
-function grpcOutcome(failure: Failure): Signal | undefined {
+function grpcStatusIn(
+  failure: Failure,
+): { readonly status: number; readonly message: string; readonly isStatus: boolean } | undefined {
   const { code, details, metadata, path } = failure;
   // grpc-js sets `metadata`. nice-grpc sets the method's `path`, and begins its message with that instead of the code.
   const isStatus =
@@ -84,7 +117,13 @@ function grpcOutcome(failure: Failure): Signal | undefined {
     isStatus ? String(code) : "",
   );
   if (!isStatus && !matches(message, /^\d\d? [A-Z_]{7,}: /)) return undefined;
-  const status = isStatus ? code : Number.parseInt(message, 10);
+  return { status: isStatus ? code : Number.parseInt(message, 10), message, isStatus };
+}
+
+function grpcOutcome(failure: Failure): Signal | undefined {
+  const grpc = grpcStatusIn(failure);
+  if (grpc === undefined) return undefined;
+  const { status, message, isStatus } = grpc;
   if (GRPC_REFUSED.includes(status)) return isStatus ? "refused" : "assumed";
   if (GRPC_DENIED.includes(status) || matches(message, GRPC_NOT_SENT))
     return isStatus ? "inconclusive" : "doubtful";

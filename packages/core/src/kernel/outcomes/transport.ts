@@ -1,39 +1,65 @@
 import { type Failure, isNamed, matches, type Signal } from "./failure.ts";
 
-const LOST_CODES: readonly RegExp[] = [
-  /^(CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/, // the engine
+/** The connection broke or timed out, possibly after the request. */
+const BROKEN_CODES: readonly RegExp[] = [
   /^(ECONN(RESET|ABORTED)|E(SOCKET)?TIMEDOUT|EPIPE|ENETRESET|ERR_STREAM_PREMATURE_CLOSE)$/, // sockets
   /^ERR_SSL_.*BAD_RECORD_MAC$/,
   /^ERR_HTTP2_(ERROR|STREAM_ERROR|SESSION_ERROR)$/,
-  /^(HPE_|Z_(DATA|BUF)_ERROR|ERR__ERROR_|ZSTD_error_)/, // Node's HTTP parser, zlib, Brotli and Zstandard
-  /^UND_ERR_(SOCKET|DESTROYED|INFO|HEADERS_|BODY_TIMEOUT|RES_)/, // undici and fetch
-  /^ERR_(CANCELED|BAD_RESPONSE|NETWORK|FR_TOO_MANY_REDIRECTS)$/, // axios
+  /^UND_ERR_(SOCKET|DESTROYED|INFO|(HEADERS|BODY)_TIMEOUT)/, // undici and fetch
+  /^ERR_(CANCELED|NETWORK)$/, // axios
   /^(CONNECTION_(CLOSED|DESTROYED)|57P0[12])$/, // postgres.js, and a PostgreSQL shutdown
-  /^PROTOCOL_(CONNECTION_LOST|SEQUENCE_TIMEOUT|UNEXPECTED_PACKET|PACKETS_OUT_OF_ORDER)$/, // mysql2
-  /^ER_(SERVER_SHUTDOWN|ERROR_DURING_COMMIT)$/, // MySQL and MariaDB
+  /^PROTOCOL_(CONNECTION_LOST|SEQUENCE_TIMEOUT)$/, // mysql2
+  /^ER_SERVER_SHUTDOWN$/, // MySQL and MariaDB
   /^ER_(SOCKET(_UNEXPECTED_CLOSE|_TIMEOUT)?|CMD_CONNECTION_CLOSED)$/, // the MariaDB connector
   /^P10(08|17)$/, // Prisma
-  /^E(CONNECTION|SOCKET|PROTOCOL)$/, // Nodemailer
+  /^E(CONNECTION|SOCKET)$/, // Nodemailer
 ];
 
-const LOST_NAMES: readonly RegExp[] = [
-  // An `APIError` without an HTTP status means that its SDK could not read the response.
-  /(Timeout|Abort|Connection|API)Error$/,
-  /(Parser?|ResponseValidation)Error$/,
+const BROKEN_NAMES: readonly RegExp[] = [
+  /(Timeout|Abort|Connection)Error$/,
   /^MaxRetriesPerRequestError$/, // ioredis
-  // node-redis. Redis applies the other commands of a transaction in which one fails.
-  /^((SocketClosedUnexpectedly|DisconnectsClient|SocketTimeoutDuringMaintenance)Error|MultiErrorReply)$/,
+  /^(SocketClosedUnexpectedly|DisconnectsClient|SocketTimeoutDuringMaintenance)Error$/, // node-redis
 ];
 
 /** For errors that have neither a code nor a class. Knex and Prisma put their own text before the driver's. */
-const LOST_MESSAGES: readonly RegExp[] = [
+const BROKEN_MESSAGES: readonly RegExp[] = [
   /(Connection terminated( unexpectedly)?|Query read timeout)$/, // pg
   // pg's answer to the ROLLBACK that follows a lost COMMIT, which replaces the first error.
   /Client (has encountered a connection error|was closed) and is not queryable$/,
   /Can't (add new command when connection is|write) in closed state$/, // the same in mysql2
   /^(Connection is closed\.|Command timed out|Socket closed unexpectedly)$/, // ioredis and node-redis
-  /^(terminated|redirect count exceeded|unexpected redirect)$/, // fetch
-  /^(invalid json response body at|network timeout at|Response timeout while)/, // node-fetch
+  /^terminated$/, // fetch
+  /^(network timeout at|Response timeout while)/, // node-fetch
+];
+
+/** The response was lost or unreadable, although the connection may have worked. */
+const LOST_CODES: readonly RegExp[] = [
+  /^(CALL_TIMEOUT|CALL_KILLS_WORKER|WORKER_STOPPING)$/, // the engine
+  /^(HPE_|Z_(DATA|BUF)_ERROR|ERR__ERROR_|ZSTD_error_)/, // Node's HTTP parser, zlib, Brotli and Zstandard
+  /^UND_ERR_(HEADERS_|RES_)/, // undici and fetch
+  /^ERR_(BAD_RESPONSE|FR_TOO_MANY_REDIRECTS)$/, // axios
+  /^PROTOCOL_(UNEXPECTED_PACKET|PACKETS_OUT_OF_ORDER)$/, // mysql2
+  /^ER_ERROR_DURING_COMMIT$/, // MySQL and MariaDB
+  /^EPROTOCOL$/, // Nodemailer
+];
+
+const LOST_NAMES: readonly RegExp[] = [
+  /APIError$/, // without an HTTP status, it means that its SDK could not read the response
+  /(Parser?|ResponseValidation)Error$/,
+  /^MultiErrorReply$/, // node-redis. Redis applies the other commands of a transaction in which one fails.
+];
+
+const LOST_MESSAGES: readonly RegExp[] = [
+  /^(redirect count exceeded|unexpected redirect)$/, // fetch
+  /^invalid json response body at/, // node-fetch
+];
+
+/** The client has no connection. These errors do not say what became of an earlier request. */
+const OFFLINE_CODE = /^(E(HOST|NET)(UNREACH|DOWN)|ENOTFOUND|CONNECT_TIMEOUT|P100[12]|P2024)$/;
+const OFFLINE_NAME = /^(ClientOffline|ClientClosed|ReconnectStrategy)Error$/; // node-redis
+const OFFLINE_MESSAGES: readonly RegExp[] = [
+  /(timeout exceeded when trying to connect|terminated due to connection timeout|^timeout expired)$/, // pg
+  /^Stream isn't writeable/, // ioredis
 ];
 
 const NOT_SENT_CODES: readonly RegExp[] = [
@@ -50,14 +76,12 @@ const NOT_SENT_CODES: readonly RegExp[] = [
 export function outcomeOfTransport(failure: Failure, isOfRequest: boolean): Signal | undefined {
   if (wasNotSent(failure)) return isOfRequest ? "inconclusive" : "doubtful";
   const isLost =
+    isBroken(failure) ||
     matches(failure.code, ...LOST_CODES) ||
     isNamed(failure, ...LOST_NAMES) ||
     matches(failure.message, ...LOST_MESSAGES) ||
     failure.sqlState === "70100" || // MySQL and MariaDB interrupted the session or its statement
     matches(failure.syscall, /^(read|write)$/) ||
-    matches(failure.kind, /^(ConnectionClosed|SocketTimeout)$/) || // Prisma's driver adapter
-    // With a cause, such as a refused connection, the cause decides.
-    (failure.code === "ERR_HTTP2_STREAM_CANCEL" && failure.cause === undefined) ||
     isValidationError(failure);
   return isLost ? "unknown" : undefined;
 }
@@ -76,7 +100,30 @@ export function isFromRequestClient(failure: Failure): boolean {
   );
 }
 
-function wasNotSent({ code, syscall, kind, message }: Failure): boolean {
+/** Whether a connection could not be made, broke or timed out. */
+export function isConnectionFailure(failure: Failure): boolean {
+  return (
+    wasNotSent(failure) ||
+    isBroken(failure) ||
+    matches(failure.code, OFFLINE_CODE) ||
+    isNamed(failure, OFFLINE_NAME) ||
+    matches(failure.message, ...OFFLINE_MESSAGES)
+  );
+}
+
+function isBroken(failure: Failure): boolean {
+  return (
+    matches(failure.code, ...BROKEN_CODES) ||
+    isNamed(failure, ...BROKEN_NAMES) ||
+    matches(failure.message, ...BROKEN_MESSAGES) ||
+    matches(failure.kind, /^(ConnectionClosed|SocketTimeout)$/) || // Prisma's driver adapter
+    // With a cause, such as a refused connection, the cause decides.
+    (failure.code === "ERR_HTTP2_STREAM_CANCEL" && failure.cause === undefined)
+  );
+}
+
+/** Whether this error is a failure to connect. */
+export function wasNotSent({ code, syscall, kind, message }: Failure): boolean {
   return (
     matches(code, ...NOT_SENT_CODES) ||
     matches(syscall, /^(connect|getaddrinfo)$/) ||

@@ -1,7 +1,6 @@
 import { InvalidConfigError } from "../../kernel/errors.ts";
 import { isInfrastructureError } from "../../kernel/infrastructure-error.ts";
-import { isError } from "../../kernel/realm.ts";
-import { isNonRetryable, isRetryAfterHeader, retryAfterMsOf } from "../../kernel/retry-errors.ts";
+import { isNonRetryable, requestedDelayOf } from "../../kernel/retry-errors.ts";
 import { MessageRejectedError } from "../errors.ts";
 import type { ClaimedRow, OutboxLetterReason } from "../outbox-storage.ts";
 import type { RetryStrategy } from "../retry/retry-strategy.ts";
@@ -68,16 +67,15 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
   const isOutage = isInfrastructureError(error) || policy.isOutage?.(error, row);
-  const cause = isOutage && isError(error) ? error.cause : undefined;
-  const askedMs = retryAfterMsOf(error, new Date()) ?? retryAfterMsOf(cause, new Date());
+  const asked = requestedDelayOf(error, new Date());
   // Where no attempt limit ends the retries, an error may only lengthen the delay.
-  const atLeast = (ms: number) => Math.max(ms, askedMs ?? 0);
+  const atLeast = (ms: number) => Math.max(ms, asked?.ms ?? 0);
   if (isOutage) {
     return { kind: "retry", row, delayMs: atLeast(delayMs ?? longestWaitMs), error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {
     // A header that replaced the backoff would let the destination use up all attempts within seconds.
-    const exactMs = isRetryAfterHeader(error) ? undefined : askedMs;
+    const exactMs = asked?.isHeader ? undefined : asked?.ms;
     return { kind: "retry", row, delayMs: exactMs ?? atLeast(delayMs), error, counts: true };
   }
   return applyPoisonPolicy(
