@@ -83,6 +83,10 @@ export interface ErrorRecord {
   readonly isServerError?: true;
   /** Set if the client failed to connect, so that this attempt sent nothing. */
   readonly isUnsent?: true;
+  /** Set if the call was parked at a closed gate, or for a pause, after this error. */
+  readonly precedesWait?: true;
+  /** The time and the attempts since the call's first failure that an outage or a pause exempts from its retry policy. */
+  readonly exempt?: { readonly ms: number; readonly attempts: number };
   /** For a second start: the fields in which its input differs from the first. Never their values. */
   readonly differingFields?: readonly string[];
   /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */

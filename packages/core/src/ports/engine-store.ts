@@ -10,6 +10,7 @@ import type { AbandonedEnding } from "./abandoned-ending.ts";
 import type { DeferredCall, PermitReport, QueuedCall } from "./call-limits.ts";
 import type { DueCalls } from "./due-calls.ts";
 import type { FirstStart } from "./first-start.ts";
+import type { GateKey } from "./gates.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { PreStartEvent } from "./kept-events.ts";
@@ -300,11 +301,16 @@ export interface EffectStore extends ItemStore {
    * @returns the ids that are still leased; the others were taken over or have ended
    */
   renewEffects(ids: readonly string[]): Promise<readonly string[]>;
-  /** Release a call, to be retried after a delay. */
+  /**
+   * Release a call, to be retried after a delay.
+   *
+   * @param gate - set if the call counts as waiting for its service meanwhile
+   */
   rescheduleEffect(
     effect: EffectRecord,
     delayMs: number,
     errors: readonly ErrorRecord[],
+    gate?: GateKey,
   ): Promise<void>;
   /**
    * Record a result that arrived after the call's state was exited.

@@ -8,6 +8,7 @@ import type {
   LaneStore,
   WorkerStore,
 } from "./engine-store.ts";
+import type { GateStore } from "./gates.ts";
 import type { IntakeStore } from "./intake-store.ts";
 import type { ReplayJobStore } from "./replay-jobs.ts";
 import type { ScheduleStore } from "./schedule-store.ts";
@@ -18,6 +19,7 @@ export interface EngineStores {
   readonly name: string;
   readonly lanes: LaneStore;
   readonly effects: EffectStore;
+  readonly gates: GateStore;
   readonly commands: CommandStore;
   readonly jobs: ReplayJobStore;
   readonly workers: WorkerStore;

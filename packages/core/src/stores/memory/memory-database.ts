@@ -1,5 +1,6 @@
 import type { ReaderClaim } from "../../brokers/reader-lease.ts";
 import { type Clock, systemClock } from "../../kernel/clock.ts";
+import type { ServicePause } from "../../ports/gates.ts";
 import type { HoldState, IntakeRecord, RecentMessages } from "../../ports/intake-store.ts";
 import type { WorkCounts } from "../../ports/work-counts.ts";
 import type { ScheduleState } from "../../schedules/schedule-state.ts";
@@ -16,6 +17,7 @@ import type {
   FeedPositionRow,
   FeedRow,
   FeedStreamRow,
+  GateRow,
   HistoryRow,
   InstanceRow,
   JobItemRow,
@@ -62,6 +64,10 @@ export interface MemoryTables {
   readonly permits: Table<PermitRow>;
   /** The queue that each limited service served last. */
   readonly lastQueues: Table<string>;
+  /** By project, target and part. */
+  readonly gates: Table<GateRow>;
+  /** By project and target. */
+  readonly pauses: Table<ServicePause & { readonly project: string }>;
   readonly timers: Table<TimerRow>;
   readonly shards: Table<ShardRow>;
   readonly workers: Table<WorkerRow>;
@@ -192,6 +198,8 @@ function createTables(journal: Journal): MemoryTables {
     abandonedCalls: createTable(journal),
     permits: createTable(journal),
     lastQueues: createTable(journal),
+    gates: createTable(journal),
+    pauses: createTable(journal),
     timers: createTable(journal),
     shards: createTable(journal),
     workers: createTable(journal),

@@ -2,6 +2,7 @@ import type { EngineStores, UpkeepStore, WakeUps } from "../../ports/engine-stor
 import { hasExpired } from "./commit/write-receipt.ts";
 import { purgeLetters } from "./dead-letters/purge-letters.ts";
 import { memoryEffectStore } from "./effects/memory-effect-store.ts";
+import { memoryGateStore } from "./effects/memory-gate-store.ts";
 import { memoryLaneStore } from "./lanes/memory-lane-store.ts";
 import type { MemoryDatabase } from "./memory-database.ts";
 import type { MemoryWorker } from "./memory-worker.ts";
@@ -27,6 +28,7 @@ export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): En
     checkSealKeys: async (ring) => checkSealKeys(db, worker, ring),
     lanes: memoryLaneStore(db, worker),
     effects: memoryEffectStore(db, worker),
+    gates: memoryGateStore(db, worker.project),
     commands: memoryCommandStore(db, worker),
     jobs: memoryReplayJobStore(db, worker),
     workers: memoryWorkerStore(db, worker),

@@ -2,10 +2,12 @@ import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { StoredEdit } from "../../dead-letters/letter-edits.ts";
 import type { JsonObject } from "../../kernel/json.ts";
+import type { GateState } from "../../kernel/next-gate.ts";
 import type { KeyFingerprint } from "../../kernel/seal/seal-key-ring.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { AbandonedEnding } from "../../ports/abandoned-ending.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
+import type { GateKey } from "../../ports/gates.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
 import type { Answer } from "../../ports/ledger-entry.ts";
@@ -168,6 +170,17 @@ export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "rep
   readonly wokenAtMs?: number | undefined;
   /** Whether the call has received a hint since it was last claimed. */
   readonly isWoken?: boolean | undefined;
+  /** Set while the call waits for its service. */
+  readonly gate?: GateKey | undefined;
+  /** Set while only its gate's release, or its deadline, makes the call due. */
+  readonly parkedAtMs?: number | undefined;
+}
+
+export interface GateRow extends GateKey {
+  readonly project: string;
+  readonly state: GateState;
+  /** The call that may pass while the gate is closed. */
+  readonly probeId: number | undefined;
 }
 
 /** One attempt's share of its service's limits; see `PermitReport`. */

@@ -4,6 +4,7 @@ import type { DatabasePassword } from "../../ports/database-password.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
 import type { EnginePools } from "./engine-pools.ts";
+import { postgresGateStore } from "./gates/postgres-gate-store.ts";
 import { createAnnouncer } from "./lanes/announcer.ts";
 import { postgresLaneStore } from "./lanes/postgres-lane-store.ts";
 import { predictShard } from "./lanes/shard-of.ts";
@@ -79,6 +80,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
       hasCommitted = true;
     }),
     effects: postgresEffectStore(sql, owner),
+    gates: postgresGateStore(sql, project),
     commands: postgresCommandStore(sql, owner),
     jobs: {
       advanceJob: (exceptIds, decide, shards = []) =>

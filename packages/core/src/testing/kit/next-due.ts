@@ -1,3 +1,4 @@
+import { nextGateStepAtMs } from "../../kernel/next-gate.ts";
 import { PAUSED_DUE_AT_MS } from "../../stores/memory/effects/put-effect.ts";
 import type { MemoryDatabase } from "../../stores/memory/memory-database.ts";
 import type { MemoryWorker } from "../../stores/memory/memory-worker.ts";
@@ -31,6 +32,8 @@ export function nextDueMs(
       .rows()
       .filter(({ status, leasedBy }) => status === "pending" && leasedBy !== workerId)
       .map(({ dueAtMs, leasedUntilMs }) => leasedUntilMs ?? dueAtMs),
+    ...db.gates.rows().map(({ state }) => nextGateStepAtMs(state, nowMs)),
+    ...db.pauses.rows().map(({ endsAtMs }) => endsAtMs),
     ...db.shards
       .rows()
       .filter(({ owner }) => owner !== undefined && owner !== workerId)

@@ -42,6 +42,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       startedAtMs: row.startedAtMs ?? db.nowMs(),
       claimedAtMs: db.nowMs(),
       isWoken: false,
+      gate: undefined,
+      parkedAtMs: undefined,
       token: row.token + 1,
       leasedBy: worker.workerId,
       leasedUntilMs: db.nowMs() + worker.effectLeaseMs,
@@ -174,12 +176,12 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         }),
       ),
 
-    rescheduleEffect: async (effect, delayMs, errors) =>
+    rescheduleEffect: async (effect, delayMs, errors, gate) =>
       db.transaction(() => {
         const row = pending(effect.id);
         if (row === undefined || String(row.token) !== effect.token) return;
         const dueAtMs = db.nowMs() + (row.queue === WITHDRAWN_QUEUE ? 0 : delayMs);
-        putEffect(db, { ...withoutLease(row), dueAtMs, errors });
+        putEffect(db, { ...withoutLease(row), dueAtMs, errors, gate });
         addCounts(db, row.machineId, { callsRetried: 1 });
       }),
 
@@ -305,7 +307,7 @@ function withNote(row: EffectRow, note: KeyNote): EffectRow {
 }
 
 /** A call that was never sent has no `startedAtMs` afterwards. */
-function withLeaseUndone(row: EffectRow): EffectRow {
+export function withLeaseUndone(row: EffectRow): EffectRow {
   const attempts = Math.max(0, row.attempts - 1);
   const wasSent = attempts + row.deaths + row.errors.length > 0 || (row.accepted ?? row.progress);
   return { ...withoutLease(row), attempts, startedAtMs: wasSent ? row.startedAtMs : undefined };

@@ -14,6 +14,11 @@ export function pauseTimeouts(db: MemoryDatabase, timers: readonly TimerRow[]): 
   }
 }
 
+/** Pause a call's timeout whatever its earlier attempts were. */
+export function pauseTimeoutOf(db: MemoryDatabase, call: EffectRow): void {
+  for (const timer of timeoutsOf(db, call)) move(db, timer, PAUSED_DUE_AT_MS);
+}
+
 /** For a call as it was before its claim. A timeout that spans a service's retries is extended by the retry's wait. */
 export function startTimeout(db: MemoryDatabase, call: EffectRow): void {
   for (const timer of timeoutsOf(db, call)) {

@@ -21,6 +21,7 @@ export const LEASE = `
       attempts = e.attempts + CASE WHEN e.leased_by IS NULL OR e.alone THEN 1 ELSE 0 END,
       deaths = e.deaths + CASE WHEN e.leased_by IS NULL THEN 0 ELSE 1 END,
       errors = CASE WHEN e.alone THEN ${withDeath("e", "call", "e.attempts")} ELSE e.errors END, alone = false,
+      gate = NULL, gate_part = NULL, parked_at = NULL,
       leased_until = clock_timestamp() + $2::double precision * interval '1 millisecond'`;
 
 /** The assignments that undo {@link LEASE} for call `e`. A call that was never sent has no `started_at` afterwards. */

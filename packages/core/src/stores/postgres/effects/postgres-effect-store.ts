@@ -126,7 +126,7 @@ const RESCHEDULE_EFFECT = `
   WITH again AS (
   UPDATE sagascope.effect
   SET due_at = clock_timestamp() + CASE WHEN queue = '${WITHDRAWN_QUEUE}' THEN 0 ELSE $1::double precision END * interval '1 millisecond',
-      errors = $2::json, leased_by = NULL, leased_until = NULL, alone = false
+      errors = $2::json, gate = $5, gate_part = $6, leased_by = NULL, leased_until = NULL, alone = false
   WHERE id = $3 AND token = $4 AND status = 'pending'
   RETURNING project, machine_id, subject
   ), counted AS (
@@ -249,11 +249,18 @@ export function postgresEffectStore(
       return rows.map((row) => row.id);
     },
 
-    rescheduleEffect: async (effect, delayMs, errors) => {
+    rescheduleEffect: async (effect, delayMs, errors, gate) => {
       const [row] = await sql.query<{ machine_id: string; subject: string }>(
         "reschedule service call",
         RESCHEDULE_EFFECT,
-        [delayMs, JSON.stringify(errors), effect.id, effect.token],
+        [
+          delayMs,
+          JSON.stringify(errors),
+          effect.id,
+          effect.token,
+          gate?.target ?? null,
+          gate?.part ?? null,
+        ],
       );
       if (row === undefined) return;
       const notification = JSON.stringify({ i: [`${row.machine_id}/${row.subject}`] });

@@ -36,8 +36,8 @@ const moveTimeouts = (calls: string, condition: string, dueAt: string): string =
     SELECT t.machine_id, t.subject, t.ref FROM sagascope.timer t WHERE ${IS_TIMEOUT} AND (${condition}) IS TRUE FOR UPDATE SKIP LOCKED) own
   WHERE t.machine_id = own.machine_id AND t.subject = own.subject AND t.ref = own.ref`;
 
-export const pauseTimeouts = (calls: string): string =>
-  moveTimeouts(calls, AWAITS_LAUNCH, `'${PAUSED_DUE_AT}'`);
+export const pauseTimeouts = (calls: string, condition: string = AWAITS_LAUNCH): string =>
+  moveTimeouts(calls, condition, `'${PAUSED_DUE_AT}'`);
 
 /** For calls as they were before their claim. A timeout that spans a service's retries is extended by the retry's wait. */
 export const startTimeouts = (calls: string): string =>

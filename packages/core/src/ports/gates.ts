@@ -1,0 +1,77 @@
+import type { ErrorRecord } from "../dead-letters/letter.ts";
+import type { Backlog, GateState, GateStep } from "../kernel/next-gate.ts";
+
+/** What a gate or a pause applies to: a saga's step with its compensation, or a machine's service. */
+export function serviceTarget(machineId: string, name: string): string {
+  return `service:${machineId}/${name}`;
+}
+
+/** The target of all calls that share a named limit. */
+export function limitTarget(name: string): string {
+  return `limit:${name}`;
+}
+
+export function relayTarget(name: string): string {
+  return `relay:${name}`;
+}
+
+/** Identifies a gate within its project. */
+export interface GateKey {
+  readonly target: string;
+  /** Separates the gates of one target: that of a compensation, and that of each `perKey` key. Otherwise empty. */
+  readonly part: string;
+}
+
+/** A gate that has a state or waiting calls. */
+export interface StoredGate extends GateKey {
+  readonly state?: GateState | undefined;
+  /** `ready` if a call is parked at the gate, and `delayed` if all of its calls are still in their backoff. */
+  readonly backlog: Backlog;
+}
+
+/** An operator's order to send nothing to a target. */
+export interface ServicePause {
+  readonly target: string;
+  readonly reason: string;
+  readonly pausedBy: string;
+  /** Absent if the pause lasts until it is resumed. */
+  readonly endsAtMs?: number | undefined;
+}
+
+/** A leased call that is about to be sent, and what may hold it back. */
+export interface CallToPark {
+  readonly id: string;
+  readonly token: string;
+  /** Whether the call was already withdrawn when it was claimed. If it has been withdrawn since, it is made due instead. */
+  readonly isWithdrawn: boolean;
+  /** The gate that holds it while closed; undefined if only a pause does. */
+  readonly gate: GateKey | undefined;
+  /** The targets whose pause holds it. */
+  readonly targets: readonly string[];
+  /** How soon it becomes due even if nothing has released it. */
+  readonly deadlineInMs: number;
+  readonly errors: readonly ErrorRecord[];
+}
+
+/** The gates and pauses of one project. */
+export interface GateStore {
+  /** All gates, and the targets of the pauses in force. */
+  read(): Promise<{ readonly gates: readonly StoredGate[]; readonly paused: readonly string[] }>;
+  /**
+   * Replace a gate's state atomically, and make as many of its parked calls due as `decide` says, those parked longest
+   * first. `decide` is called again if another worker has changed the state meanwhile.
+   *
+   * @returns the step that was stored
+   */
+  update(key: GateKey, decide: (state: GateState | undefined) => GateStep): Promise<GateStep>;
+  /**
+   * Give up a call's lease and its attempt, if one of its targets is paused, or its gate is closed and it is not the probe.
+   * Its step's timeout is paused meanwhile.
+   *
+   * @returns false if nothing holds the call back, so that it may be sent
+   */
+  park(call: CallToPark): Promise<boolean>;
+  /** Start a pause, or replace that of its target. */
+  pause(pause: ServicePause): Promise<void>;
+  resume(target: string): Promise<void>;
+}

@@ -1,0 +1,87 @@
+import { isClosed } from "../../../kernel/next-gate.ts";
+import { isWithdrawn } from "../../../ports/call-limits.ts";
+import type { CallToPark, GateKey, GateStore, StoredGate } from "../../../ports/gates.ts";
+import type { MemoryDatabase } from "../memory-database.ts";
+import type { EffectRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
+import { withLeaseUndone } from "./memory-effect-store.ts";
+import { putEffect } from "./put-effect.ts";
+import { pauseTimeoutOf } from "./step-timeouts.ts";
+
+/** {@link GateStore} in process memory. */
+export function memoryGateStore(db: MemoryDatabase, project: string): GateStore {
+  const rowKeyOf = ({ target, part }: GateKey): string => keyOf(project, target, part);
+
+  const listPaused = (): readonly string[] =>
+    db.pauses
+      .rows()
+      .filter((row) => row.project === project && (row.endsAtMs ?? Infinity) > db.nowMs())
+      .map(({ target }) => target);
+
+  const listWaiting = (): (EffectRow & { readonly gate: GateKey })[] =>
+    db.openEffects
+      .rows()
+      .filter(
+        (row): row is EffectRow & { readonly gate: GateKey } =>
+          row.gate !== undefined && row.project === project && row.status === "pending",
+      );
+
+  const findObstacle = ({ id, gate, targets }: CallToPark): GateKey | undefined => {
+    const target = listPaused().find((paused) => targets.includes(paused));
+    if (target !== undefined) return { target, part: "" };
+    const row = gate && db.gates.get(rowKeyOf(gate));
+    return isClosed(row?.state) && String(row?.probeId) !== id ? gate : undefined;
+  };
+
+  return {
+    async read() {
+      const gates = new Map<string, StoredGate>();
+      for (const { target, part, state } of db.gates
+        .rows()
+        .filter((row) => row.project === project))
+        gates.set(rowKeyOf({ target, part }), { target, part, state, backlog: "none" });
+      for (const { gate, parkedAtMs } of listWaiting()) {
+        const known = gates.get(rowKeyOf(gate));
+        const isReady = parkedAtMs !== undefined || known?.backlog === "ready";
+        gates.set(rowKeyOf(gate), { ...known, ...gate, backlog: isReady ? "ready" : "delayed" });
+      }
+      return { gates: [...gates.values()], paused: listPaused() };
+    },
+
+    update: async ({ target, part }, decide) =>
+      db.transaction(() => {
+        const key = rowKeyOf({ target, part });
+        const before = db.gates.get(key);
+        const step = decide(before?.state);
+        const released = listWaiting()
+          .filter(({ gate, parkedAtMs }) => parkedAtMs !== undefined && rowKeyOf(gate) === key)
+          .sort((first, second) => Number(first.parkedAtMs) - Number(second.parkedAtMs))
+          .slice(0, step.releases);
+        for (const row of released)
+          putEffect(db, { ...row, gate: undefined, parkedAtMs: undefined, dueAtMs: db.nowMs() });
+        const probeId = released[0]?.id ?? before?.probeId;
+        if (step.state === undefined) db.gates.remove(key);
+        else db.gates.put(key, { project, target, part, state: step.state, probeId });
+        return step;
+      }),
+
+    park: async (call) =>
+      db.transaction(() => {
+        const gate = findObstacle(call);
+        if (gate === undefined) return false;
+        const row = db.effects.get(call.id);
+        if (row?.status !== "pending" || String(row.token) !== call.token) return true;
+        const isCancelled = isWithdrawn(row) && !call.isWithdrawn;
+        const dueAtMs = db.nowMs() + (isCancelled ? 0 : call.deadlineInMs);
+        const parked = { gate, parkedAtMs: db.nowMs(), dueAtMs, errors: call.errors };
+        putEffect(db, { ...withLeaseUndone(row), ...parked });
+        pauseTimeoutOf(db, row);
+        return true;
+      }),
+
+    pause: async (pause) =>
+      db.transaction(() => db.pauses.put(keyOf(project, pause.target), { ...pause, project })),
+
+    resume: async (target) => db.transaction(() => void db.pauses.remove(keyOf(project, target))),
+  };
+}
