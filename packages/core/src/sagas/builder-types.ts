@@ -30,8 +30,9 @@ import type { ItemOutcome, Tolerance } from "./tolerance.ts";
  * Settings of a saga as a whole.
  *
  * @typeParam Input - the output of the `input` schema
+ * @typeParam KeyInput - the input as the key function of `defaults.limit` receives it
  */
-export interface SagaOptions<Input = never> {
+export interface SagaOptions<Input = never, KeyInput = unknown> {
   /**
    * The event that starts the saga; its payload becomes `context.input`. Default: none, so the first step starts
    * immediately.
@@ -66,11 +67,12 @@ export interface SagaOptions<Input = never> {
    */
   readonly publishResults?: readonly string[];
   /**
-   * The retries, timeouts, key lifetimes and `pauseOn` of every service call and compensation that sets none of its own. They do not apply to a
+   * The retries, timeouts, key lifetimes and `pauseOn` of every service call and compensation that sets none of its own, and the
+   * `limit` of every step that has none. They do not apply to a
    * `request`, to the timeout of a `waitFor`, or to the steps of a child saga. `defineSaga` merges them with its own.
    * Default: ten minutes of retries and then a pause with `defineSaga`, and none with `sagaBuilder`.
    */
-  readonly defaults?: StepDefaults;
+  readonly defaults?: StepDefaults<KeyInput>;
   /**
    * The schema of the input, such as one of zod, Valibot or ArkType. It runs before the first step, with its refinements,
    * defaults and transforms, and its output becomes `context.input`. It must be synchronous. Default: none.
@@ -79,7 +81,10 @@ export interface SagaOptions<Input = never> {
 }
 
 /** The options of a saga whose input has a schema. */
-export type OptionsWithSchema<Schema> = Omit<SagaOptions, "input"> & {
+export type OptionsWithSchema<Schema> = Omit<
+  SagaOptions<never, NoInfer<Loaded<ParsedOf<Schema>>>>,
+  "input"
+> & {
   /**
    * The schema of the input, such as one of zod, Valibot or ArkType. It must be synchronous. It runs before the first step,
    * and its output becomes `context.input`. Default: none.

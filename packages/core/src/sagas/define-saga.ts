@@ -13,7 +13,7 @@ import type { IfNotJson, Loaded } from "./stored-types.ts";
 
 const TEN_MINUTES = new RetryPolicy({ maxElapsedMs: 600_000, baseMs: 500 });
 
-const OPTIONS: SagaOptions<unknown> = {
+const OPTIONS: SagaOptions<unknown, never> = {
   unrecognizedErrors: "unknown",
   pauseOn: "programming-error",
   publishResults: [],
@@ -58,7 +58,7 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
  */
 export function defineSaga<Input, Event extends SagaEvent = AnyEvent>(
   name: IfNotJson<Input, string>,
-  options?: SagaOptions<NoInfer<Input>>,
+  options?: SagaOptions<NoInfer<Input>, NoInfer<Input>>,
 ): SagaBuilder<Loaded<Input>, Event, unknown, Input, Record<never, never>, "declared">;
 /**
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
@@ -75,9 +75,9 @@ export function defineSaga<Input, Event extends SagaEvent = AnyEvent>(
  */
 export function defineSaga<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  options?: SagaOptions<NoInfer<Input>>,
+  options?: SagaOptions<NoInfer<Input>, NoInfer<Input>>,
 ): SagaBuilder<Input, Event, unknown, Input, Record<never, never>, "declared">;
-export function defineSaga(name: string, options: SagaOptions<unknown> = {}): unknown {
+export function defineSaga(name: string, options: SagaOptions<unknown, never> = {}): unknown {
   const { defaults = {} } = options;
   const all = {
     ...merged(OPTIONS, options),

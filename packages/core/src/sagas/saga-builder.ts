@@ -112,7 +112,7 @@ export function sagaBuilder<Schema, Event extends SagaEvent = AnyEvent>(
  */
 export function sagaBuilder<Input, Event extends SagaEvent = AnyEvent>(
   name: IfNotJson<Input, string>,
-  options?: SagaOptions<NoInfer<Input>>,
+  options?: SagaOptions<NoInfer<Input>, NoInfer<Input>>,
 ): SagaBuilder<Loaded<Input>, Event, unknown, Input>;
 /**
  * Start declaring a saga without the defaults of `defineSaga`: a step gets one attempt, and any failure compensates.
@@ -125,16 +125,16 @@ export function sagaBuilder<Input, Event extends SagaEvent = AnyEvent>(
  */
 export function sagaBuilder<Input = unknown, Event extends SagaEvent = AnyEvent>(
   name: string,
-  options?: SagaOptions<NoInfer<Input>>,
+  options?: SagaOptions<NoInfer<Input>, NoInfer<Input>>,
 ): SagaBuilder<Input, Event>;
-export function sagaBuilder(name: string, options: SagaOptions<unknown> = {}): unknown {
+export function sagaBuilder(name: string, options: SagaOptions<unknown, never> = {}): unknown {
   return createBuilder(name, options, NOTHING_DECLARED);
 }
 
 /** The builder of `defineSaga`, whose rules also apply to its branches. */
 export function builderWithRules(
   name: string,
-  options: SagaOptions<unknown>,
+  options: SagaOptions<unknown, never>,
   rules: NonNullable<Declared["rules"]>,
 ): object {
   return createBuilder(name, options, { ...NOTHING_DECLARED, rules });
@@ -142,7 +142,7 @@ export function builderWithRules(
 
 function createBuilder(
   name: string,
-  sagaOptions: SagaOptions<unknown>,
+  sagaOptions: SagaOptions<unknown, never>,
   inherited: Declared,
 ): object {
   const { startEvent, version, stepEvents = true, defaults = {}, input } = sagaOptions;
@@ -189,8 +189,10 @@ function createBuilder(
     const steps: SagaStep[] = [];
     const services: Record<string, Service> = {};
     const keys = {};
+    const withLimits: Record<string, AnyStepOptions> = {};
     for (const [step, own] of Object.entries(given)) {
       const prepared = ofItems ? own : prepare("step", step, own);
+      withLimits[step] = prepared;
       if (!ofItems) Object.assign(keys, keyPoliciesOf(step, prepared, defaults));
       const { invoke, compensate, ...options } = prepared;
       const named = {
@@ -202,7 +204,7 @@ function createBuilder(
     }
     if (steps.length === 0)
       throw new InvalidSagaError(`parallel step '${stageName}' needs at least one step`);
-    push({ kind, name: stageName, steps } as SagaStage, services, given);
+    push({ kind, name: stageName, steps } as SagaStage, services, withLimits);
     return addKeys(keys);
   };
   const addWait = (step: string, given: AnyWaitOptions, betweenRoundsOf?: string): object => {

@@ -70,7 +70,9 @@ export interface Limits<Call> {
   readonly compensateLimit?: CallLimit<Call>;
 }
 
-type StepLimits<Input, Results> = Limits<Pick<SagaCall<Input, Results>, "subject" | "context">>;
+export type StepLimits<Input, Results> = Limits<
+  Pick<SagaCall<Input, Results>, "subject" | "context">
+>;
 
 /** The arguments of a step's compensation. */
 export interface CompensationCall<Input, Results, Result> extends SagaCall<Input, Results> {

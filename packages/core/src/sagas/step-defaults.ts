@@ -1,17 +1,20 @@
 import { childOf } from "../charts/child-mark.ts";
+import { isJsonObject } from "../kernel/json.ts";
 import { pauseTestOf } from "./error-policies.ts";
 import { InvalidSagaError } from "./errors.ts";
 import { checkLifetime, type KeyLifetimes } from "./key-options.ts";
 import { checkPolicy, checkTimeout, type SagaStepOptions } from "./saga-step.ts";
+import type { StepLimits } from "./saga-types.ts";
 import { defaultableOptionsOf } from "./step-options.ts";
 import { refuseUnknownOptions } from "./unknown-options.ts";
 
 /** The options that a saga sets for all of its service calls. */
-export type StepDefaults = Pick<
+export type StepDefaults<Input = never> = Pick<
   SagaStepOptions,
   "retry" | "timeoutMs" | "compensateRetry" | "compensateTimeoutMs" | "pauseOn"
 > &
-  KeyLifetimes;
+  KeyLifetimes &
+  Pick<StepLimits<Input, unknown>, "limit">;
 
 const OF_INVOKE = defaultableOptionsOf("invoke");
 const OF_COMPENSATE = defaultableOptionsOf("compensate");
@@ -28,6 +31,8 @@ export function checkDefaults(defaults: StepDefaults): void {
   checkPolicy("defaults.retry", defaults.retry);
   checkPolicy("defaults.compensateRetry", defaults.compensateRetry);
   pauseTestOf("defaults.pauseOn", defaults.pauseOn);
+  if (defaults.limit !== undefined && !isJsonObject(defaults.limit))
+    throw new InvalidSagaError("defaults.limit must be an object, such as { concurrency: 5 }");
   checkTimeout(defaults.timeoutMs, "defaults.timeoutMs");
   checkTimeout(defaults.compensateTimeoutMs, "defaults.compensateTimeoutMs");
   checkLifetime("defaults.keyLifetimeMs", defaults.keyLifetimeMs);

@@ -93,7 +93,7 @@ const STEP_OPTIONS = {
   },
   abort: { kinds: CALLS },
   abortAfterMs: { kinds: CALLS },
-  limit: { kinds: CALLS },
+  limit: { kinds: CALLS, defaultFor: "invoke" },
   compensateLimit: { kinds: UNDONE_BY_CALL },
 } as const satisfies Record<string, OptionTraits>;
 
