@@ -8,6 +8,7 @@ import { testPlanEnvironment } from "../testing/fixtures/sagas/plan-environment.
 import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
 import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { createEffectRunner } from "./effect-runner.ts";
+import { createGateKeeper } from "./gates/gate-keeper.ts";
 
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));
 
@@ -42,6 +43,12 @@ function setUp(concurrency = 10) {
   };
   const results: string[] = [];
   const runner = createEffectRunner({
+    gates: createGateKeeper({
+      store: emptyMemoryStores().gates,
+      isEnabled: () => false,
+      nowMs: Date.now,
+      logger: silentLogger,
+    }),
     env: testPlanEnvironment([machine]),
     intake,
     findOpenCalls: async () => [],

@@ -1,5 +1,6 @@
 import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
+import { SINGLED_OUT_MS, workingMsBetween } from "../kernel/next-gate.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import { type EffectPolicy, effectBackoffMs } from "../ports/effect-policy.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
@@ -13,23 +14,67 @@ const ERRORS_MAX = 100;
 /** The fields of an error that say what became of its key. */
 const EVIDENCE = ["refused", "refusal", "outcomeUnknown", "found", "hasLookup"] as const;
 
+/** What a worker knows of the service of a call that waits out outages. */
+export interface ServiceHealth {
+  readonly isClosed: boolean;
+  readonly answeredAtMs: number | undefined;
+}
+
+const NOTHING_EXEMPT = { ms: 0, attempts: 0 };
+
+/**
+ * Add to a failure what its call's retry policy must not count: the time spent waiting, and the time and attempts of an outage.
+ * Of the time before an outage error, only that counts during which the service answered others.
+ *
+ * @param health - undefined unless the call waits out outages
+ */
+export function withExemption(
+  { errors }: EffectRecord,
+  failure: ErrorRecord,
+  health: ServiceHealth | undefined,
+): ErrorRecord {
+  const earlier = latestRunOf([...errors, failure]).slice(0, -1);
+  const { ms, attempts } = exemptionOf(earlier);
+  const previous = earlier.at(-1) ?? failure;
+  const [fromMs, toMs] = [Date.parse(previous.at), Date.parse(failure.at)];
+  const isExempt = health && (failure.isOutage || (failure.isServerError && health.isClosed));
+  // The call could not have been attempted earlier, so the delay that an outage requested is exempt too.
+  const hasWaited = previous.precedesWait || (health && previous.isOutage && !isExempt);
+  const workingMs = isExempt ? workingMsBetween(health.answeredAtMs, fromMs, toMs) : toMs - fromMs;
+  const exempt = {
+    ms: ms + toMs - fromMs - (hasWaited ? 0 : workingMs),
+    attempts: attempts + (isExempt ? 1 : 0),
+  };
+  return exempt.ms + exempt.attempts > 0 ? { ...failure, exempt } : failure;
+}
+
+/** The attempts of a call that count towards its limit, including the current one. */
+export function countedAttempts({ attempts, errors }: EffectRecord): number {
+  return attempts - (attempts > 1 ? exemptionOf(latestRunOf(errors)).attempts : 0);
+}
+
 /**
  * The delay before a failed call's next attempt; undefined if its attempts or its time are used up.
  *
- * @param failure - the error of the attempt that has just ended
+ * @param failure - the error of the attempt that has just ended, after {@link withExemption}
  */
 export function nextAttemptInMs(
   policy: EffectPolicy,
   { attempts, errors }: EffectRecord,
   failure: ErrorRecord,
+  waitsOutOutage: boolean,
   random?: () => number,
 ): number | undefined {
-  if (attempts >= policy.attemptsMax) return undefined;
+  const { exempt = NOTHING_EXEMPT, retryAfterMs, isOutage } = failure;
+  if (attempts - exempt.attempts >= policy.attemptsMax) return undefined;
   const since = firstOfLatestRun([...errors, failure]) ?? failure;
-  const elapsedMs = Date.parse(failure.at) - Date.parse(since.at);
-  const leftMs = (policy.retry?.maxElapsedMs ?? Infinity) - elapsedMs;
-  if (leftMs <= (failure.retryAfterMs ?? 0)) return undefined;
-  return failure.retryAfterMs ?? Math.min(effectBackoffMs(policy, attempts, random), leftMs);
+  const elapsedMs = Date.parse(failure.at) - Date.parse(since.at) - exempt.ms;
+  const limitMs = waitsOutOutage && isOutage ? SINGLED_OUT_MS : Infinity;
+  const leftMs = (policy.retry?.maxElapsedMs ?? limitMs) - elapsedMs;
+  if (leftMs <= (waitsOutOutage ? 0 : (retryAfterMs ?? 0))) return undefined;
+  // A delay that the step's own code chose replaces the backoff, but one that a provider requests can only lengthen it.
+  if (retryAfterMs !== undefined && !isOutage) return retryAfterMs;
+  return Math.max(retryAfterMs ?? 0, Math.min(effectBackoffMs(policy, attempts, random), leftMs));
 }
 
 /**
@@ -88,4 +133,14 @@ function firstOfLatestRun(errors: readonly ErrorRecord[]): ErrorRecord | undefin
     const previous = errors[at - 1];
     return attempt === 1 || previous === undefined || attempt < previous.attempt;
   });
+}
+
+function latestRunOf(errors: readonly ErrorRecord[]): readonly ErrorRecord[] {
+  const first = firstOfLatestRun(errors);
+  return first === undefined ? [] : errors.slice(errors.lastIndexOf(first));
+}
+
+/** The errors of a crash or a shutdown carry no exemption. */
+function exemptionOf(run: readonly ErrorRecord[]): NonNullable<ErrorRecord["exempt"]> {
+  return run.findLast(({ exempt }) => exempt)?.exempt ?? NOTHING_EXEMPT;
 }

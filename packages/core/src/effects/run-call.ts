@@ -22,6 +22,7 @@ import { isEnding } from "../ports/ending-calls.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { DEFAULT_KEY_LIFETIME_MS } from "../sagas/key-lifetime.ts";
 import { hasOneCall } from "../sagas/step-facts.ts";
 import type { CallControl } from "./call-control.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
@@ -38,10 +39,21 @@ import {
   WorkerStoppingError,
 } from "./errors.ts";
 import { startFollowUp } from "./follow-up.ts";
+import { type CallGate, gateOfCall } from "./gates/gate-of-call.ts";
+import { ANSWER, gateOutcomeOf } from "./gates/gate-outcome.ts";
+import { isHeldBack, parkAtGate } from "./gates/park-at-gate.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { guardStep, needsStepGuard, repeatsUndo } from "./guard-step.ts";
 import { withStoppedGroup } from "./item-calls.ts";
-import { isRetriedByChart, nextAttemptInMs, retriesOrPauses, withError } from "./next-attempt.ts";
+import {
+  countedAttempts,
+  isRetriedByChart,
+  nextAttemptInMs,
+  retriesOrPauses,
+  type ServiceHealth,
+  withError,
+  withExemption,
+} from "./next-attempt.ts";
 import { parkCall } from "./pending-calls.ts";
 import { noteAfterTimeout, recordLate } from "./record-late.ts";
 import { reportLateSuccess } from "./report-late-success.ts";
@@ -108,7 +120,17 @@ export async function runCall(
     history?.firstSentAtMs ?? ready.startedAtMs ?? deps.env.clock.now().getTime();
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
   const { asks, hasLookup } = ready.call;
-  const isUndecided = history && (history.finding || decideKey(history, facts) !== "send");
+  const decision = history ? decideKey(history, facts) : "send";
+  const gate = gateOfCall(deps.env.machines, ready, policy);
+  // An operator's lookup and the poll of a pending call never wait, nor does an attempt that its key's history settles.
+  const mayWait = !ends && !asks && !ready.pending && (decision === "send" || decision === "ask");
+  if (gate && mayWait && isHeldBack(deps.gates, ready, gate)) {
+    const lifetimeMs = facts.lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS;
+    const expiresInMs = firstSentAtMs + lifetimeMs - deps.env.clock.now().getTime();
+    if (await parkAtGate(deps.gates, ready, gate, expiresInMs, controller)) return;
+    if (controller.reason !== undefined) return;
+  }
+  const isUndecided = history?.finding || decision !== "send";
   if (ends || keys?.lookup || asks || hasLookup || isUndecided) {
     const guarded = { ...attempt, ...keys, lifetimeMs: facts.lifetimeMs, history };
     return runGuarded(deps, guarded, policy, controller);
@@ -133,6 +155,7 @@ async function runGuarded(
   controller: CallControl,
 ): Promise<void> {
   let { effect } = attempt;
+  const gate = gateOfCall(deps.env.machines, effect, policy);
   const endPermit = deps.admission.begin(effect, policy.timeoutMs * (policy.requestsMax ?? 1));
   // A request that has timed out keeps the permit until it returns.
   let open = 1;
@@ -150,8 +173,10 @@ async function runGuarded(
   };
   const isLast = (failure: ErrorRecord): boolean => {
     const ageMs = Date.parse(failure.at) - attempt.firstSentAtMs;
+    const health = healthOf(deps, gate);
+    const counted = withExemption(effect, failure, health);
     return (
-      nextAttemptInMs(policy, effect, failure, () => 0) === undefined &&
+      nextAttemptInMs(policy, effect, counted, health !== undefined, () => 0) === undefined &&
       !isRetriedByChart(deps.env.machines, effect, failure, ageMs)
     );
   };
@@ -161,6 +186,7 @@ async function runGuarded(
     : attemptWithKey(deps, { ...attempt, send, isLast }, controller)
   ).finally(onSettled);
   if (outcome.kind === "pending") {
+    if (gate && !effect.pending) deps.gates.note(gate, ANSWER);
     const isParked = !controller.reason && (await parkCall(deps, effect, outcome, controller));
     if (isParked || isAsked || effect.pending || controller.reason instanceof WorkerStoppingError)
       return;
@@ -212,7 +238,9 @@ async function settleAttempt(
   if (reason instanceof StateLeftError) {
     return recordLate(deps, effect, outcome);
   }
+  const gate = gateOfCall(deps.env.machines, effect, policy);
   if (outcome.kind === "answered") {
+    if (gate) deps.gates.note(gate, ANSWER);
     // Before the result, so that a crash cannot lose the report.
     const kind = repeatsUndo(effect)
       ? "repeated"
@@ -222,9 +250,13 @@ async function settleAttempt(
     return;
   }
   if (isEnding(effect)) return deps.onResult(effect, outcome);
-  const record = effectError(deps.env, effect, outcome.error);
+  const failure = effectError(deps.env, effect, outcome.error);
+  const health = healthOf(deps, gate);
+  const record = withExemption(effect, failure, health);
+  const evidence = gate && gateOutcomeOf(effect, gate, record, outcome.error);
+  if (gate && evidence) deps.gates.note(gate, evidence);
   deps.log.failed(effect, record);
-  const delayMs = nextAttemptInMs(policy, effect, record, deps.random);
+  const delayMs = nextAttemptInMs(policy, effect, record, health !== undefined, deps.random);
   if (
     record.isUnmarkedRefusal &&
     (delayMs !== undefined || retriesOrPauses(deps.env.machines, effect, record))
@@ -244,25 +276,32 @@ async function settleAttempt(
     mayBeCancelled && (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
   if (isLast) return deps.onResult(effect, outcome);
   const errors = withError(effect.errors, record);
+  const awaitsService = health && (health.isClosed || (record.isOutage && record.retryAfterMs));
+  const waitsAt = gate && awaitsService ? { target: gate.target, part: gate.part } : undefined;
   await whenAvailable(controller.signal, () =>
-    deps.store.rescheduleEffect(effect, delayMs, errors),
+    deps.store.rescheduleEffect(effect, delayMs, errors, waitsAt),
   );
   deps.onRescheduled(delayMs);
   const wasCancelled = () => deps.abandoned.wasCancelledInDoubt({ ...effect, errors });
   if (await whenAvailable(controller.signal, wasCancelled)) await recordLate(deps, effect, outcome);
 }
 
+/** Undefined unless the call waits out outages. */
+function healthOf({ gates }: CallRunDependencies, gate?: CallGate): ServiceHealth | undefined {
+  if (!gate?.waitsOutOutage || !gates.isEnabled()) return undefined;
+  return { isClosed: gates.isClosed(gate), answeredAtMs: gates.answeredAtMs(gate) };
+}
+
 /** Whether the call has used all of its attempts, and the last one crashed its worker in isolation. */
-export function isPoisonCall(
-  { attempts, errors }: EffectRecord,
-  { attemptsMax }: EffectPolicy,
-): boolean {
+export function isPoisonCall(effect: EffectRecord, { attemptsMax }: EffectPolicy): boolean {
+  const { errors } = effect;
   if (attemptsMax === Infinity) {
     const latest = errors.slice(-ISOLATED_CRASHES_MIN);
     return latest.filter(({ name }) => name === WORKER_DIED).length === ISOLATED_CRASHES_MIN;
   }
   return (
-    attempts > Math.max(attemptsMax, ISOLATED_CRASHES_MIN) && errors.at(-1)?.name === WORKER_DIED
+    errors.at(-1)?.name === WORKER_DIED &&
+    countedAttempts(effect) > Math.max(attemptsMax, ISOLATED_CRASHES_MIN)
   );
 }
 

@@ -11,6 +11,7 @@ import type { AbandonedCalls } from "./abandoned-calls.ts";
 import type { CallAdmission } from "./call-admission.ts";
 import type { CallLog } from "./call-log.ts";
 import type { MailboxDependencies } from "./callback-mailboxes.ts";
+import type { GateKeeper } from "./gates/gate-keeper.ts";
 import type { ItemCalls } from "./item-calls.ts";
 import type { RunningCallbacks } from "./running-callbacks.ts";
 
@@ -19,6 +20,7 @@ export interface EffectRunnerDependencies {
   /** Load chart versions before a call's policy is read from them. */
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly store: EffectStore;
+  readonly gates: GateKeeper;
   /** Used to write the dead letter of a call that succeeds after its saga has abandoned it. */
   readonly lanes: Pick<
     LaneStore,

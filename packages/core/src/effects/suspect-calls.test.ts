@@ -9,6 +9,7 @@ import { effectWrite } from "../testing/fixtures/stores/commit-makers.ts";
 import { emptyMemoryStores } from "../testing/fixtures/stores/memory-contract-stores.ts";
 import { manualClock } from "../testing/kit/manual-clock.ts";
 import { createEffectRunner } from "./effect-runner.ts";
+import { createGateKeeper } from "./gates/gate-keeper.ts";
 
 const unused = () => Promise.reject(new Error("only sagas need the lane store"));
 const SECOND_MS = 1_000;
@@ -45,6 +46,12 @@ function setUp(attemptsMax = 5) {
     releaseEffects: async (ids) => void log.push(`${ids} given back`),
   };
   const runner = createEffectRunner({
+    gates: createGateKeeper({
+      store: emptyMemoryStores().gates,
+      isEnabled: () => false,
+      nowMs: Date.now,
+      logger: silentLogger,
+    }),
     env: testPlanEnvironment([machine]),
     intake,
     lanes: { ...lanes, load: unused, commit: unused },

@@ -1,7 +1,12 @@
 import type { CallRetries } from "../charts/logic.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { ServicePolicy } from "../projects/project.ts";
-import { BACKOFF_CAP_MS, DEFAULT_BACKOFF_MS, DEFAULT_TIMEOUT_MS } from "../sagas/retry-policy.ts";
+import {
+  BACKOFF_CAP_MS,
+  DEFAULT_BACKOFF_MS,
+  DEFAULT_RETRY,
+  DEFAULT_TIMEOUT_MS,
+} from "../sagas/retry-policy.ts";
 
 const DOUBLINGS_MAX = 20;
 /** Default attempts for side-effect actions, and for calls whose failure the chart does not handle. */
@@ -26,6 +31,8 @@ export interface EffectPolicy {
   readonly backoffMs: number;
   /** A retry policy that replaces the default exponential backoff. */
   readonly retry?: CallRetries;
+  /** Whether the number of attempts is the engine's choice, and the project has declared none. */
+  readonly isDefault: boolean;
 }
 
 /** The sources of a service's policy. */
@@ -49,16 +56,21 @@ export function effectPolicyOf(
   const { timeoutMs = byLogic, backoffMs = DEFAULT_BACKOFF_MS } = declared;
   const isDeclared = declared.attemptsMax !== undefined || declared.backoffMs !== undefined;
   const retry = declared.retry ?? (isDeclared ? undefined : ofLogic);
-  if (retry !== undefined) return { timeoutMs, backoffMs, attemptsMax: retry.maxAttempts, retry };
+  if (retry !== undefined) {
+    const isDefault = retry === DEFAULT_RETRY;
+    return { timeoutMs, backoffMs, attemptsMax: retry.maxAttempts, retry, isDefault };
+  }
   const byDefault = chartHandlesErrors ? 1 : UNHANDLED_ATTEMPTS_MAX;
-  return { timeoutMs, backoffMs, attemptsMax: declared.attemptsMax ?? byDefault };
+  const attemptsMax = declared.attemptsMax ?? byDefault;
+  return { timeoutMs, backoffMs, attemptsMax, isDefault: !isDeclared && !chartHandlesErrors };
 }
 
 /** The most retry delays that are summed individually. Backoff reaches its cap long before this many retries. */
 const WAITS_SUMMED_MAX = 100;
 
 /**
- * The longest time until a call's outcome reaches its chart, assuming that a worker starts each attempt when it is due.
+ * The longest time until a call's outcome reaches its chart, assuming that a worker starts each attempt when it is due, and
+ * that the call waits for no outage or pause.
  */
 export function longestCallMs(policy: EffectPolicy): number {
   if (policy.attemptsMax === Infinity)

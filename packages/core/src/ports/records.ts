@@ -254,6 +254,8 @@ export interface OpenCall extends EffectRecord {
   readonly status: "pending" | "dead";
   /** Set if an attempt has failed or is pending, and the next attempt or lookup is not due yet. */
   readonly isInBackoff?: true;
+  /** Set while the call waits for its service. It need not have been attempted. */
+  readonly waitsFor?: "outage" | "pause";
 }
 
 /** A service call as it was at an earlier revision. */

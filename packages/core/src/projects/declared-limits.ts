@@ -26,10 +26,10 @@ export function withDeclaredLimits(
     const unknown = Object.keys(limit).some(
       (key) => !["concurrency", "rate", "perKey"].includes(key),
     );
-    if (unknown || !hasLimits(policy))
+    if (unknown || (name === undefined && !hasLimits(policy)))
       throw new InvalidProjectError(
         field,
-        `needs 'concurrency', 'rate' or 'perKey' in the limit of '${src}', and takes only 'name' besides`,
+        `needs 'name', 'concurrency', 'rate' or 'perKey' in the limit of '${src}', and takes nothing else`,
       );
     requireMachineSettings(field, { services: { [src]: policy } });
     if (!hasLimits(own[src])) services.set(src, { ...own[src], ...policy });
@@ -38,11 +38,6 @@ export function withDeclaredLimits(
     if (policy.limitName === undefined) continue;
     const at = `${field}.services.${src}.limitName`;
     requireName(at, policy.limitName);
-    if (!hasLimits(policy))
-      throw new InvalidProjectError(
-        at,
-        "needs the limit's 'concurrency', 'rate' or 'perKey' beside it",
-      );
     services.set(src, { ...policy, limitProject: project });
   }
   const previous = machine.previous?.map((one, at) =>

@@ -73,6 +73,7 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
       env: parts.env,
       prepareCharts: parts.prepareCharts,
       store: stores.effects,
+      gates: parts.gates,
       lanes: stores.lanes,
       intake: stores.intake,
       findOpenCalls: async (instance) => (await stores.commands.findWork(instance)).calls,

@@ -1,5 +1,6 @@
 import { choreographyOfProject } from "../choreography/choreography-of-project.ts";
 import type { WatchedRelay } from "../dispatcher/relays/relay-runner.ts";
+import { createGateKeeper, type GateKeeper } from "../effects/gates/gate-keeper.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
 import { watchBusyReplies } from "../kernel/busy-watch.ts";
 import { type Clock, systemTimers, type Timers } from "../kernel/clock.ts";
@@ -49,6 +50,7 @@ export interface EngineParts {
   readonly env: PlanEnvironment;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
+  readonly gates: GateKeeper;
   readonly relays: ReadonlyMap<string, WatchedRelay>;
   /** The project's dead-letter sources, which the caller must close. */
   readonly sources: ProjectSources;
@@ -66,6 +68,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const canKeepEvents = (): boolean => stores.canKeepEvents();
   const env = { ...createPlanEnvironment(options, stores.charts), canKeepEvents };
   const nowMs = (): number => env.clock.now().getTime();
+  const gates = createGateKeeper({ store: stores.gates, isEnabled: canKeepEvents, nowMs, logger });
   const relays = new Map(
     project.relays?.map((relay) => [relay.name, { ...relay, busyWatch: watchBusyReplies(nowMs) }]),
   );
@@ -104,6 +107,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
       routes: project.routes,
       findSource: sources.find,
     },
+    gates,
     relays,
     runSchedules: () => runSchedules(stores.schedule, project, env, logger),
   };

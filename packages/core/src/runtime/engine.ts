@@ -258,6 +258,9 @@ export function createEngineWith(
     logger,
     "service calls could not be claimed",
   );
+  const syncGates = async (): Promise<void> => {
+    if (await parts.gates.sync()) claims.runIn(0);
+  };
   const commands = createCommandPoller({
     ...operations,
     logger,
@@ -320,6 +323,7 @@ export function createEngineWith(
       "abandoned calls could not be checked",
     ),
     balances,
+    every(timings.claimMs, syncGates, logger, "gates and pauses could not be read"),
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
@@ -365,6 +369,7 @@ export function createEngineWith(
       logger.warn("the project may be misconfigured", { problem });
     await registration.register();
     await sealGuard.check();
+    await parts.gates.sync(); // before the first call, which a pause may forbid
     dispatcher.start(effects);
     const hasChildSagas = options.project.machines.some(
       ({ logic }) => logic.children !== undefined,

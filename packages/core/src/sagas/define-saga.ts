@@ -5,13 +5,11 @@ import type {
   SagaBuilder,
   SagaOptions,
 } from "./builder-types.ts";
-import { RetryPolicy } from "./retry-policy.ts";
+import { DEFAULT_RETRY } from "./retry-policy.ts";
 import { builderWithRules } from "./saga-builder.ts";
 import type { SagaEvent } from "./saga-types.ts";
 import type { StepDefaults } from "./step-defaults.ts";
 import type { IfNotJson, Loaded } from "./stored-types.ts";
-
-const TEN_MINUTES = new RetryPolicy({ maxElapsedMs: 600_000, baseMs: 500 });
 
 const OPTIONS: SagaOptions<unknown, never> = {
   unrecognizedErrors: "unknown",
@@ -20,8 +18,8 @@ const OPTIONS: SagaOptions<unknown, never> = {
 };
 
 const DEFAULTS: StepDefaults = {
-  retry: TEN_MINUTES,
-  compensateRetry: TEN_MINUTES,
+  retry: DEFAULT_RETRY,
+  compensateRetry: DEFAULT_RETRY,
   pauseOn: "retryable-error",
 };
 
@@ -31,9 +29,9 @@ type AnyEvent = { readonly type: string; readonly [field: string]: unknown };
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
  * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
- * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
- * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
- * results that `publishResults` names.
+ * fails the saga, which then compensates. During an outage, calls wait until their service answers again. Any other failure,
+ * such as a bug, pauses the saga. Your `defaults` are merged with these by key. A cancellation ends a paused step without
+ * sending it again. The end event carries only the results that `publishResults` names.
  *
  * @typeParam Schema - the type of the `input` schema, which gives the input its type; needed only to declare `Event`
  * @param name - the machine id, which also prefixes the event types that the saga publishes
@@ -47,9 +45,9 @@ export function defineSaga<Schema, Event extends SagaEvent = AnyEvent>(
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
  * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
- * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
- * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
- * results that `publishResults` names.
+ * fails the saga, which then compensates. During an outage, calls wait until their service answers again. Any other failure,
+ * such as a bug, pauses the saga. Your `defaults` are merged with these by key. A cancellation ends a paused step without
+ * sending it again. The end event carries only the results that `publishResults` names.
  *
  * @typeParam Input - the data that starts the saga, if JSON changes its type: steps read a `Date` as a string
  * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`
@@ -64,9 +62,9 @@ export function defineSaga<Input, Event extends SagaEvent = AnyEvent>(
  * Start declaring a saga: services are called in sequence and, on failure, compensated in reverse order.
  *
  * Calls and compensations are retried for ten minutes, with 30 seconds per attempt. A call that throws `NonRetryableError`
- * fails the saga, which then compensates. Any other failure, such as a bug or a longer outage, pauses it. Your `defaults` are
- * merged with these by key. A cancellation ends a paused step without sending it again. The end event carries only the
- * results that `publishResults` names.
+ * fails the saga, which then compensates. During an outage, calls wait until their service answers again. Any other failure,
+ * such as a bug, pauses the saga. Your `defaults` are merged with these by key. A cancellation ends a paused step without
+ * sending it again. The end event carries only the results that `publishResults` names.
  *
  * @typeParam Input - the data that starts the saga
  * @typeParam Event - the events that the saga waits for, with their payload fields next to `type`

@@ -132,6 +132,9 @@ export class RetryPolicy {
   }
 }
 
+/** The retries of the calls of `defineSaga`. A call with any other policy does not wait out an outage. */
+export const DEFAULT_RETRY: RetryPolicy = new RetryPolicy({ maxElapsedMs: 600_000, baseMs: 500 });
+
 /** The usual cap would shorten even the first delay of a slow policy, which instead gets room to double five times. */
 function defaultCapMs(baseMs: number): number {
   return baseMs > 30_000 ? Math.min(baseMs * 32, Number.MAX_VALUE) : 30_000;

@@ -135,8 +135,11 @@ export function boundedQueue(connections: RabbitConnections, queue: string): Bou
           channel.assertQueue(queue, optionsOf(type, overflowQueueNameOf(type))),
         );
         known = type;
-        if (isExpected)
-          report(`all since the last read of queue '${queue}', which had expired or was deleted`);
+        // The gap lasts until the new queue is bound. If binding fails, no later inspection would see the gap.
+        await forEachKey("bindQueue").finally(() => {
+          if (isExpected)
+            report(`all since the last read of queue '${queue}', which had expired or was deleted`);
+        });
       }
       hasExisted = true;
       const { messageCount } = await ask((channel) =>

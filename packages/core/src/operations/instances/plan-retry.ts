@@ -102,7 +102,8 @@ function stepBackoffs({ instance, lookup, work }: ActionContext): readonly Backo
 
 function callBackoffs({ work }: ActionContext): readonly Backoff[] {
   return work.calls
-    .filter(({ kind, isInBackoff, pending }) => isInBackoff && (kind === "invoke" || pending))
+    .filter(({ isInBackoff, waitsFor }) => (waitsFor ? waitsFor === "outage" : isInBackoff))
+    .filter(({ kind, pending }) => kind === "invoke" || pending)
     .map(({ id: effectId, token, kind, src, ref, idempotencyKey, pending }) => ({
       isPending: pending !== undefined,
       call: { kind, src, ref, idempotencyKey },
@@ -119,6 +120,12 @@ function retryFinding(situation: ActionContext, backoffs: readonly Backoff[]): F
   if (backoffs.length === 0) return finding("Retry", "refusal", whyNothingWaits(situation));
   if (backoffs.every(({ isPending }) => isPending))
     return finding("Pending call", "fine", "this asks the provider now, and sends nothing again");
+  if (situation.work.calls.some(({ waitsFor }) => waitsFor === "outage"))
+    return finding(
+      "Retry",
+      "fine",
+      "this tests the unavailable service now, with one call at a time",
+    );
   const detail = "the next attempt starts early, and counts towards the limit of attempts";
   return finding("Retry", "fine", detail);
 }
@@ -131,6 +138,9 @@ function whyNothingWaits({ lookup, instance, work: { calls, timers } }: ActionCo
   const dead = calls.find(({ status }) => status === "dead");
   if (dead !== undefined)
     return `'${callLabel(dead.ref)}' has stopped retrying: resume the instance`;
+  const held = calls.find(({ waitsFor }) => waitsFor === "pause");
+  if (held !== undefined)
+    return `the service of '${callLabel(held.ref)}' is paused: resume the service`;
   const paused = lookup.kind === "found" && findPausedRequest(lookup.runtime, instance)?.request;
   if (paused) return `'${paused.step}' has stopped retrying: resume the instance`;
   const [child] = calls.flatMap(({ call }) => awaitedChildOf(call.progress) ?? []);

@@ -96,6 +96,7 @@ export async function runRound(
       !(await context.stock.refill()) &&
       !(await readWaitingTimers()) &&
       !(await context.claimCalls(shards)) &&
+      !(context.parts.gates.hasNews() && (await context.parts.gates.sync())) &&
       !(await runSuspectCall(context))
     ) {
       return;
@@ -113,6 +114,7 @@ async function loadDueWork(context: RoundContext, tally: Tally): Promise<readonl
   await effects.renew(lanes.heldEffectIds());
   await effects.releaseCallbacksOutside(shards);
   await effects.decideAbandoned();
+  await context.parts.gates.sync();
   await context.startLostCalls();
   await stock.take();
   await timers.read(shards);

@@ -11,8 +11,12 @@ export function endBackoffs(
   for (const settlement of settlements) {
     if (settlement.kind === "effect-due") {
       const row = db.effects.get(settlement.effectId);
-      if (row?.status === "pending" && String(row.token) === settlement.token)
-        putEffect(db, { ...row, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
+      if (row?.status !== "pending" || String(row.token) !== settlement.token) continue;
+      putEffect(db, { ...row, dueAtMs: Math.min(row.dueAtMs, db.nowMs()) });
+      // A call that waits at a closed gate becomes its probe.
+      const key = keyOf(row.project, row.gate?.target ?? "", row.gate?.part ?? "");
+      const gate = db.gates.get(key);
+      if (gate !== undefined) db.gates.put(key, { ...gate, probeId: row.id });
     } else if (settlement.kind === "timer-due") {
       const key = keyOf(machineId, subject, settlement.ref);
       const row = db.timers.get(key);

@@ -15,7 +15,7 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
   const listPaused = (): readonly string[] =>
     db.pauses
       .rows()
-      .filter((row) => row.project === project && (row.endsAtMs ?? Infinity) > db.nowMs())
+      .filter((row) => row.project === project && isPaused(db, project, row.target))
       .map(({ target }) => target);
 
   const listWaiting = (): (EffectRow & { readonly gate: GateKey })[] =>
@@ -84,4 +84,9 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
 
     resume: async (target) => db.transaction(() => void db.pauses.remove(keyOf(project, target))),
   };
+}
+
+export function isPaused(db: MemoryDatabase, project: string, target: string): boolean {
+  const pause = db.pauses.get(keyOf(project, target));
+  return pause !== undefined && (pause.endsAtMs ?? Infinity) > db.nowMs();
 }

@@ -1,6 +1,7 @@
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { lateOutputsOf } from "../../../ports/late-output.ts";
 import type { EarlierCall, InstanceWork, OpenCall } from "../../../ports/records.ts";
+import { isPaused } from "../effects/memory-gate-store.ts";
 import { PAUSED_DUE_AT_MS } from "../effects/put-effect.ts";
 import { toEffectRecord } from "../effects/to-effect-record.ts";
 import { toTimerRecord } from "../lanes/to-timer-record.ts";
@@ -20,6 +21,12 @@ export function findWork(db: MemoryDatabase, project: string, key: InstanceKey):
       ...toEffectRecord(db, row),
       status: row.status as OpenCall["status"],
       ...(isInBackoff(db, row) && { isInBackoff: true as const }),
+      ...(row.status === "pending" &&
+        row.gate && {
+          waitsFor: isPaused(db, row.project, row.gate.target)
+            ? ("pause" as const)
+            : ("outage" as const),
+        }),
     }));
   const letters = db.letters
     .rows()

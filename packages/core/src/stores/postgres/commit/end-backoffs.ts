@@ -1,10 +1,16 @@
 import type { Settlement } from "../../../ports/step-commit.ts";
 import type { Statement } from "../statement.ts";
 
+/** A call that waits at a closed gate becomes its probe. */
 const MAKE_EFFECTS_DUE = `
+  WITH due AS (
   UPDATE sagascope.effect e SET due_at = least(e.due_at, clock_timestamp())
   FROM unnest($1::bigint[], $2::bigint[]) AS s (id, token)
-  WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL`;
+  WHERE e.id = s.id AND e.token = s.token AND e.finished_at IS NULL
+  RETURNING e.id, e.project, e.gate, e.gate_part
+  )
+  UPDATE sagascope.service_gate g SET probe_id = due.id
+  FROM due WHERE (g.project, g.target, g.part) = (due.project, due.gate, due.gate_part)`;
 
 const MAKE_TIMERS_DUE = `
   UPDATE sagascope.timer t SET due_at = least(t.due_at, clock_timestamp())

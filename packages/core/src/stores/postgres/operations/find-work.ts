@@ -20,7 +20,10 @@ const IS_OWN = "machine_id = k.machine_id AND subject = k.subject";
 export const WORK = `json_build_object(
   'calls', ${rowsOf(`
     SELECT ${EFFECT_COLUMNS},
-           status = 'pending' AND leased_by IS NULL AND due_at > clock_timestamp() AND due_at < '${PAUSED_DUE_AT}' AS is_delayed
+           status = 'pending' AND leased_by IS NULL AND due_at > clock_timestamp() AND due_at < '${PAUSED_DUE_AT}' AS is_delayed,
+           CASE WHEN status = 'pending' AND gate IS NOT NULL THEN coalesce((
+             SELECT 'pause' FROM sagascope.service_pause p
+             WHERE p.project = e.project AND p.target = e.gate AND (p.ends_at > clock_timestamp()) IS NOT FALSE), 'outage') END AS waits_for
     FROM sagascope.effect e WHERE ${IS_OWN} AND status IN ('pending', 'dead') AND ${IS_MEANT_CALL} ORDER BY e.id`)},
   'timers', ${rowsOf(`
     SELECT ${TIMER_COLUMNS} FROM sagascope.timer WHERE ${IS_OWN} AND k.call_key IS NULL ORDER BY due_at, ref`)},
@@ -37,7 +40,10 @@ const FIND_WORK = `SELECT ${WORK} AS work FROM (VALUES ($1::text, $2::text, $3::
 
 /** In JSON, a `bigint` is a number. */
 export interface WorkRow {
-  readonly calls: readonly (EffectRow & { readonly is_delayed: boolean })[];
+  readonly calls: readonly (EffectRow & {
+    readonly is_delayed: boolean;
+    readonly waits_for: OpenCall["waitsFor"] | null;
+  })[];
   readonly timers: readonly TimerRow[];
   readonly letters: readonly (Omit<LetterRow, "sealed"> & { readonly sealed: string | null })[];
   readonly cause: string | null;
@@ -78,6 +84,7 @@ export function toWork({ calls, timers, letters, cause }: WorkRow): InstanceWork
       ...toEffect({ ...row, id: String(row.id), token: String(row.token) }),
       status: row.status as OpenCall["status"],
       ...(row.is_delayed && (row.errors.length > 0 || row.pending) && { isInBackoff: true }),
+      ...(row.waits_for && { waitsFor: row.waits_for }),
     })),
     timers: timers.map(toTimer),
     letters: letters.map(({ sealed, effect_id, ...row }) =>

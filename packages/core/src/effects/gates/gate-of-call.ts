@@ -1,0 +1,61 @@
+import { isCallback } from "../../instances/actors/actor-call.ts";
+import { ownerOfCall } from "../../ledger/entries/ledger-of.ts";
+import {
+  type MachineCatalog,
+  type MachineRuntime,
+  versionOf,
+} from "../../planner/machines/machine-runtime.ts";
+import { itemGroupOf } from "../../planner/saga/item-groups.ts";
+import { isLimitQueue } from "../../ports/call-limits.ts";
+import type { EffectPolicy } from "../../ports/effect-policy.ts";
+import { type GateKey, limitTarget, serviceTarget } from "../../ports/gates.ts";
+import type { EffectRecord } from "../../ports/records.ts";
+import { pausesOnAnyError, pausesOnOutage } from "../../sagas/error-policies.ts";
+
+/** The gate of a call's service. */
+export interface CallGate extends GateKey {
+  /** The targets whose pause holds the call. */
+  readonly targets: readonly string[];
+  /** Whether the call waits out an outage. If not, only a pause holds it. */
+  readonly waitsOutOutage: boolean;
+}
+
+/** Undefined for work that sends no request to a service: an action, a callback, or the group of a `forEach`. */
+export function gateOfCall(
+  machines: MachineCatalog,
+  effect: EffectRecord,
+  policy: EffectPolicy,
+): CallGate | undefined {
+  const { kind, call, machineId, src, queue } = effect;
+  if (kind !== "invoke" || isCallback(call) || call.actor?.kind === "message") return undefined;
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing" || itemGroupOf(lookup.runtime, src)) return undefined;
+  const { saga, definition } = lookup.runtime;
+  const { step, isCompensation } = saga
+    ? ownerOfCall(saga, effect)
+    : { step: src, isCompensation: false };
+  const own = serviceTarget(machineId, step);
+  const { limitName, perKey } = definition.services?.[src] ?? {};
+  const target = limitName === undefined ? own : limitTarget(limitName);
+  const parts = [
+    target !== own && own,
+    isCompensation && "compensation",
+    perKey && isLimitQueue(queue) && queue,
+  ];
+  return {
+    target,
+    part: parts.filter(Boolean).join(" "),
+    targets: target === own ? [own] : [own, target],
+    waitsOutOutage:
+      policy.isDefault && (!saga || isCompensation || pausesOnFailure(lookup.runtime, step)),
+  };
+}
+
+/** Whether an outage would make a dead letter of a saga's step, because the step declares no other way to go on. */
+function pausesOnFailure({ saga, definition }: MachineRuntime, name: string): boolean {
+  const step = saga?.calls.get(name);
+  if (step === undefined || step.tolerate !== undefined || step.continueOn === "any-error")
+    return false;
+  const pauseOn = definition.logic.steps?.[name]?.pauseOn;
+  return step.isAfterPivot || pausesOnOutage(pauseOn) || pausesOnAnyError(pauseOn);
+}
