@@ -7,7 +7,7 @@ import { isPendingError } from "../kernel/pending-error.ts";
 import { describeThrown } from "../kernel/thrown.ts";
 import { type Asked, decideEnding, decideKey } from "../ledger/key-decision.ts";
 import { type KeyHistory, keyHistoryOf } from "../ledger/key-history.ts";
-import { wasTurnedAway } from "../ledger/key-statements.ts";
+import { wasTurnedAway, wasUnsent } from "../ledger/key-statements.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
 import {
   bugOf,
@@ -19,6 +19,7 @@ import {
   withBug,
 } from "../planner/errors.ts";
 import { isItem } from "../planner/saga/item-groups.ts";
+import { keyFactsOfEffect } from "../planner/saga/key-policy.ts";
 import { ItemStoppedError } from "../planner/saga/plan-item-result.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { isEnding } from "../ports/ending-calls.ts";
@@ -32,6 +33,12 @@ import { CallNotMadeError, LookupFailedError, LookupPendingError } from "./error
 import { abortIfDue, type StillPending } from "./pending-calls.ts";
 import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
+
+/**
+ * The part of its lifetime that a key may lose to attempts that failed to connect. A smaller part would make a long outage
+ * write more notes.
+ */
+const UNSENT_PART_MAX = 0.05;
 
 /** An attempt of a call whose key has expired, or whose step has a lookup or once did. */
 export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
@@ -51,15 +58,42 @@ export function needsHistory(effect: EffectRecord, facts: KeyFacts, nowMs: numbe
   const isRepeated = deaths > 0 || commandId !== undefined;
   if (facts.hasLookup || call.hasLookup || errors.some((one) => one.hasLookup))
     return isRepeated || errors.length > 0;
+  const ageMs = nowMs - (effect.startedAtMs ?? nowMs);
+  if (errors.length > 0 && errors.every(wasUnsent) && needsUnsentNote(ageMs, facts)) return true;
   // Ordinary retries need no read. Half of the default lifetime is the margin for a worker's clock.
-  const isYoung = nowMs - (effect.startedAtMs ?? nowMs) < DEFAULT_KEY_LIFETIME_MS / 2;
+  const isYoung = ageMs < DEFAULT_KEY_LIFETIME_MS / 2;
   if (facts.lifetimeMs === undefined && commandId === undefined && isYoung) return false;
   const canExpire = (facts.lifetimeMs ?? 0) < UNLIMITED_LIFETIME_MS;
   return canExpire && (isRepeated || !errors.every(wasTurnedAway));
 }
 
-/** Read what is known of a call's key, including the answer of the operator who has asked for this attempt. */
+/** @param lostMs - how much of its lifetime an unsent key would have used if the next attempt connected */
+function needsUnsentNote(lostMs: number, { lifetimeMs }: KeyFacts): boolean {
+  return lostMs > (lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS) * UNSENT_PART_MAX;
+}
+
+/**
+ * Read what is known of a call's key before an attempt. If no attempt has reached the provider yet, record that first: an
+ * error says only when its attempt ended, and a crash leaves none, so neither shows when the key's lifetime began.
+ */
 export async function loadKeyHistory(
+  deps: CallRunDependencies,
+  effect: EffectRecord,
+  control: CallControl,
+): Promise<KeyHistory | undefined> {
+  const history = await readKeyHistory(deps, effect, control);
+  if (!history?.isUnsent || isEnding(effect) || effect.call.asks) return history;
+  const untilMs = history.firstSentAtMs + history.ageMs;
+  if (needsUnsentNote(untilMs - history.lifeStartMs, keyFactsOfEffect(deps.env.machines, effect))) {
+    const at = deps.env.clock.now().toISOString();
+    const note: KeyNote = { kind: "unsent", untilMs, after: effect.errors.length, at };
+    await whenAvailable(control.signal, () => deps.store.recordKeyNote(effect.id, note));
+  }
+  return history;
+}
+
+/** The history includes the answer of the operator who has asked for this attempt. */
+async function readKeyHistory(
   { lanes, store }: CallRunDependencies,
   effect: EffectRecord,
   { signal }: CallControl,

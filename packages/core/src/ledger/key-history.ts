@@ -9,9 +9,14 @@ export interface KeyHistory extends KeyOutcome {
   /** Unlike in a {@link KeyOutcome}, this includes a success whose result was lost; see {@link hasLostResult}. */
   readonly hasSucceeded: boolean;
   readonly statements: readonly KeyStatement[];
+  /** When its first attempt began, even if that failed to connect. It never changes, and no request precedes it. */
   readonly firstSentAtMs: number;
   readonly ageMs: number;
-  /** How much of its lifetime it has used. An operator's check starts the lifetime again. */
+  /** Whether no attempt has reached the provider. */
+  readonly isUnsent: boolean;
+  /** The latest time at which the provider is known not to have had the key. An operator's check starts the lifetime again. */
+  readonly lifeStartMs: number;
+  /** How much of its lifetime it has used; 0 while it is unsent. */
   readonly lifeMs: number;
   /**
    * Whether an attempt succeeded, or was not turned away. An error that is only assumed to have had no effect counts too,
@@ -60,7 +65,6 @@ export function keyHistoryOf(
   const { isRefused } = outcome;
   const hasSucceeded = outcome.hasSucceeded || (!isRefused && hasLostResult(sent));
   const attempts = statements.filter((one) => one.kind === "attempt");
-  const check = hasSucceeded ? undefined : statements.findLast((one) => one.kind === "checked");
   const result = statements
     .filter((one) => one.kind === "response" || one.kind === "lookup")
     .find(({ hasResult }) => hasResult && hasSucceeded);
@@ -68,14 +72,29 @@ export function keyHistoryOf(
   const accepted = statements.findLastIndex((one) => one.kind === "accepted");
   const isInDoubt =
     isKept || accepted >= 0 || attempts.some((one) => one.outcome === "unconfirmed");
+  const mayHaveTakenEffect = hasSucceeded || (isInDoubt && !isRefused);
+  const isUnsent =
+    !mayHaveTakenEffect &&
+    !isRefused &&
+    attempts.length > 0 &&
+    attempts.every((one) => one.isUnsent) &&
+    !statements.some((one) => one.kind === "lookup" && one.found === "pending");
+  const check = statements.findLast((one) => one.kind === "checked");
+  const unsent = isKept ? undefined : statements.findLast((one) => one.kind === "unsent");
+  // A success may have come from any attempt, whatever was believed of it.
+  const lifeStartMs = hasSucceeded
+    ? firstSentAtMs
+    : Math.max(firstSentAtMs, check?.atMs ?? 0, unsent?.untilMs ?? 0);
   return {
     ...outcome,
     hasSucceeded,
     statements,
     firstSentAtMs,
     ageMs,
-    lifeMs: check === undefined ? ageMs : Math.min(ageMs, firstSentAtMs + ageMs - check.atMs),
-    mayHaveTakenEffect: hasSucceeded || (isInDoubt && !isRefused),
+    isUnsent,
+    lifeStartMs,
+    lifeMs: isUnsent ? 0 : firstSentAtMs + ageMs - lifeStartMs,
+    mayHaveTakenEffect,
     isAccepted:
       accepted > statements.findLastIndex(deniesEffect) && !outcome.hasSucceeded && !isRefused,
     hasResult: result !== undefined,

@@ -24,7 +24,11 @@ export type KeyStatement =
       readonly outcome: "unconfirmed" | "turned-away" | "declined";
       /** Whether its code had a lookup, and so sent the reference that the lookup searches for. */
       readonly hasLookup: boolean;
+      /** See {@link wasUnsent}. */
+      readonly isUnsent?: true;
     }
+  /** No attempt had reached the provider by this time. */
+  | { readonly kind: "unsent"; readonly untilMs: number }
   /** The key was not sent, because it had expired. */
   | { readonly kind: "withheld" }
   /** The provider has accepted the call, and will finish it later. */
@@ -124,11 +128,13 @@ function statementOfError(error: ErrorRecord): KeyStatement {
   if (code === "KEY_EXPIRED") return { kind: "withheld" };
   const ofRefusal = refusal === "definite" ? "declined" : "turned-away";
   const outcome = wasTurnedAway(error) ? ofRefusal : "unconfirmed";
-  return { kind: "attempt", outcome, hasLookup: error.hasLookup ?? ONLY_ASKED.includes(code) };
+  const hasLookup = error.hasLookup ?? ONLY_ASKED.includes(code);
+  return { kind: "attempt", outcome, hasLookup, ...(wasUnsent(error) && { isUnsent: true }) };
 }
 
 function statementOfNote(note: KeyNote): readonly KeyStatement[] {
   if (note.kind === "checked") return [{ kind: "checked", atMs: Date.parse(note.checkedAt) }];
+  if (note.kind === "unsent") return [{ kind: "unsent", untilMs: note.untilMs }];
   if (note.kind === "accepted") return [{ kind: "accepted" }];
   if (note.kind !== "lookup") return [];
   const { found, result, at } = note;
@@ -139,6 +145,28 @@ function statementOfNote(note: KeyNote): readonly KeyStatement[] {
 /** Whether the service, and not an operator, gave the call's result. */
 export function hasServiceResult({ status, isSupplied }: PastCall): boolean {
   return status === "done" && !isSupplied;
+}
+
+/** The codes of attempts that the engine did not make. They had no effect, and say nothing about earlier attempts. */
+const NOT_MADE: readonly unknown[] = [
+  "CALL_NOT_MADE",
+  "UNKNOWN_SERVICE",
+  "LIMIT_KEY",
+  "SAGA_TOO_LARGE",
+  "STEP_CONTRADICTED",
+];
+
+/** Whether an error is that of an attempt which the engine did not make. */
+export function wasNotMade({ code }: ErrorRecord): boolean {
+  return NOT_MADE.includes(code);
+}
+
+/**
+ * Whether an error shows that its attempt never reached the provider. A failure to connect does so only if it is known to be
+ * that of the call's request, and not, for example, that of a database which the step writes to afterwards.
+ */
+export function wasUnsent(error: ErrorRecord): boolean {
+  return wasTurnedAway(error) && (error.isUnsent === true || wasNotMade(error));
 }
 
 /** Whether an error shows that its attempt had no effect. */

@@ -1,6 +1,6 @@
 import type { DeadLetterReason, ErrorRecord } from "../dead-letters/letter.ts";
 import { parseTagged } from "../kernel/json-text.ts";
-import { wasNotMade } from "../ledger/entries/call-attempts.ts";
+import { wasNotMade } from "../ledger/key-statements.ts";
 import type { EffectRecord, InstanceRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import { concluded, concludedAudit } from "./conclude-call.ts";

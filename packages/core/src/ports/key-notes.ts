@@ -25,6 +25,8 @@ export type KeyNote = {
   | { readonly kind: "accepted" }
   /** An operator found that the key had had no effect, and had it sent again. */
   | { readonly kind: "checked"; readonly checkedAt: string }
+  /** No attempt with the key had reached the provider by this time, by the store's clock. */
+  | { readonly kind: "unsent"; readonly untilMs: number }
   /** The call was planned with a lookup, and is about to be sent by code that has none. */
   | { readonly kind: "without-lookup" }
 );

@@ -4,23 +4,9 @@ import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { EffectRecord, PastCall } from "../../ports/records.ts";
 import { type KeyOutcome, keyOutcomeOf } from "../key-history.ts";
-import { hasServiceResult } from "../key-statements.ts";
+import { hasServiceResult, wasNotMade } from "../key-statements.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
-
-/** The codes of attempts that the engine did not make. They had no effect, and say nothing about earlier attempts. */
-const NOT_MADE: readonly unknown[] = [
-  "CALL_NOT_MADE",
-  "UNKNOWN_SERVICE",
-  "LIMIT_KEY",
-  "SAGA_TOO_LARGE",
-  "STEP_CONTRADICTED",
-];
-
-/** Whether an error is that of an attempt which the engine did not make. */
-export function wasNotMade({ code }: ErrorRecord): boolean {
-  return NOT_MADE.includes(code);
-}
 
 /**
  * Combine the calls that share a key. Without any call, the outcome is unknown.
@@ -115,12 +101,14 @@ function mayHaveTakenEffect(call: PastCall): boolean {
   return !hasFailed || leavesDoubt(call);
 }
 
-/** A replay resets a call's counter, but keeps its errors. */
+/** A replay resets a call's counter, but keeps its errors. Both include the attempts that the engine ended without making them. */
 function countAttempts(call: PastCall): number {
-  return Math.max(
-    call.attempts,
-    call.errors.length + Number(hasServiceResult(call) || call.pending !== undefined),
+  const { attempts, errors, pending } = call;
+  const recorded = errors.length + Number(hasServiceResult(call) || pending !== undefined);
+  const notMade = errors.filter(
+    (error) => wasNotMade(error) || error.code === "KEY_EXPIRED",
   );
+  return Math.max(attempts, recorded) - notMade.length;
 }
 
 /** Releases before 0.3 did not record `outcomeUnknown`, so infer it from what they stored of each error. */
