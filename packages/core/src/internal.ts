@@ -216,6 +216,7 @@ export { isLimitQueue } from "./ports/call-limits.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
+export { CANCEL_AFTER_TIMER } from "./ports/cancel-after.ts";
 export { KEPT_TIMER_EVENT } from "./ports/kept-events.ts";
 export { type LastLookup, maskLastLookup } from "./ports/last-lookup.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";

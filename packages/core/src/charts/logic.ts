@@ -190,6 +190,8 @@ export interface MachineLogic {
   readonly pauseOn?: (error: unknown) => boolean;
   /** Set by `sagaBuilder`: the option as it was declared. Only a declared `unknown` is passed on to child sagas. */
   readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
+  /** Set by `sagaBuilder`: how long after its start a saga is cancelled. */
+  readonly cancelAfterMs?: number;
   /** Set by `defineSaga`: a saga that must compensate ends its dead-lettered calls without sending them again. */
   readonly endsDeadCalls?: true;
   /** Set by `sagaBuilder`: the calls that expand into one call per `forEach` item, by `invoke.src`. */

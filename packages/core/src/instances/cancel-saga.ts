@@ -27,6 +27,11 @@ export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boo
   return isJsonObject(context?.cancellation) && sagaOfMachine(machine) !== undefined;
 }
 
+/** Whether the cancellation that a saga has accepted is the one after its `cancelAfterMs`. */
+export function isCancelledAsOverdue(snapshot: JsonValue): boolean {
+  return valueAt(snapshot, "/context/cancellation/isOverdue") === true;
+}
+
 /** Whether a step ends a saga as cancelled: it was cancelled, and all its compensations have succeeded. */
 export function endsCancelled(machine: CompiledMachine, step: StepResult): boolean {
   return step.status === "done" && hasRolledBack(step) && isCancelling(machine, step.snapshot);
@@ -157,7 +162,7 @@ export function overruledCancellation(
   if (!saga || !(entered.includes(SAGA_STATES.completed) || whyTooLate(saga, snapshot)))
     return undefined;
   const { cancellation } = (before as JsonObject).context as JsonObject;
-  const { step: _step, ...payload } = cancellation as JsonObject;
+  const { step: _step, isOverdue: _isOverdue, ...payload } = cancellation as JsonObject;
   return { type: CANCEL_EVENT, payload };
 }
 
@@ -178,6 +183,7 @@ function cancellationOf(
       step,
       ...(typeof reason === "string" && { reason }),
       ...(scope === "abandon-pivot" && { isPivotAbandoned: true }),
+      ...(scope === "overdue" && { isOverdue: true }),
     },
   };
 }

@@ -8,9 +8,9 @@ export interface MachineEvent {
   readonly payload?: JsonValue;
   /**
    * Extends a cancellation: a parent's `undo` also applies to a saga that has completed, and an operator's
-   * `abandon-pivot` declares that the paused pivot had no effect.
+   * `abandon-pivot` declares that the paused pivot had no effect. `overdue` marks the cancellation after `cancelAfterMs`.
    */
-  readonly scope?: "undo" | "abandon-pivot";
+  readonly scope?: "undo" | "abandon-pivot" | "overdue";
   /** The actor that receives the event instead of the root. Only for XState machines. */
   readonly address?: ActorAddress;
   /** The id of the envelope that carried the event. Not visible to the chart. */

@@ -1,3 +1,5 @@
+import { isCancelAfterTimer } from "../ports/cancel-after.ts";
+import { findDueCancellation } from "./saga/cancel-after.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
@@ -34,6 +36,9 @@ export function planTimer(
   const lookup = env.machines.version(timer.machineId, instance.chartId);
   if (lookup.kind === "missing") return { outcome: "held", why: lookup.why };
   const { runtime } = lookup;
+  const isCancellation = isCancelAfterTimer(timer);
+  const event = isCancellation ? findDueCancellation(runtime, instance) : timerFired(timer);
+  if (event === undefined) return { outcome: "ignored", commit: settleOnly(timer, settlements) };
   if (timer.attempts >= (runtime.definition.attemptsMax ?? DEFAULT_ATTEMPTS_MAX)) {
     return deadLetterTimer(env, timer, instance, runtime, workersDied(env, timer));
   }
@@ -41,11 +46,11 @@ export function planTimer(
     const step =
       timer.event === KEPT_TIMER_EVENT
         ? expiryStep(runtime, instance, timer.ref)
-        : stepInstance(runtime.compiled, instance.snapshot, timerFired(timer));
+        : stepInstance(runtime.compiled, instance.snapshot, event);
     const cause = {
       kind: "timer" as const,
       id: timer.ref,
-      event: timer.label,
+      event: isCancellation ? event.type : timer.label,
       causeEventId: timer.causeEventId,
       causeDepth: timer.causeDepth,
       correlationId: correlationIdOf(timer, instance),

@@ -109,6 +109,8 @@ export type SagaRun = {
   readonly retried?: string;
   /** The id of the envelope that first asked for a cancellation. */
   readonly cancellationId?: string;
+  /** The saga's option at the start of the run, until the run has ended or passed its pivot. */
+  readonly cancelAfterMs?: number;
 };
 
 /** The run recorded in a snapshot. */

@@ -56,6 +56,11 @@ export interface SagaOptions<Input = never, KeyInput = unknown> {
    */
   readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
   /**
+   * Cancel the saga, as `client.cancel` does, if it has not finished this many milliseconds after its start was accepted. Time
+   * in the queue, in an outage and in a pause counts. It has no effect after the pivot. Default: never.
+   */
+  readonly cancelAfterMs?: number;
+  /**
    * Whether to publish `<saga>.<step>.completed` and `.skipped`. With `false`, the saga writes one row fewer per step.
    * It still publishes its commands, failures, compensations and end, and its history records every step. Default:
    * `true`.

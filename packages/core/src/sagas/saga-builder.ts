@@ -1,3 +1,4 @@
+import { cancelAfterLogic } from "./cancel-after-option.ts";
 import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -57,6 +58,7 @@ const SAGA_OPTIONS = [
     version: true,
     pauseOn: true,
     unrecognizedErrors: true,
+    cancelAfterMs: true,
     stepEvents: true,
     publishResults: true,
     defaults: true,
@@ -160,6 +162,7 @@ function createBuilder(
   const policies = {
     ...pauseLogic(sagaOptions.pauseOn),
     ...unrecognizedErrorLogic(sagaOptions.unrecognizedErrors),
+    ...cancelAfterLogic(sagaOptions.cancelAfterMs),
     ...(startEvent !== undefined && { startEvent }),
     ...(input && { inputSchema: input }),
   };

@@ -1,3 +1,4 @@
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import { addedFieldsOf } from "../../charts/added-fields.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
@@ -171,7 +172,7 @@ function workChangesOfMigration(
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);
   const isOpen = (ref: string) => work.calls.some((call) => call.ref === ref);
   const stays = (timer: { readonly ref: string; readonly label: string }) =>
-    isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref);
+    isRaise(timer) || isCancelAfterTimer(timer) || standing.timers.some(({ ref }) => ref === timer.ref);
   return {
     starts: standing.declared
       // A call that the old version also declared and that is no longer open has already finished, so it is not started

@@ -1,3 +1,5 @@
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
+import { cancelAfterTimer } from "../../planner/saga/cancel-after.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type ActiveWork, activeWorkOf } from "../../instances/active-work.ts";
 import { NO_OWNING_STATE, type PlannedTimer } from "../../instances/step-result.ts";
@@ -301,6 +303,7 @@ function planTimerAgain(situation: Resume, { letter, ref }: TargetOf<"timer">): 
 const RAISE = "raise.";
 
 function timerAgain(standing: ActiveWork, ref: string, label: string): PlannedTimer | undefined {
+  if (isCancelAfterTimer({ ref })) return cancelAfterTimer(0);
   if (label.startsWith(RAISE)) {
     return { ref, event: label.slice(RAISE.length), label, state: NO_OWNING_STATE, delayMs: 0 };
   }

@@ -1,3 +1,4 @@
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { ActiveWork, SnapshotCall } from "../../instances/active-work.ts";
 import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../../ports/records.ts";
 import { isFollowUp } from "./accepted-calls.ts";
@@ -43,14 +44,15 @@ export function unknownCalls({ standing, earlier }: Return): readonly SnapshotCa
 export function workChangesOfRewind(work: InstanceWork, target: Return): WorkChanges {
   const isSideEffectBefore = (call: OpenCall) =>
     call.kind === "action" && (call.revision <= target.revision || isFollowUp(call));
-  const isOld = (timer: TimerRecord) => isRaise(timer) && timer.revision <= target.revision;
+  const stays = (timer: TimerRecord) =>
+    isCancelAfterTimer(timer) || (isRaise(timer) && timer.revision <= target.revision);
   return {
     starts: waitedFor(target).map((call) => startedCall(target, call, false)),
     ends: work.calls.filter((call) => !isSideEffectBefore(call)),
     keeps: work.calls.filter(isSideEffectBefore),
     sets: target.standing.timers,
-    endsTimers: work.timers.filter((timer) => !isOld(timer)),
-    keepsTimers: work.timers.filter(isOld),
+    endsTimers: work.timers.filter((timer) => !stays(timer)),
+    keepsTimers: work.timers.filter(stays),
   };
 }
 
@@ -67,8 +69,9 @@ export function workChangesOfResume(work: InstanceWork, target: Return): WorkCha
       call.revision <= revision &&
       waited.some(({ ref, src }) => ref === call.ref && src === call.src));
   const isWanted = (timer: TimerRecord) =>
-    timer.revision <= revision &&
-    (isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref));
+    isCancelAfterTimer(timer) ||
+    (timer.revision <= revision &&
+    (isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref)));
   const keeps = work.calls.filter(continues);
   const keepsTimers = work.timers.filter(isWanted);
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);

@@ -1,3 +1,4 @@
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { ChartGraph } from "../../charts/graph.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
@@ -110,7 +111,9 @@ export function differingDelays(
   recorded: RecordedStep,
   { timers }: StepResult,
 ): readonly [Record<string, number>, Record<string, number>] | undefined {
-  const differing = recorded.timers.flatMap(({ ref, label, delayMs }) => {
+  // A run keeps the `cancelAfterMs` that it started with.
+  const ofChart = recorded.timers.filter((timer) => !isCancelAfterTimer(timer));
+  const differing = ofChart.flatMap(({ ref, label, delayMs }) => {
     const planned = timers.find((timer) => timer.ref === ref)?.delayMs;
     const isSame = planned !== undefined && Math.abs(planned - delayMs) <= PENDING_TOLERANCE_MS;
     return isSame ? [] : [{ label, delayMs, planned }];

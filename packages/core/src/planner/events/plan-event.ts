@@ -1,3 +1,4 @@
+import { findCancellationAtStart } from "../saga/cancel-after.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
 import { identityDigestOf } from "../../inbox/fingerprint.ts";
@@ -166,7 +167,10 @@ function planStep(
   const waiting = instance === undefined ? (work.preStartEvents ?? []) : [];
   const own = markedStep(arrival, decision, original !== undefined);
   const early = waiting.map((one) => one.event);
-  const step = receivePreStartEvents(runtime.compiled, own, early);
+  const first = receivePreStartEvents(runtime.compiled, own, early);
+  const { waitedMs = 0 } = delivery;
+  const overdue = !instance && findCancellationAtStart(runtime, first, waitedMs);
+  const step = overdue ? receivePreStartEvents(runtime.compiled, own, [...early, overdue]) : first;
   const answer =
     decision === "repeat"
       ? (original?.answer ?? "taken")
@@ -192,6 +196,7 @@ function planStep(
       receipt: work.receipt ? undefined : receiptOf(arrival, result),
       parent: parentCommandOf(envelope, delivery.topic)?.parent,
       keyTag: work.keyTag,
+      waitedMs,
     },
   );
   const preStartReceipts = waiting.flatMap(({ receipt }) => receipt ?? []);

@@ -12,11 +12,11 @@ type Position = Pick<InstanceRecord, "snapshot" | "states">;
 /** The settlements that keep the active steps that {@link mustStop} from starting another attempt or `forEach` item. */
 export function stopsOfStep(
   runtime: MachineRuntime,
-  instance: InstanceRecord | undefined,
+  subject: string,
   step: StepResult,
 ): readonly Settlement[] {
   const { compiled, saga, definition, machineId } = runtime;
-  if (instance === undefined || saga === undefined) return [];
+  if (saga === undefined) return [];
   const { children, keys } = definition.logic;
   if ((children ?? keys) === undefined && !isCancelling(compiled, step.snapshot)) return [];
   return [...saga.calls.values()]
@@ -24,7 +24,7 @@ export function stopsOfStep(
     .map(({ name: ref, src }) =>
       itemGroupOf(runtime, src) === undefined
         ? { kind: "effect-withdrawn", ref }
-        : { kind: "items-stopped", machineId, subject: instance.subject, ref },
+        : { kind: "items-stopped", machineId, subject, ref },
     );
 }
 

@@ -1,3 +1,5 @@
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
+import { valueAt } from "../../kernel/json-pointer.ts";
 import { type CompiledMachine, compileChart } from "../../charts/compile-chart.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
@@ -85,6 +87,10 @@ export async function replayInstance(
         ({ kept }) => kept?.timerRef === recorded.causeId,
       );
       if (isExpiry) return before;
+      if (before && isCancelAfterTimer({ ref: recorded.causeId })) {
+        const payload = valueAt(recorded.snapshot, "/context/cancellation") as JsonValue;
+        return stepInstance(machine, before.snapshot, { type: CANCEL_EVENT, payload, scope: "overdue" });
+      }
       const event = eventOf(engine, machine, recorded, effects, before);
       const sent = sentWith(engine, machine, recorded, before?.snapshot);
       if (event === undefined) return undefined;

@@ -3,6 +3,7 @@ import {
   deferredEventsOf,
   findInstance,
   heldBecause,
+  CANCEL_AFTER_TIMER,
   KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
   parentOf,
@@ -131,7 +132,7 @@ export async function getInstance(
           machineId,
           subject,
           dueAt: { lt: PAUSED_DUE_AT },
-          event: { not: KEPT_TIMER_EVENT },
+          event: { not: KEPT_TIMER_EVENT }, ref: { not: CANCEL_AFTER_TIMER },
         },
         select: {
           ref: true,

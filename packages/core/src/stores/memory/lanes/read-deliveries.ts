@@ -73,6 +73,7 @@ function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): Deli
     attempts,
     errors,
     dueInMs: Math.max(0, row.dueAtMs - db.nowMs()),
+    waitedMs: Math.max(0, db.nowMs() - row.storedAtMs),
   };
 }
 

@@ -1,5 +1,6 @@
 // The conditions of `STATUS_RULES` in memory. Their SQL counterparts are in `stores/postgres/instances`.
 
+import { isCancelAfterTimer } from "../../../ports/cancel-after.ts";
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import { deadEndsOf, handledEventsByState } from "../../../charts/dead-ends.ts";
 import { chartGraph } from "../../../charts/graph.ts";
@@ -161,7 +162,7 @@ function hasNoPendingWork({ calls, timers }: Member): boolean {
   const canAdvance = ({ dueAtMs, progress }: EffectRow): boolean =>
     dueAtMs < PAUSED_DUE_AT_MS || progress !== undefined;
   return (
-    timers.every(({ event }) => event === KEPT_TIMER_EVENT) &&
+    timers.every((timer) => timer.event === KEPT_TIMER_EVENT || isCancelAfterTimer(timer)) &&
     !calls.filter(isPending).some(canAdvance)
   );
 }

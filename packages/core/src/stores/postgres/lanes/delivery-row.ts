@@ -20,7 +20,8 @@ export const deliveryColumns = (bytesMax: string): string => `
     SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink) END,
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
-  ${waitsForTimer("d")}, d.event_seq`;
+  ${waitsForTimer("d")}, d.event_seq,
+  (date_part('epoch', statement_timestamp() - coalesce(d.scheduled_for, d.created_at)) * 1000)::bigint`;
 
 /**
  * Columns of a delivery's instance `i`, which follow {@link deliveryColumns}. A snapshot that is large or has references is left
@@ -46,7 +47,8 @@ const AT = {
   dueInMs: 12,
   waitsForTimer: 13,
   eventSeq: 14,
-  instance: 15,
+  waitedMs: 15,
+  instance: 16,
 } as const;
 
 /** Whether a row holds a delivery, as opposed to only the read's metadata. */
@@ -76,6 +78,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     attempts: Number(row[AT.attempts] ?? 0),
     errors: errors ? JSON.parse(errors) : [],
     dueInMs: Math.max(0, Number(row[AT.dueInMs] ?? 0)),
+    waitedMs: Math.max(0, Number(row[AT.waitedMs])),
     ...(row[AT.envelope] === null ? { isLarge: true } : {}),
     ...(row[AT.waitsForTimer] === "t" ? { waitsForTimer: true } : {}),
     instance: row.length > AT.instance ? instanceOf(row) : undefined,

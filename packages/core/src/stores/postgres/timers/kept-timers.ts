@@ -1,7 +1,8 @@
+import { CANCEL_AFTER_TIMER } from "../../../ports/cancel-after.ts";
 import { KEPT_TIMER_EVENT } from "../../../ports/kept-events.ts";
 
-/** Whether the timer `t` can move its instance. The timer of a kept event only dead-letters that event. */
-export const IS_CHART_TIMER: string = `t.event <> '${KEPT_TIMER_EVENT}'`;
+/** Whether the timer `t` can advance its instance. That of a kept event only dead-letters it, and that of `cancelAfterMs` only cancels. */
+export const IS_CHART_TIMER: string = `t.event <> '${KEPT_TIMER_EVENT}' AND t.ref <> '${CANCEL_AFTER_TIMER}'`;
 
 /**
  * The FROM and WHERE clauses that select the timers `t` holding the pre-start events of the instance in `row`.
