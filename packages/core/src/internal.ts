@@ -213,10 +213,10 @@ export {
 } from "./operations/story/story.ts";
 export { isNamesake } from "./operations/story/story-members.ts";
 export { isLimitQueue } from "./ports/call-limits.ts";
+export { CANCEL_AFTER_TIMER } from "./ports/cancel-after.ts";
 export { awaitedChildOf, parentOf } from "./ports/child-calls.ts";
 export { HAND_OVER, type HandOver } from "./ports/hand-over.ts";
 export { itemIndexOf, itemRef } from "./ports/item-groups.ts";
-export { CANCEL_AFTER_TIMER } from "./ports/cancel-after.ts";
 export { KEPT_TIMER_EVENT } from "./ports/kept-events.ts";
 export { type LastLookup, maskLastLookup } from "./ports/last-lookup.ts";
 export { ANSWERS, LEDGER_STATES } from "./ports/ledger-entry.ts";

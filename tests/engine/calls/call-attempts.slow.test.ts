@@ -132,6 +132,15 @@ describe("Retry-After", () => {
     expect((await run("a saga step", asking(options))).times).toEqual([0, waitMs]);
   });
 
+  it("never shortens the backoff of a retry in a chart", async () => {
+    const place = "a step whose retries are in its chart";
+    const { times } = await run(
+      place,
+      asking(() => ({ retryAfter: "0" })),
+    );
+    expect(times).toEqual([0, 100]);
+  });
+
   it("does not delay the failure of a step that has no attempt left", async () => {
     const bench = sagaBench((clock) =>
       PLACES["a step whose retries are in its chart"]((call) =>

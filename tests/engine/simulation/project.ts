@@ -117,7 +117,11 @@ export function buildMachine(
           baseMs: 0.7 * tickMs,
           jitter: "none",
         });
-  const options = { version: `${own}.0.0`, stepEvents: !saga.omitsStepEvents };
+  const options = {
+    version: `${own}.0.0`,
+    stepEvents: !saga.omitsStepEvents,
+    cancelAfterMs: saga.cancelAfterTicks && Math.round((saga.cancelAfterTicks - 0.25) * tickMs),
+  };
   const retry = retryOf(DEFINED_STEP.attempts);
   // The default is enough, unless a child saga must inherit it.
   const isParent = (saga.layouts ?? [saga.stages])

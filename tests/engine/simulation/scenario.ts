@@ -102,6 +102,8 @@ export interface Saga {
   readonly omitsStepEvents?: boolean;
   /** Whether it is declared with `defineSaga`, and leaves `pauseOn` and the error policies to that. See {@link asDefined}. */
   readonly isDefined?: boolean;
+  /** Its `cancelAfterMs` passes during the tick before this many have passed since its start. */
+  readonly cancelAfterTicks?: number;
   /** Whether it is an XState machine that invokes the children of its steps. */
   readonly isXState?: boolean;
 }

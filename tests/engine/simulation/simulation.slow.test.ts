@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { withCancelAfter } from "./cancel-after-scenario.ts";
 import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
@@ -22,6 +23,16 @@ describe("random sagas in memory", () => {
         callsMax: seed > 1 ? 3 : 1,
       });
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+    },
+  );
+
+  it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
+    "cancelAfterMs cancels orders as their customers would, and keeps every guarantee (seed %i)",
+    async (seed) => {
+      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(20, 60)), 1));
+      const run = await simulate(withCancelAfter(scenario), await openMemoryBackend());
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+      expect(JSON.stringify(run.afterOperator)).toContain("(cancelAfterMs)");
     },
   );
 

@@ -7,6 +7,7 @@ import {
   isIrreversible,
   LIMITED_CALLS_PER_TICK,
   type Message,
+  type Order,
   type Stage,
   type Step,
   stepsOf,
@@ -27,6 +28,7 @@ const AFTER_OPERATOR: readonly Rule<TimedCase>[] = [
   sleepsLastTheirDuration,
   roundsWaitForTheirTimer,
   cancelStopsTheSaga,
+  cancelAfterIsNeitherEarlyNorReported,
   failuresAreVisible,
   retriesEndInTime,
 ];
@@ -234,7 +236,8 @@ interface Wait {
 }
 
 export function enteredWaits(one: TimedCase): readonly Wait[] {
-  const { saga, messages } = one.order;
+  const { saga } = one.order;
+  const messages = withOverdueCancellation(one.order);
   const cancelledStep = one.context.cancellation?.step.replace(/_(notify|wait)$/, "");
   const cancelledAt = saga.stages.findIndex(({ name }) => name === cancelledStep);
   return saga.stages.flatMap(({ kind, name, steps: [step] }, at) => {
@@ -266,6 +269,26 @@ function lastRoundTick(
   return starts[rounds - 2]?.tick ?? Number.POSITIVE_INFINITY;
 }
 
+/** An order's messages, with its saga's `cancelAfterMs` as the cancellation that it must be equivalent to. */
+function withOverdueCancellation({ saga, startTick, messages }: Order): readonly Message[] {
+  if (saga.cancelAfterTicks === undefined) return messages;
+  const tick = startTick + saga.cancelAfterTicks - 0.25;
+  const overdue: Message = { kind: "cancel", id: "overdue", tick };
+  return [...messages, overdue].toSorted((one, other) => one.tick - other.tick);
+}
+
+/** Require that `cancelAfterMs` cancels no order early, and that only a customer's cancellation is reported as too late. */
+function* cancelAfterIsNeitherEarlyNorReported(one: TimedCase): Iterable<string> {
+  const { order, result, published, letters } = one;
+  const { cancelAfterTicks } = order.saga;
+  if (cancelAfterTicks === undefined || order.messages.some(({ kind }) => kind === "cancel"))
+    return;
+  const endTick = published.at(-1)?.tick ?? Number.POSITIVE_INFINITY;
+  if (result === "cancelled" && endTick < order.startTick + cancelAfterTicks)
+    yield `it was cancelled at tick ${endTick}`;
+  if (letters.some(({ reason }) => reason === "too_late")) yield "it has a too_late dead letter";
+}
+
 /**
  * Require that a cancellation stops the saga from starting new attempts. A worker that takes over a running call
  * repeats it, which does not count as a new attempt.
@@ -274,7 +297,7 @@ function* cancelStopsTheSaga(one: TimedCase): Iterable<string> {
   const { order, requests, healthyTicks, context, result, published } = one;
   if ((result === "cancelled") !== (context.cancellation !== undefined))
     yield `the result is '${result}'`;
-  const cancel = order.messages.find(({ kind }) => kind === "cancel");
+  const cancel = withOverdueCancellation(order).find(({ kind }) => kind === "cancel");
   const seenTick = cancel && healthyTicks.find((tick) => tick >= cancel.tick);
   if (seenTick === undefined) return;
   // A pivot in doubt is replayed despite a cancellation, and the saga goes on if it succeeds.

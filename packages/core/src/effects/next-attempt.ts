@@ -12,7 +12,14 @@ import { maySurviveFailure } from "../sagas/step-facts.ts";
 const ERRORS_MAX = 100;
 
 /** The fields of an error that say what became of its key. */
-const EVIDENCE = ["refused", "refusal", "outcomeUnknown", "found", "hasLookup"] as const;
+const EVIDENCE = [
+  "refused",
+  "refusal",
+  "outcomeUnknown",
+  "found",
+  "hasLookup",
+  "isUnsent",
+] as const;
 
 /** What a worker knows of the service of a call that waits out outages. */
 export interface ServiceHealth {

@@ -1,10 +1,9 @@
-import { isCancelAfterTimer } from "../ports/cancel-after.ts";
-import { findDueCancellation } from "./saga/cancel-after.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { maskKeptErrors } from "../instances/actors/error-masks.ts";
 import { timerFired } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
+import { isCancelAfterTimer } from "../ports/cancel-after.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
 import { KEPT_TIMER_EVENT, type PreStartEvent } from "../ports/kept-events.ts";
 import type { InstanceRecord, TimerRecord } from "../ports/records.ts";
@@ -16,6 +15,7 @@ import { instanceLetter, positionOf } from "./instance-letter.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
+import { findDueCancellation } from "./saga/cancel-after.ts";
 import { correlationIdOf } from "./work-correlation.ts";
 
 /**

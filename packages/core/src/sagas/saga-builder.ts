@@ -1,4 +1,3 @@
-import { cancelAfterLogic } from "./cancel-after-option.ts";
 import { childOf } from "../charts/child-mark.ts";
 import type { MachineLogic, Service } from "../charts/logic.ts";
 import type { JsonObject } from "../kernel/json.ts";
@@ -11,6 +10,7 @@ import type {
   SagaBuilder,
   SagaOptions,
 } from "./builder-types.ts";
+import { cancelAfterLogic } from "./cancel-after-option.ts";
 import { childLogic, withChildCalls } from "./child-saga.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { refuseInParallel, withContinueOn } from "./continue-on.ts";

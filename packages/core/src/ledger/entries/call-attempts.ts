@@ -105,9 +105,7 @@ function mayHaveTakenEffect(call: PastCall): boolean {
 function countAttempts(call: PastCall): number {
   const { attempts, errors, pending } = call;
   const recorded = errors.length + Number(hasServiceResult(call) || pending !== undefined);
-  const notMade = errors.filter(
-    (error) => wasNotMade(error) || error.code === "KEY_EXPIRED",
-  );
+  const notMade = errors.filter((error) => wasNotMade(error) || error.code === "KEY_EXPIRED");
   return Math.max(attempts, recorded) - notMade.length;
 }
 

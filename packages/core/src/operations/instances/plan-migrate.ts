@@ -1,4 +1,3 @@
-import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import { addedFieldsOf } from "../../charts/added-fields.ts";
 import type { Chart } from "../../charts/chart.ts";
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
@@ -19,6 +18,7 @@ import { declaredIn, moveSnapshot } from "../../instances/map-states.ts";
 import { startInstance } from "../../instances/step.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { MachineLookup, MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { ChartRecord } from "../../ports/records.ts";
 import { serviceOfGroup } from "../../sagas/saga-names.ts";
 import { type Finding, finding } from "../findings.ts";
@@ -172,7 +172,9 @@ function workChangesOfMigration(
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);
   const isOpen = (ref: string) => work.calls.some((call) => call.ref === ref);
   const stays = (timer: { readonly ref: string; readonly label: string }) =>
-    isRaise(timer) || isCancelAfterTimer(timer) || standing.timers.some(({ ref }) => ref === timer.ref);
+    isRaise(timer) ||
+    isCancelAfterTimer(timer) ||
+    standing.timers.some(({ ref }) => ref === timer.ref);
   return {
     starts: standing.declared
       // A call that the old version also declared and that is no longer open has already finished, so it is not started

@@ -1,12 +1,12 @@
-import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
-import { cancelAfterTimer } from "../../planner/saga/cancel-after.ts";
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import { type ActiveWork, activeWorkOf } from "../../instances/active-work.ts";
 import { NO_OWNING_STATE, type PlannedTimer } from "../../instances/step-result.ts";
 import { buildStepCommit } from "../../planner/build-step-commit.ts";
+import { cancelAfterTimer } from "../../planner/saga/cancel-after.ts";
 import { failedCompensationOf } from "../../planner/saga/failed-compensation.ts";
 import { pauseRuleOf } from "../../planner/saga/pause-saga.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import { parentOf } from "../../ports/child-calls.ts";
 import { pausedRequestIdOf } from "../../ports/saga-work-keys.ts";
 import { settleOnly } from "../../ports/step-commit.ts";

@@ -1,5 +1,5 @@
-import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { ActiveWork, SnapshotCall } from "../../instances/active-work.ts";
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { EarlierCall, InstanceWork, OpenCall, TimerRecord } from "../../ports/records.ts";
 import { isFollowUp } from "./accepted-calls.ts";
 import type { StartedCall, WorkChanges } from "./plan-restoration.ts";
@@ -71,7 +71,7 @@ export function workChangesOfResume(work: InstanceWork, target: Return): WorkCha
   const isWanted = (timer: TimerRecord) =>
     isCancelAfterTimer(timer) ||
     (timer.revision <= revision &&
-    (isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref)));
+      (isRaise(timer) || standing.timers.some(({ ref }) => ref === timer.ref)));
   const keeps = work.calls.filter(continues);
   const keepsTimers = work.timers.filter(isWanted);
   const isKept = (ref: string) => keeps.some((call) => call.kind === "invoke" && call.ref === ref);

@@ -1,4 +1,3 @@
-import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { ChartGraph } from "../../charts/graph.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { asTreeSnapshot } from "../../instances/actors/tree-snapshot.ts";
@@ -10,6 +9,7 @@ import { describeThrown } from "../../kernel/thrown.ts";
 import { toJsonValue } from "../../kernel/to-json-value.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { itemGroupOf } from "../../planner/saga/item-groups.ts";
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { EffectWrite, HistoryWrite } from "../../ports/step-commit.ts";
 import type { RecordedStep } from "./preview-source.ts";
 

@@ -1,4 +1,3 @@
-import { findCancellationAtStart } from "../saga/cancel-after.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
 import { identityDigestOf } from "../../inbox/fingerprint.ts";
@@ -21,6 +20,7 @@ import { refusedPlan } from "../failures/failure-plans.ts";
 import { positionOf } from "../instance-letter.ts";
 import type { Plan } from "../plan.ts";
 import { mayCreateInstance, unusedEventRefusal } from "../refuse-event.ts";
+import { findCancellationAtStart } from "../saga/cancel-after.ts";
 import { parentCommandOf } from "../saga/child-commands.ts";
 import { findMissedWait, missedWaitLetter } from "../saga/missed-wait.ts";
 import { withAwaitedReply } from "../saga/plan-reply.ts";

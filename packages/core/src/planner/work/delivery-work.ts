@@ -29,7 +29,15 @@ export interface DeliveryWork {
   /** The envelope's delivery. A replay supplies a synthetic one. */
   readonly delivery: Pick<
     DeliveryRecord,
-    "sink" | "subject" | "topic" | "envelope" | "eventSeq" | "event" | "attempts" | "errors" | "waitedMs"
+    | "sink"
+    | "subject"
+    | "topic"
+    | "envelope"
+    | "eventSeq"
+    | "event"
+    | "attempts"
+    | "errors"
+    | "waitedMs"
   >;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: StoredReceipt | undefined;

@@ -1,5 +1,3 @@
-import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
-import { valueAt } from "../../kernel/json-pointer.ts";
 import { type CompiledMachine, compileChart } from "../../charts/compile-chart.ts";
 import { parseChart } from "../../charts/parse-chart.ts";
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
@@ -18,12 +16,14 @@ import { stepInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import { valueAt } from "../../kernel/json-pointer.ts";
 import { ABANDON_EVENT, abandonStep } from "../../operations/instances/plan-abandon-pivot.ts";
 import { preStartEventsOf, receivePreStartEvents } from "../../planner/events/pre-start-events.ts";
 import { acceptedEventOf, isCallFailure, timerEventOf } from "../../planner/recorded-cause.ts";
 import { RESEND_EVENT, resendStep } from "../../planner/saga/paused-request.ts";
 import { isSecondFailure } from "../../planner/saga/stop-steps.ts";
 import { takeStep } from "../../planner/take-step.ts";
+import { isCancelAfterTimer } from "../../ports/cancel-after.ts";
 import type { EffectState } from "../../ports/engine-inspection.ts";
 import type { HistoryWrite } from "../../ports/step-commit.ts";
 import { dataParsersOf } from "../../projects/data-schemas.ts";
@@ -89,7 +89,11 @@ export async function replayInstance(
       if (isExpiry) return before;
       if (before && isCancelAfterTimer({ ref: recorded.causeId })) {
         const payload = valueAt(recorded.snapshot, "/context/cancellation") as JsonValue;
-        return stepInstance(machine, before.snapshot, { type: CANCEL_EVENT, payload, scope: "overdue" });
+        return stepInstance(machine, before.snapshot, {
+          type: CANCEL_EVENT,
+          payload,
+          scope: "overdue",
+        });
       }
       const event = eventOf(engine, machine, recorded, effects, before);
       const sent = sentWith(engine, machine, recorded, before?.snapshot);

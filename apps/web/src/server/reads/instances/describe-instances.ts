@@ -1,7 +1,7 @@
 import {
+  CANCEL_AFTER_TIMER,
   descendantsOf,
   isLimitQueue,
-  CANCEL_AFTER_TIMER,
   KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
   withShownStatus,
@@ -91,7 +91,12 @@ export async function describeInstances(
       take: rowsMax,
     }),
     prisma.timer.findMany({
-      where: { ...own, dueAt: { lt: PAUSED_DUE_AT }, event: { not: KEPT_TIMER_EVENT }, ref: { not: CANCEL_AFTER_TIMER } },
+      where: {
+        ...own,
+        dueAt: { lt: PAUSED_DUE_AT },
+        event: { not: KEPT_TIMER_EVENT },
+        ref: { not: CANCEL_AFTER_TIMER },
+      },
       select: { machineId: true, subject: true, dueAt: true },
       take: rowsMax,
     }),

@@ -1,9 +1,9 @@
 import type { JsonValue } from "@sagascope/core";
 import {
+  CANCEL_AFTER_TIMER,
   deferredEventsOf,
   findInstance,
   heldBecause,
-  CANCEL_AFTER_TIMER,
   KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
   parentOf,
@@ -132,7 +132,8 @@ export async function getInstance(
           machineId,
           subject,
           dueAt: { lt: PAUSED_DUE_AT },
-          event: { not: KEPT_TIMER_EVENT }, ref: { not: CANCEL_AFTER_TIMER },
+          event: { not: KEPT_TIMER_EVENT },
+          ref: { not: CANCEL_AFTER_TIMER },
         },
         select: {
           ref: true,

@@ -1,6 +1,5 @@
 // The conditions of `STATUS_RULES` in memory. Their SQL counterparts are in `stores/postgres/instances`.
 
-import { isCancelAfterTimer } from "../../../ports/cancel-after.ts";
 import { LATE_MS } from "../../../alerts/raised-within.ts";
 import { deadEndsOf, handledEventsByState } from "../../../charts/dead-ends.ts";
 import { chartGraph } from "../../../charts/graph.ts";
@@ -20,6 +19,7 @@ import {
 import { leftEffectsOf } from "../../../ledger/left-effects.ts";
 import { isSerial } from "../../../operations/story/namesakes.ts";
 import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
+import { isCancelAfterTimer } from "../../../ports/cancel-after.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
 import { callIdOf } from "../../../ports/item-groups.ts";
