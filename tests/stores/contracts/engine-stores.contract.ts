@@ -3,6 +3,7 @@ import { callLimitsContract } from "./call-limits.contract.ts";
 import { commandStoreContract } from "./command-store.contract.ts";
 import { effectStoreContract } from "./effect-store.contract.ts";
 import { familyMembersContract } from "./family-members.contract.ts";
+import { gateStoreContract } from "./gate-store.contract.ts";
 import { importedLettersContract } from "./imported-letters.contract.ts";
 import { instanceWorkContract } from "./instance-work.contract.ts";
 import { intakeStoreContract } from "./intake-store.contract.ts";
@@ -35,6 +36,7 @@ export function engineStoresContract(options: EngineContractOptions): void {
   workerStoreContract(options);
   workCountsContract(options);
   familyMembersContract(options);
+  gateStoreContract(options);
   importedLettersContract(options);
   intakeStoreContract(options);
   keyCallsContract(options);
