@@ -25,6 +25,7 @@ import type { Backend } from "../simulation/worker.ts";
 import {
   CLOCK_CHANGES_MS,
   CRONS,
+  FINE_GRID_MS,
   findOccurrence,
   GRID_MS,
   HOUR_MS,
@@ -35,6 +36,8 @@ import {
 
 export const SCHEDULE = "close";
 const STEPS = 30;
+/** The runs that are missed in a shorter gap get no dead letter. */
+const REPORTED_GAP_MS = 15 * MINUTE_MS;
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 /** Each machine's run waits for `DONE`. */
 const MACHINES = ["billing", "invoicing"].map((name) =>
@@ -173,9 +176,22 @@ function nowOf({ backend }: World): number {
 async function passTime(world: World, dice: Dice): Promise<void> {
   const fromMs = nowOf(world);
   const firstMs = fromMs - (fromMs % GRID_MS) + GRID_MS;
-  const lateMs = dice.pick([0, 0, 1_000, MINUTE_MS, 10 * MINUTE_MS, GRID_MS - 1]);
-  const untilMs = firstMs + dice.int(0, 6) * GRID_MS + lateMs;
-  for (let atMs = firstMs; atMs <= untilMs; atMs += GRID_MS) {
+  const lateMs = dice.pick([
+    0,
+    0,
+    1_000,
+    MINUTE_MS,
+    10 * MINUTE_MS,
+    REPORTED_GAP_MS - 1,
+    REPORTED_GAP_MS,
+    GRID_MS - 1,
+  ]);
+  const untilMs = firstMs + dice.pick([0, dice.int(0, 6)]) * GRID_MS + lateMs;
+  for (
+    let atMs = fromMs - (fromMs % FINE_GRID_MS) + FINE_GRID_MS;
+    atMs <= untilMs;
+    atMs += FINE_GRID_MS
+  ) {
     const local = world.settings && findOccurrence(world.settings, atMs);
     if (local) world.occurrences.push({ atMs, local, wasPaused: world.isPaused });
   }
@@ -310,9 +326,10 @@ async function judgeSkips(world: World, isRunning: boolean): Promise<void> {
   const letters = (await backend.openLetters()).filter(
     ({ id, reason }) => reason === "missed_runs" && !known.has(id),
   );
-  if (letters.length !== Math.min(unreported.length, 1))
+  const isLong = unreported.some(({ atMs }) => nowOf(world) - atMs >= REPORTED_GAP_MS);
+  if (letters.length !== Number(isLong))
     violations.push(`${unreported.length} runs were left out, with ${letters.length} dead letters`);
-  for (const occurrence of unreported)
+  for (const occurrence of isLong ? unreported : [])
     occurrence.repair = { letterId: letters[0]?.id ?? "", stage: "open" };
 }
 

@@ -4,6 +4,8 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 /** Every occurrence is on this grid. */
+export const FINE_GRID_MS = 5 * MINUTE_MS;
+/** Most of them are also on this one. */
 export const GRID_MS = 30 * MINUTE_MS;
 
 const SUMMER_FROM_MS = Date.parse("2026-03-29T01:00Z");
@@ -20,6 +22,7 @@ export const ZONES = {
 
 export const CRONS = {
   "*/30 * * * *": { everyHours: 0.5 },
+  "0,5,30,35 * * * *": { everyHours: 0.5, againAfterMs: FINE_GRID_MS },
   "0 * * * *": { everyHours: 1 },
   "0 */3 * * *": { everyHours: 3 },
   "30 2 * * *": { hours: [2.5] },
@@ -37,10 +40,13 @@ export function findOccurrence({ cron, timeZone }: Timetable, atMs: number): str
   const rule = CRONS[cron];
   const nowMs = localMs(atMs);
   // A time of day occurs when the local clock first reaches or passes it.
-  const reachedMs = Math.max(...[1, 2, 3].map((steps) => localMs(atMs - steps * GRID_MS)));
+  const earlier = Array.from({ length: 18 }, (_, steps) => atMs - (steps + 1) * FINE_GRID_MS);
+  const reachedMs = Math.max(...earlier.map(localMs));
   const occurs =
     "everyHours" in rule
-      ? nowMs % (rule.everyHours * HOUR_MS) === 0
+      ? [0, "againAfterMs" in rule ? rule.againAfterMs : 0].includes(
+          nowMs % (rule.everyHours * HOUR_MS),
+        )
       : rule.hours
           .map((hour) => nowMs - (nowMs % DAY_MS) + hour * HOUR_MS)
           .some((ms) => reachedMs < ms && ms <= nowMs);

@@ -45,6 +45,8 @@ export interface MissedRuns {
   /** The first and the last occurrence, in the schedule's time zone. */
   readonly first: string;
   readonly last: string;
+  /** How late the first one was. */
+  readonly gapMs: number;
 }
 
 /** The inputs that a store reads along with the state, while it holds the schedule's lock. */
@@ -72,7 +74,7 @@ export function planDueRuns(state: ScheduleState, facts: ScheduleFacts): Schedul
     if (nextAtMs === undefined || nextAtMs > nowMs) break;
     const missedUntilMs = isPaused ? undefined : lastToSkipAsMissed(plan.state, nextAtMs, nowMs);
     if (isPaused) plan = skip(plan, "paused", nextAtMs, lastUpTo(plan.state, nextAtMs, nowMs));
-    else if (missedUntilMs !== undefined) plan = miss(plan, nextAtMs, missedUntilMs);
+    else if (missedUntilMs !== undefined) plan = miss(plan, nextAtMs, missedUntilMs, nowMs);
     else if (!overlaps(plan, facts))
       plan = advance(
         start(plan, facts, "scheduled", localOccurrence(plan.state, nextAtMs)),
@@ -176,7 +178,7 @@ function localOccurrence(state: ScheduleState, atMs: number): string {
   return localTime(atMs, timeZone);
 }
 
-function miss(plan: SchedulePlan, firstMs: number, lastMs: number): SchedulePlan {
+function miss(plan: SchedulePlan, firstMs: number, lastMs: number, nowMs: number): SchedulePlan {
   const { state } = plan;
   const count = countOccurrences(state, firstMs, lastMs);
   const missed: MissedRuns = {
@@ -191,6 +193,7 @@ function miss(plan: SchedulePlan, firstMs: number, lastMs: number): SchedulePlan
     count: count < COUNTED_MAX ? count : undefined,
     first: localOccurrence(state, firstMs),
     last: localOccurrence(state, lastMs),
+    gapMs: nowMs - firstMs,
   };
   return { ...skip(plan, "missed", firstMs, lastMs), missed: [...(plan.missed ?? []), missed] };
 }

@@ -38,6 +38,7 @@ function deployment(start: string, isLong = false) {
     logged,
     deploy,
     state,
+    letters: () => database.letters.rows().map(({ reason }) => reason),
     hours: () => billed.map((at) => at.slice(11, 13)).sort(),
   };
 }
@@ -89,6 +90,20 @@ describe("a recurring schedule", () => {
       const until = `2027-01-01T0${3 - run.length}:00:00Z`;
       const skipped = { reason: "missed", scheduledFor: "2027-01-01T01:00:00Z", until };
       expect(state()?.runs.at(-1)).toMatchObject(skipped);
+    },
+  );
+
+  it.each([
+    [15, []],
+    [16, ["missed_runs"]],
+  ])(
+    "skips the runs of a minutely schedule that %i minutes of downtime miss, with the dead letters %j",
+    async (minutes, reasons) => {
+      const { deploy, clock, state, letters } = deployment("2027-01-01T00:00Z");
+      const engine = deploy({ cron: "* * * * *" });
+      clock.advance(minutes * 60_000);
+      await engine.runUntilQuiet();
+      expect([state()?.skipped, letters()]).toEqual([{ missed: minutes - 2 }, reasons]);
     },
   );
 

@@ -5,6 +5,9 @@ import type { PlanLetters, ScheduleStore } from "../../ports/schedule-store.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { nextOccurrences } from "../../schedules/schedule-state.ts";
 
+/** A shorter gap, such as that of a deploy, needs no person: the next run follows within minutes of those that it replaces. */
+const REPORTED_GAP_MS = 15 * 60_000;
+
 export function logSchedules({ schedules = [] }: Project, now: Date, logger: Logger): void {
   for (const definition of schedules) {
     const { name: schedule, cron } = definition;
@@ -13,8 +16,8 @@ export function logSchedules({ schedules = [] }: Project, now: Date, logger: Log
 }
 
 /**
- * Start or skip all occurrences of the project's schedules that are due. Missed ones become a dead letter, unless their
- * schedule sets `missed`.
+ * Start or skip all occurrences of the project's schedules that are due. Those missed in a long gap become a dead letter,
+ * unless their schedule sets `missed`.
  *
  * @returns how long until the next one, if that is known
  */
@@ -30,7 +33,9 @@ export async function runSchedules(
   const lettersOf: PlanLetters = ({ state: { schedule }, missed = [] }) =>
     schedule.missed === "latest" &&
     schedules.find(({ name }) => name === schedule.name)?.missed === undefined
-      ? missed.map((runs) => missedRunsLetter(project, runs, clock.now(), capture))
+      ? missed
+          .filter(({ gapMs }) => gapMs >= REPORTED_GAP_MS)
+          .map((runs) => missedRunsLetter(project, runs, clock.now(), capture))
       : [];
   for (;;) {
     const { plans, nextDueInMs } = await store.runDueSchedules(lettersOf);
