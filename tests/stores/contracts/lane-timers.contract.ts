@@ -1,9 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { createEnvelope } from "../../../packages/core/src/envelope/create-envelope.ts";
+import { CANCEL_EVENT } from "../../../packages/core/src/envelope/event-names.ts";
 import type { TimerPlace } from "../../../packages/core/src/ports/engine-store.ts";
+import { KEPT_TIMER_EVENT } from "../../../packages/core/src/ports/kept-events.ts";
 import type { DeliveryRecord } from "../../../packages/core/src/ports/records.ts";
+import { directTopicOf } from "../../../packages/core/src/projects/names.ts";
 import {
   commitOf,
+  instanceWrite,
   timerWrite,
 } from "../../../packages/core/src/testing/fixtures/stores/commit-makers.ts";
 import {
@@ -164,6 +168,45 @@ export function laneTimersContract(options: EngineContractOptions): void {
       await finish(earlier);
       expect((await stores.lanes.dueTimers(shards, 1, cutAt)).timers).toEqual([]);
       expect(await due()).toEqual(["first", "second"]);
+    });
+
+    const held = (exceptStates: readonly string[] = [], afterMs = 0) => [
+      { machineId: "order", afterMs, exceptStates },
+    ];
+
+    it("wait for an intake if they became due after it fell behind, unless it affects none of their instance's states", async () => {
+      const { stores, shards } = bench();
+      const timers = [timerWrite("r", { delayMs: 0, state: "a" })];
+      const instance = instanceWrite(bench().chartId, 1, { states: ["a", "b"] });
+      await stores.lanes.commit([commitOf("o-1", [], { instance, timers })]);
+      await stores.lanes.commit([commitOf("not started", [], { timers })]);
+      const firing = async (...hold: Parameters<typeof held>) =>
+        (await stores.lanes.dueTimers(shards, 10, undefined, held(...hold))).timers.map(
+          ({ subject }) => subject,
+        );
+      expect(await firing([])).toEqual([]);
+      expect(await firing(["a"])).toEqual([]);
+      expect(await firing(["a", "b"])).toEqual(["o-1"]);
+      expect(await stores.intake.passHeldTimers(held(["a", "b"]))).toBe(true);
+      const future = Date.parse("2100-01-01");
+      expect(await firing([], future)).toHaveLength(2);
+      expect(await stores.intake.passHeldTimers(held([], future))).toBe(false);
+    });
+
+    it.for([
+      ["keep later events waiting", "xstate.r", "order.placed", ["order"]],
+      ["let a cancellation pass", "xstate.r", `xsm.order.${CANCEL_EVENT}`, []],
+      ["let any event pass if they only expire a kept event", KEPT_TIMER_EVENT, "order.placed", []],
+    ] as const)("that are held %s", async ([, event, type, waiting]) => {
+      const { under, stores } = bench();
+      const timers = [timerWrite("r", { delayMs: 0, event })];
+      await stores.lanes.commit([commitOf("o-1", [], { timers })]);
+      await under.passTime(1_000);
+      await under.publish(directTopicOf("order"), [placed(type)]);
+      await stores.intake.passHeldTimers([{ machineId: "other", afterMs: 0, exceptStates: [] }]);
+      expect(await waitingSinks()).toEqual(["order"]);
+      await stores.intake.passHeldTimers(held());
+      expect(await waitingSinks()).toEqual(waiting);
     });
 
     it("are returned only for the requested shards", async () => {

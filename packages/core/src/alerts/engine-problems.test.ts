@@ -54,6 +54,11 @@ it.each<[string, object[], string[]]>([
     ["delayed: Intake billing is behind, so the timers of its machines wait"],
   ],
   [
+    "timers that wait for an intake without progress",
+    [source({ timersHeldMs: 2_000, isStalled: true })],
+    ["stalled: Intake billing makes no progress, so the timers that its events could prevent wait"],
+  ],
+  [
     "timers that stopped waiting for an intake that has recovered since",
     [source({ timersFiredAgoMs: 600_000 })],
     [

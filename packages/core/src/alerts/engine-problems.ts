@@ -196,6 +196,12 @@ function timersOfIntakes({ inputs }: EngineFacts): EngineProblem[] {
       const action = "Check the broker, and the instances whose deadlines expired meanwhile.";
       return [{ ...common, owners, detail, action, ageMs: timersFiredAgoMs, harm: "stalled" }];
     }
+    if (input.isStalled) {
+      const detail = "makes no progress, so the timers that its events could prevent wait";
+      const action =
+        "Restore the broker or the intake. The timers fire after a day without progress.";
+      return [{ ...common, owners, detail, action, ageMs: timersHeldMs, harm: "stalled" }];
+    }
     const harm = harmAfter(timersHeldMs / 1_000, "stalled", BACKLOG_SECONDS);
     const detail = "is behind, so the timers of its machines wait";
     return harm ? [{ ...common, owners, detail, ageMs: timersHeldMs, harm }] : [];

@@ -102,10 +102,16 @@ export function laterUseOf(
 /** The states in which an event has an effect, in document order. */
 export function statesTaking(chart: Chart, event: string): string[] {
   const index = indexStates(chart);
-  return pathsOf(index.all.filter((state) => takes(chart, index, state, event)));
+  return pathsOf(index.all.filter((state) => hasEffectIn(chart, index, state, event)));
 }
 
-function takes(chart: Chart, index: StateIndex, state: IndexedState, event: string): boolean {
+/** Whether a state has a transition of its own for an event, other than one that does nothing. */
+export function hasEffectIn(
+  chart: Chart,
+  index: StateIndex,
+  state: IndexedState,
+  event: string,
+): boolean {
   return graphTransitionsOf(chart, index, state)
     .filter((one) => one.kind === "event" && matchesEvent(event, one.event))
     .some(

@@ -40,6 +40,8 @@ export interface InputReport {
   readonly silentSinceMs?: number;
   /** For how long timers have been waiting for an intake that is behind. */
   readonly timersHeldMs?: number;
+  /** Set if timers wait, and the intake has made no progress for a minute. */
+  readonly isStalled?: boolean;
   /** Time since this worker last fired a timer that had stopped waiting for the intake. */
   readonly timersFiredAgoMs?: number;
   /** Set once an observed intake's `decode` has found a subject. */

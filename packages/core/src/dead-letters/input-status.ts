@@ -40,6 +40,8 @@ export interface InputStatus extends Pick<InputReport, "kind" | "name" | "isOpti
   readonly silentSinceMs?: number;
   /** For how long timers have been waiting for an intake that is behind. */
   readonly timersHeldMs?: number;
+  /** Set if timers wait, and the intake has made no progress for a minute. */
+  readonly isStalled?: boolean;
   /** Time since a live or recently stopped worker fired a timer that had stopped waiting for the intake. */
   readonly timersFiredAgoMs?: number;
   /** The numbers of live workers that can and cannot read the input. */
@@ -175,11 +177,14 @@ function lossOf(
   };
 }
 
-function timersOf(seen: readonly Seen[]): Pick<InputStatus, "timersHeldMs" | "timersFiredAgoMs"> {
+function timersOf(
+  seen: readonly Seen[],
+): Pick<InputStatus, "timersHeldMs" | "isStalled" | "timersFiredAgoMs"> {
   const held = seen.flatMap(({ isAlive, timersHeldMs }) => (isAlive && timersHeldMs) || []);
   const fired = agesOf(seen, "timersFiredAgoMs");
   return {
     ...(held.length > 0 && { timersHeldMs: Math.max(...held) }),
+    ...(seen.some((one) => one.isAlive && one.isStalled) && { isStalled: true }),
     ...(fired.length > 0 && { timersFiredAgoMs: Math.min(...fired) }),
   };
 }

@@ -3,6 +3,7 @@ import type { HoldState } from "../ports/intake-store.ts";
 import { planHold } from "./plan-hold.ts";
 
 const HOLD_MS = 20_000;
+const MACHINES = [{ machineId: "order", exceptStates: [] }];
 const HOUR_MS = 3_600_000;
 
 /** An intake that has just caught up. `run` lets workers report every second. */
@@ -13,7 +14,7 @@ function caughtUpIntake() {
     for (let second = 0; second < seconds; second += 1) {
       nowMs += 1_000;
       for (const [reader, own] of Object.entries(readers)) {
-        const report = { reader, machines: ["order"], holdMs: HOLD_MS, caughtUpMs: own() };
+        const report = { reader, machines: MACHINES, holdMs: HOLD_MS, caughtUpMs: own() };
         state = planHold(state, report, nowMs);
       }
     }

@@ -1,9 +1,14 @@
-import type { HoldState } from "../ports/intake-store.ts";
+import type { HeldMachine, HeldTimers, HoldState } from "../ports/intake-store.ts";
 
 /** By default, timers wait only for an intake that is further behind than this. */
 export const BEHIND_MS = 5_000;
 /** By default, they stop waiting after this much running time without progress. */
-const STALLED_MS = 60_000;
+const HOLD_MAX_MS = 24 * 3_600_000;
+/**
+ * By default, timers keep waiting for as long as the broker was unreachable, up to this long. Its producers must reconnect too,
+ * and what the backlog causes in a child saga must reach its parent.
+ */
+const GRACE_MAX_MS = 30_000;
 /** The most running time that one update adds. */
 const STEP_MAX_MS = 3_000;
 /** What the first update after an outage adds. It is not zero, so that workers which keep crashing reach the bound. */
@@ -23,7 +28,7 @@ const RELEASED_MS = 60_000;
 /** What one worker knows. */
 export interface HoldReport {
   readonly reader: string;
-  readonly machines: readonly string[];
+  readonly machines: readonly HeldMachine[];
   /** The intake's `holdTimersMs`, which progress does not extend. */
   readonly holdMs: number | undefined;
   /** The time up to which it has found every message stored; undefined if it cannot reach the broker. */
@@ -34,8 +39,12 @@ export interface HoldReport {
   readonly readsNothing?: boolean;
 }
 
+export function heldAfter(machines: readonly HeldMachine[], afterMs: number): HeldTimers[] {
+  return machines.map((machine) => ({ ...machine, afterMs }));
+}
+
 /** Whether timers have stopped waiting for an intake that is still behind. */
-export function isExceeded(waitedMs = 0, holdMs = STALLED_MS): boolean {
+export function isExceeded(waitedMs = 0, holdMs = HOLD_MAX_MS): boolean {
   return waitedMs >= holdMs;
 }
 
@@ -61,20 +70,28 @@ export function planHold(
     );
   if (ownMs !== undefined) readers.push([report.reader, { caughtUpMs: ownMs, silentMs: 0 }]);
   const slowestMs = readers.length > 0 ? Math.min(...readers.map(([, one]) => one.caughtUpMs)) : 0;
-  const caughtUpMs = Math.min(nowMs, Math.max(before.caughtUpMs, slowestMs));
+  const readUpToMs = Math.min(nowMs, Math.max(before.caughtUpMs, slowestMs));
+  const isDefault = report.holdMs === undefined;
+  let graceMs = stored?.graceMs ?? 0;
+  if (readUpToMs > before.caughtUpMs) graceMs = Math.max(0, graceMs - stepMs);
+  else if (isDefault && readers.length === 0 && nowMs - before.caughtUpMs > BEHIND_MS)
+    graceMs = Math.min(graceMs + stepMs, GRACE_MAX_MS);
+  const caughtUpMs = graceMs > 0 ? before.caughtUpMs : readUpToMs;
   // Only a hold that had ended starts again after an outage. Otherwise workers that keep crashing would never end it.
   const startsAgain = isAfterOutage && isExceeded(before.waitedMs, report.holdMs);
   // Only the slowest reader's progress counts. Otherwise a healthy one would hold the timers forever for one that is stuck.
   const hasProgress =
-    caughtUpMs > before.caughtUpMs || (report.hasAdvanced && (ownMs ?? Infinity) <= caughtUpMs);
-  const isDefault = report.holdMs === undefined;
+    readUpToMs > before.caughtUpMs || (report.hasAdvanced && (ownMs ?? Infinity) <= readUpToMs);
   const behindMs = nowMs - caughtUpMs;
   const waitedMs =
     startsAgain || (isDefault && hasProgress) ? 0 : Math.min(before.waitedMs + stepMs, behindMs);
   const isLong =
     !isExceeded(waitedMs, report.holdMs) && behindMs > (isDefault ? BEHIND_MS : EXCUSE_MS);
   return {
-    ...{ machines: report.machines, caughtUpMs, waitedMs, updatedMs: nowMs },
+    machines: report.machines.map(({ machineId }) => machineId),
+    ...{ caughtUpMs, waitedMs, updatedMs: nowMs },
+    ...(graceMs > 0 && { graceMs }),
+    ...(isLong && { held: heldAfter(report.machines, caughtUpMs) }),
     readers: Object.fromEntries(readers),
     excused: excuse(stored?.excused, caughtUpMs, isLong, nowMs),
   };

@@ -2,12 +2,15 @@ import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
 import { listEngineProblems } from "../alerts/engine-problems.ts";
 import { LATE_MS } from "../alerts/raised-within.ts";
 import { createEnvelope } from "../envelope/create-envelope.ts";
+import { CANCEL_EVENT } from "../envelope/event-names.ts";
 import { newId } from "../kernel/ids.ts";
 import { sleep, waitAtMost } from "../kernel/wait.ts";
 import { defineProject } from "../projects/define-project.ts";
+import { directTopicOf } from "../projects/names.ts";
 import { sagaBuilder } from "../sagas/saga-builder.ts";
 import { readEngineFacts } from "../stores/postgres/incidents/read-engine-facts.ts";
 import { fromPgPool } from "../stores/postgres/sql.ts";
+import { diagnoseSubject } from "../stores/postgres/subjects/diagnose-subject.ts";
 import { countDueTimers } from "../stores/postgres/timers/count-due-timers.ts";
 import { HOLD_KEY_PREFIX } from "../stores/postgres/timers/timer-holds.ts";
 import { type TestBrokerServer, testBrokers } from "../testing/fixtures/brokers/test-brokers.ts";
@@ -119,6 +122,8 @@ const LONGER_OUTAGE = `
   FROM sagascope.machine_version v WHERE v.id = i.chart_id;
   UPDATE sagascope.setting SET value = (value::jsonb - 'excused') || jsonb_build_object('readers', '{}'::jsonb, 'caughtUpMs', (value ->> 'caughtUpMs')::bigint - ${HOUR_MS})
   WHERE starts_with(key, '${HOLD_KEY_PREFIX}')`;
+const LAST_PROGRESS_AN_HOUR_AGO = `
+  UPDATE sagascope.setting SET value = value::jsonb || '{"waitedMs": ${HOUR_MS}}' WHERE starts_with(key, '${HOLD_KEY_PREFIX}')`;
 const ONLY_SILENT = ["invoice silent", "order silent", "unrelated unrelated"];
 
 const brokers = (await testBrokers()).filter(({ name }) => name !== "memory");
@@ -145,6 +150,39 @@ describe.each(brokers)("held timers on $name", ({ name, isMissing, open }) => {
         await awaitCount("instance WHERE machine_id = 'order' AND phase = 'completed'", 20);
       },
     );
+
+    it("by default expires no paid invoice while the broker is down, pages, and lets a cancellation pass", async (context) => {
+      const { pool, startWorkers, awaitCount, timedOut } = await afterOutage(context, server);
+      await pool.query(LONGER_OUTAGE);
+      server.refuse?.(true);
+      server.cut();
+      context.onTestFinished(() => server.refuse?.(false));
+      await startWorkers();
+      await publish(pool, "in", "noted", "silent");
+      await publish(pool, directTopicOf("order"), CANCEL_EVENT, "silent");
+      await awaitCount(`history WHERE event = '${CANCEL_EVENT}'`, 1);
+      await pool.query(LAST_PROGRESS_AN_HOUR_AGO);
+
+      const sql = fromPgPool(pool);
+      await eventually(
+        "the incident",
+        async () =>
+          listEngineProblems(await readEngineFacts(sql)).some(
+            ({ harm, detail }) => harm === "stalled" && detail.includes("makes no progress"),
+          ),
+        WAIT_MS,
+      );
+      const { diagnosis } = await diagnoseSubject(sql, "silent", { machineId: "invoice" });
+      context.expect(diagnosis?.causes.map(({ problem }) => problem)).toContainEqual({
+        kind: "timer-held",
+        queued: ["noted"],
+      });
+      context.expect(await timedOut()).toEqual(["unrelated unrelated"]);
+
+      server.refuse?.(false);
+      await awaitCount("instance WHERE status = 'active'", 0);
+      context.expect(await timedOut()).toEqual(ONLY_SILENT);
+    });
 
     it("delays timers only for the bound while the broker is down, and reports nothing as late", async (context) => {
       const holdMs = 25_000; // on a busy machine too, it must outlast the checks below

@@ -14,6 +14,7 @@ import { eventually } from "../testing/fixtures/eventually.ts";
 import { createTimerHold } from "./timer-hold.ts";
 
 const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
 const chart = {
   id: "invoice",
   initial: "new",
@@ -83,17 +84,21 @@ it.for([-1, 1.5, Infinity, "60s", null])("refuses holdTimersMs: %s", (value) => 
 function simulateQueue() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const queue = { length: 0, taken: 0, isDown: false };
+  const queue = { length: 0, taken: 0, isDown: false, hasDueTimer: true };
   const logged: string[] = [];
   const log = (message: string) => void logged.push(message);
   let state: HoldState | undefined;
   const addWorker = ({ isStandby = false, isStuck = false } = {}) => {
     const hold = createTimerHold({
-      ...{ name: "payments", machines: ["invoice"], holdMs: undefined, intervalMs: 1_000 },
+      ...{ name: "payments", holdMs: undefined, intervalMs: 1_000 },
+      machines: [{ machineId: "invoice", exceptStates: [] }],
       logger: { ...silentLogger, info: log, warn: log },
-      async updateHold(_, change) {
-        state = change(state, Date.now());
-        return state;
+      store: {
+        async updateHold(_, change) {
+          state = change(state, Date.now());
+          return state;
+        },
+        passHeldTimers: async () => queue.hasDueTimer,
       },
     });
     hold.start({
@@ -121,7 +126,11 @@ function simulateQueue() {
     return heldSeconds;
   };
   const first = addWorker({ isStandby: true });
-  return { queue, logged, addWorker, run, first };
+  /** As if the intake had already made no progress for almost a day. */
+  const skipToLastMinute = (): void => {
+    state = state && { ...state, caughtUpMs: state.caughtUpMs - DAY_MS, waitedMs: DAY_MS - 60_000 };
+  };
+  return { queue, logged, addWorker, run, first, skipToLastMinute };
 }
 
 describe("by default", () => {
@@ -148,19 +157,37 @@ describe("by default", () => {
     expect([await first.caughtUpMs(), first.report()]).toEqual([undefined, {}]);
   });
 
-  it("stops holding after a minute while the broker stays down, reports a timer that then fires, and holds again for the backlog", async () => {
-    const { addWorker, run, logged, queue, first } = simulateQueue();
+  it("holds through an outage, is stalled after a minute if a timer waits, and gives producers 30 seconds to reconnect", async () => {
+    const { addWorker, run, queue, first } = simulateQueue();
+    addWorker();
+    await run(2);
+    queue.isDown = true;
+    await run(55);
+    expect(first.report()).toEqual({ timersHeldMs: expect.any(Number) });
+    expect(await run(600)).toBe(600);
+    expect(first.report().isStalled).toBe(true);
+    queue.hasDueTimer = false;
+    await run(3);
+    expect(first.report()).toEqual({});
+    queue.isDown = false;
+    expect(await run(60)).toBeCloseTo(30, -1);
+  });
+
+  it("stops holding after a day while the broker stays down, reports a timer that then fires, and holds again for the backlog", async () => {
+    const { addWorker, run, logged, queue, first, skipToLastMinute } = simulateQueue();
     addWorker();
     await run(2);
     queue.isDown = true;
     first.noteTimer();
     expect(await run(4)).toBe(0);
-    expect(await run(600)).toBeCloseTo(56, -1);
+    await run(10);
+    skipToLastMinute();
+    expect(await run(600)).toBeCloseTo(60, -1);
     expect(first.report()).toEqual({});
     first.noteTimer();
     expect(first.report()).toEqual({ timersFiredAgoMs: 0 });
     expect(logged).toContain(
-      "a minute has passed without progress, so timers no longer wait for an intake's backlog",
+      "a day has passed without progress, so timers no longer wait for an intake's backlog",
     );
     Object.assign(queue, { isDown: false, length: 1_000 });
     await run(3, { read: 1 });
@@ -172,10 +199,11 @@ describe("by default", () => {
     expect(await run(50)).toBe(50);
   });
 
-  it("stops holding for a stuck reader, although another one makes progress", async () => {
-    const { addWorker, run } = simulateQueue();
+  it("is stalled by a stuck reader, although another one makes progress", async () => {
+    const { addWorker, run, first } = simulateQueue();
     addWorker({ isStuck: true });
     addWorker();
-    expect(await run(600, { sent: 100, read: 100 })).toBeCloseTo(60, -1);
+    expect(await run(70, { sent: 100, read: 100 })).toBe(70);
+    expect(first.report().isStalled).toBe(true);
   });
 });

@@ -6,21 +6,23 @@ import { newId } from "../kernel/ids.ts";
 import type { Logger } from "../kernel/logger.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import type { LaneStore } from "../ports/engine-store.ts";
-import type { HoldState, IntakeStore } from "../ports/intake-store.ts";
+import type { HeldMachine, HeldTimers, HoldState, IntakeStore } from "../ports/intake-store.ts";
 import { createEndMarks } from "./end-marks.ts";
-import { BEHIND_MS, isExceeded, planHold } from "./plan-hold.ts";
+import { BEHIND_MS, heldAfter, isExceeded, planHold } from "./plan-hold.ts";
 
 /** An older state is updated before it is used, because an outage since then may have started the hold again. */
 const FRESH_MS = 5_000;
+/** An intake that has made no progress for this much running time needs a person. */
+const STALLED_MS = 60_000;
 
-type HeldSubscription = Pick<IntakeSubscription, "markEnd" | "isStandby">;
+type HeldSubscription = Pick<IntakeSubscription, "markEnd" | "isStandby" | "problem">;
 
 /**
  * One worker's part in holding timers for an intake. It keeps asking the broker up to which time all messages are stored.
  * Timers that are due after that time wait, and the intake's events count as stored at that time, and so precede them.
  */
 export interface TimerHold {
-  readonly machines: readonly string[];
+  readonly machines: readonly HeldMachine[];
   /**
    * That time, by the store's clock; undefined while no timer waits.
    *
@@ -29,7 +31,7 @@ export interface TimerHold {
   caughtUpMs(): Promise<number | undefined>;
   /** Note that a timer of one of its machines fires. */
   noteTimer(): void;
-  report(): Pick<InputReport, "timersHeldMs" | "timersFiredAgoMs">;
+  report(): Pick<InputReport, "timersHeldMs" | "timersFiredAgoMs" | "isStalled">;
   start(subscription: HeldSubscription): void;
   /** Never rejects. */
   stop(): Promise<void>;
@@ -38,12 +40,12 @@ export interface TimerHold {
 export interface TimerHoldOptions {
   /** Identifies the intake within its project. */
   readonly name: string;
-  readonly machines: readonly string[];
+  readonly machines: readonly HeldMachine[];
   /** The intake's `holdTimersMs`, if it has one. */
   readonly holdMs: number | undefined;
   /** How often the broker is asked. */
   readonly intervalMs: number;
-  readonly updateHold: IntakeStore["updateHold"];
+  readonly store: Pick<IntakeStore, "updateHold" | "passHeldTimers">;
   readonly logger: Logger;
 }
 
@@ -68,17 +70,20 @@ export function createTimerHold(options: TimerHoldOptions): TimerHold {
   const isBehind = (state: HoldState): boolean => storeNowMs() - state.caughtUpMs > BEHIND_MS;
 
   const store = async (): Promise<HoldState> => {
+    const hasAdvanced = marks.takeHasAdvanced();
+    // Not every driver's probe throws while its broker is unreachable.
+    const isCutOff = failure || (!hasAdvanced && subscription?.problem?.() !== undefined);
     const report = {
-      ...{ reader, machines, holdMs, hasAdvanced: marks.takeHasAdvanced() },
-      caughtUpMs: failure ? undefined : marks.passedMs(),
+      ...{ reader, machines, holdMs, hasAdvanced },
+      caughtUpMs: isCutOff ? undefined : marks.passedMs(),
       readsNothing: isLeaving || isStandby(),
     };
-    const state = await options.updateHold(name, (stored, nowMs) =>
+    const state = await options.store.updateHold(name, (stored, nowMs) =>
       planHold(stored, report, nowMs),
     );
     const about = { intake: name, holdTimersMs: holdMs };
     const why =
-      holdMs === undefined ? "a minute has passed without progress" : "holdTimersMs was exceeded";
+      holdMs === undefined ? "a day has passed without progress" : "holdTimersMs was exceeded";
     if (isOver(state) && !isOver(known?.state))
       logger.warn(`${why}, so timers no longer wait for an intake's backlog`, {
         ...about,
@@ -87,7 +92,6 @@ export function createTimerHold(options: TimerHoldOptions): TimerHold {
     else if (!isOver(state) && isOver(known?.state))
       logger.info("timers wait for an intake's backlog again", about);
     known = { state, atMs: performance.now() };
-    heldSinceMs = isBehind(state) && !isOver(state) ? (heldSinceMs ?? known.atMs) : undefined;
     return state;
   };
   const update = (): Promise<HoldState> => {
@@ -121,6 +125,13 @@ export function createTimerHold(options: TimerHoldOptions): TimerHold {
     await update();
   };
   const task = every(intervalMs, ask, logger, "an intake's progress could not be stored");
+  const review = async (): Promise<void> => {
+    const held = known && isBehind(known.state) && !isOver(known.state) ? known.state : undefined;
+    const isAnyHeld =
+      held && (await options.store.passHeldTimers(heldAfter(machines, held.caughtUpMs)));
+    heldSinceMs = isAnyHeld ? (heldSinceMs ?? performance.now()) : undefined;
+  };
+  const reviews = every(2 * intervalMs, review, logger, "held timers could not be read");
 
   return {
     machines,
@@ -135,18 +146,21 @@ export function createTimerHold(options: TimerHoldOptions): TimerHold {
     },
     report() {
       const ago = (atMs: number): number => Math.round(performance.now() - atMs);
+      const isStalled = holdMs === undefined && (known?.state.waitedMs ?? 0) >= STALLED_MS;
       return {
         ...(heldSinceMs !== undefined && { timersHeldMs: ago(heldSinceMs) }),
+        ...(heldSinceMs !== undefined && isStalled && { isStalled }),
         ...(firedAtMs !== undefined && { timersFiredAgoMs: ago(firedAtMs) }),
       };
     },
     start(started) {
       subscription = started;
       task.start();
+      reviews.start();
       task.runIn(0);
     },
     async stop() {
-      await task.stop();
+      await Promise.all([task.stop(), reviews.stop()]);
       if (isLeaving || known === undefined || failure !== undefined) return;
       // A worker that is behind only falls silent, so that the others first receive the messages that it releases.
       if (holdMs === undefined ? isBehind(known.state) : marks.hasUnpassed()) return;
@@ -162,25 +176,24 @@ export function withoutHeldTimers(lanes: LaneStore, holds: readonly TimerHold[])
   return {
     ...lanes,
     async dueTimers(shards, limit, after) {
-      const page = await lanes.dueTimers(shards, limit, after, await heldAfterOf(holds));
+      const page = await lanes.dueTimers(shards, limit, after, await heldTimersOf(holds));
       for (const hold of holds)
-        if (page.timers.some(({ machineId }) => hold.machines.includes(machineId)))
+        if (
+          page.timers.some(({ machineId }) =>
+            hold.machines.some((one) => one.machineId === machineId),
+          )
+        )
           hold.noteTimer();
       return page;
     },
   };
 }
 
-/** The time after which each machine's timers are held; undefined if none are. */
-async function heldAfterOf(
-  holds: readonly TimerHold[],
-): Promise<ReadonlyMap<string, number> | undefined> {
-  const heldAfter = new Map<string, number>();
+async function heldTimersOf(holds: readonly TimerHold[]): Promise<readonly HeldTimers[]> {
+  const held: HeldTimers[] = [];
   for (const hold of holds) {
-    const atMs = await hold.caughtUpMs();
-    if (atMs === undefined) continue;
-    for (const machine of hold.machines)
-      heldAfter.set(machine, Math.min(atMs, heldAfter.get(machine) ?? atMs));
+    const afterMs = await hold.caughtUpMs();
+    if (afterMs !== undefined) held.push(...heldAfter(hold.machines, afterMs));
   }
-  return heldAfter.size > 0 ? heldAfter : undefined;
+  return held;
 }

@@ -12,6 +12,7 @@ import type { DueCalls } from "./due-calls.ts";
 import type { FirstStart } from "./first-start.ts";
 import type { GateKey } from "./gates.ts";
 import type { ImportedLetterStore } from "./imported-letter-store.ts";
+import type { HeldTimers } from "./intake-store.ts";
 import type { ItemStore } from "./item-groups.ts";
 import type { PreStartEvent } from "./kept-events.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
@@ -146,13 +147,13 @@ export interface LaneStore {
    * published. Later events are marked by {@link DeliveryRecord.waitsForTimer}.
    *
    * @param after - return only timers after this position
-   * @param heldAfter - by machine, the time in epoch milliseconds after which its timers do not count as due yet
+   * @param held - the timers that do not count as due yet
    */
   dueTimers(
     shards: readonly number[],
     limit: number,
     after?: TimerPlace,
-    heldAfter?: ReadonlyMap<string, number>,
+    held?: readonly HeldTimers[],
   ): Promise<TimerPage>;
 
   /**

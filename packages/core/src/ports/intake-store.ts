@@ -18,6 +18,19 @@ export interface ReceivedCounts {
   readonly deliveries: number;
 }
 
+/** A machine whose timers may wait for an intake. */
+export interface HeldMachine {
+  readonly machineId: string;
+  /** The paths of the states that no event of the intake affects. An instance that is only in such states has no held timer. */
+  readonly exceptStates: readonly string[];
+}
+
+/** The timers of a machine that wait for an intake now. */
+export interface HeldTimers extends HeldMachine {
+  /** Only timers that are due after this time wait, in epoch milliseconds. */
+  readonly afterMs: number;
+}
+
 /** What the workers share about an intake that holds timers. Times are epoch milliseconds by the store's clock. */
 export interface HoldState {
   /** The machines whose timers it holds. */
@@ -26,7 +39,11 @@ export interface HoldState {
   readonly caughtUpMs: number;
   /** For how long workers have run since `caughtUpMs`; without `holdTimersMs`, since the intake's last progress. */
   readonly waitedMs: number;
+  /** For how much running time `caughtUpMs` stays where it is, once the broker can be reached again. */
+  readonly graceMs?: number;
   readonly updatedMs: number;
+  /** The timers that wait, during a long hold. For display, and valid until `excused.untilMs`. */
+  readonly held?: readonly HeldTimers[];
   /** Each worker that can reach the broker: its own `caughtUpMs`, and for how long others have run since it reported. */
   readonly readers: Readonly<
     Record<string, { readonly caughtUpMs: number; readonly silentMs: number }>
@@ -99,6 +116,13 @@ export interface IntakeStore {
     intake: string,
     change: (stored: HoldState | undefined, nowMs: number) => HoldState,
   ): Promise<HoldState>;
+  /**
+   * Let each pending cancellation pass the held timers of its instance, and any event pass those that only expire kept events.
+   * It then counts as stored before they were due. The events ahead of it keep their order, and so pass too.
+   *
+   * @returns whether any due timer is held
+   */
+  passHeldTimers(held: readonly HeldTimers[]): Promise<boolean>;
   /** Records which worker reads an intake that must have one reader. */
   readonly readers: {
     /** Become the reader, unless another live worker is. @returns undefined if another one is */

@@ -2,6 +2,7 @@ import querystring from "node:querystring";
 import { createReaderLease, type ReaderLease } from "../brokers/reader-lease.ts";
 import type { LetterCapture } from "../dead-letters/capture.ts";
 import type { InputReport } from "../dead-letters/input-report.ts";
+import { heldMachinesOf } from "../intake/held-machines.ts";
 import { importDeadLetters } from "../intake/import-dead-letters.ts";
 import { hasRunBefore, intakeUseOf } from "../intake/input-use.ts";
 import { type InputWatch, watchInput } from "../intake/input-watch.ts";
@@ -21,7 +22,7 @@ import { createSharedAbortController } from "../outbox/work/shared-abort-control
 import type { LaneStore } from "../ports/engine-store.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
 import type { Project } from "../projects/define-project.ts";
-import { type IntakeDefinition, intakeTopic } from "../projects/intake.ts";
+import type { IntakeDefinition } from "../projects/intake.ts";
 import { reportInputs } from "./inputs/input-reporter.ts";
 import type { ProjectSources } from "./inputs/project-sources.ts";
 
@@ -142,14 +143,12 @@ interface SharedParts {
 
 function holdOf(
   intake: IntakeDefinition,
-  { project, store, ...parts }: SharedParts,
+  { project, ...parts }: SharedParts,
 ): TimerHold | undefined {
-  const { holdTimersMs: holdMs } = intake;
-  const consumers = project.routes.filter(({ topic }) => topic === intakeTopic(intake));
-  const machines = [...new Set(consumers.map(({ machine }) => machine))];
-  if (holdMs === 0 || machines.length === 0) return undefined;
+  const machines = heldMachinesOf(project, intake);
+  if (machines.length === 0) return undefined;
   const name = storedNameOf(intake, project);
-  return createTimerHold({ ...parts, name, machines, holdMs, updateHold: store.updateHold });
+  return createTimerHold({ ...parts, name, machines, holdMs: intake.holdTimersMs });
 }
 
 function readerLeaseOf(

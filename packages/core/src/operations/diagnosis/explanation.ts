@@ -184,6 +184,8 @@ export type Problem = ProblemBase &
       }
     | { readonly kind: "awaits-child"; readonly child: Position; readonly stop?: Stop }
     | { readonly kind: "child-missing"; readonly child: Position; readonly ref: string | undefined }
+    /** A timer is due, and waits for an intake. `queued` are the events that wait behind it. */
+    | { readonly kind: "timer-held"; readonly queued: readonly string[] }
     | { readonly kind: "sleeping"; readonly until: string }
     | {
         readonly kind: "awaits-timer";

@@ -61,12 +61,18 @@ export function ownCauses(
   const isOver = instance !== undefined && instance.status !== "active";
   // A kept event does not explain why its instance has not started.
   const queued = facts.deliveries.filter((one) => isAt(at)(one) && !one.keptUntil);
+  const behindTimer = instance?.hasHeldTimer
+    ? queued.filter((one) => !one.waitingTimer)
+    : undefined;
   const causes = [
     ...blocking.map((letter) => locate(at, letterCause(letter, instance, facts.routes))),
     ...(isOver || instance === undefined
       ? []
       : withRetries(at, instance, callCauses(facts, at, instance))),
-    ...(isOver ? [] : queued).map((one) => locate(at, deliveryCause(one))),
+    ...(isOver ? [] : queued)
+      .filter((one) => !behindTimer?.includes(one))
+      .map((one) => locate(at, deliveryCause(one))),
+    ...(behindTimer ? [heldTimerCause(at, behindTimer)] : []),
   ];
   const hasWorker = facts.machines.find((one) => one.machineId === at.machineId)?.hasWorker ?? true;
   const noWorker = locate(at, {
@@ -88,6 +94,11 @@ export function ownCauses(
     heldCause(at, instance, instance.heldBecause),
     ...causes.filter(({ status }) => status === "blocked"),
   ];
+}
+
+function heldTimerCause(at: Situation, behind: readonly DeliveryFacts[]): FoundCause {
+  const problem = { kind: "timer-held", queued: behind.flatMap(({ type }) => type ?? []) } as const;
+  return locate(at, { status: "waiting", problem, root: `timer ${at.machineId} ${at.subject}` });
 }
 
 /** Work that waits for the code of its version. */

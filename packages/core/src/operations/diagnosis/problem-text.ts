@@ -167,6 +167,11 @@ export function clauseOf(problem: Problem, wording: Wording = {}): string {
         ? waits + (problem.stop ? `, which is ${problem.stop}` : "")
         : `${waits}, which no longer exists. Skip the call, or terminate the instance`;
     }
+    case "timer-held": {
+      const behind =
+        problem.queued.length > 0 ? `; queued behind it: ${problem.queued.join(", ")}` : "";
+      return `its timer is due, but waits for an intake that is behind and may still deliver an event that prevents it${behind}`;
+    }
     case "sleeping":
       return `it sleeps${until(problem.until, wording, "")}`;
     case "awaits-reply":

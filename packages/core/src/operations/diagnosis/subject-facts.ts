@@ -36,6 +36,8 @@ export interface InstanceFacts extends Position {
   readonly timers: readonly string[];
   /** When the earliest timer is due. */
   readonly timerDueAt?: Date | undefined;
+  /** Set if a timer is due, and waits for an intake. */
+  readonly hasHeldTimer?: boolean | undefined;
   /**
    * The wake time that a sleeping saga computed. The saga's timer is due slightly later, because its delay is counted
    * from the commit.

@@ -19,6 +19,7 @@ import { advanceJob } from "./replay-jobs/advance-job.ts";
 import { catchUp, runDueSchedules } from "./schedules/run-due-schedules.ts";
 import { keepPartitions } from "./shares/topic-partitions.ts";
 import { fromPgPool } from "./sql.ts";
+import { passHeldTimers } from "./timers/pass-held-timers.ts";
 import { HOLD_KEY_PREFIX } from "./timers/timer-holds.ts";
 import { updateSetting } from "./update-setting.ts";
 import { checkSealKeys } from "./workers/check-seal-keys.ts";
@@ -114,6 +115,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
       readers: postgresIntakeReaders(sql, owner),
       updateHold: (intake, change) =>
         updateSetting(sql, `${HOLD_KEY_PREFIX}${project} ${intake}`, change),
+      passHeldTimers: (held) => passHeldTimers(sql, project, held),
       updateRecord: (intake, change) => updateSetting(sql, `intake.${project} ${intake}`, change),
     },
     upkeep: postgresUpkeepStore(sql, project),

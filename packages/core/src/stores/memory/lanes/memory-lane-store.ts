@@ -1,4 +1,5 @@
 import type { LaneStore, TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
+import type { HeldTimers } from "../../../ports/intake-store.ts";
 import type { DeliveryRecord, TimerRecord } from "../../../ports/records.ts";
 import { commitSteps } from "../commit/commit-steps.ts";
 import { pauseTimeouts } from "../effects/step-timeouts.ts";
@@ -11,6 +12,7 @@ import { findEnvelope } from "./find-envelope.ts";
 import { findMember } from "./find-members.ts";
 import { findOvertakingTypes } from "./find-overtaking.ts";
 import { findFirstStart } from "./first-start.ts";
+import { isHeld } from "./held-timers.ts";
 import { findRecentReceipts, loadWork, toInstanceRecord } from "./load-work.ts";
 import { readDeliveries, readEnvelopes } from "./read-deliveries.ts";
 import { findKeyCalls, findPastLetters, readLedger } from "./read-ledger.ts";
@@ -36,8 +38,8 @@ export function memoryLaneStore(db: MemoryDatabase, worker: MemoryWorker): LaneS
     load: async (instances, receipts) => loadWork(db, instances, receipts),
     firstKeyTag: () => undefined, // No instance is deleted here, so no subject repeats its keys.
     commit: async (commits) => commitSteps(db, worker, commits),
-    dueTimers: async (shards, limit, after, heldAfter) =>
-      db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, heldAfter)),
+    dueTimers: async (shards, limit, after, held = []) =>
+      db.transaction(() => dueTimers(db, worker, new Set(shards), limit, after, held)),
     countTimerTry: async (timer, change) => db.transaction(() => countTimerTry(db, timer, change)),
     findOvertakingTypes: async (letter) => findOvertakingTypes(db, letter),
     findEnvelope: async (envelopeId, use) => findEnvelope(db, envelopeId, use),
@@ -69,13 +71,14 @@ function dueTimers(
   shards: ReadonlySet<number>,
   limit: number,
   after: TimerPlace | undefined,
-  heldAfter: ReadonlyMap<string, number> | undefined,
+  held: readonly HeldTimers[],
 ): TimerPage {
   const nowMs = db.nowMs();
   const isDue = (row: TimerRow) =>
     row.project === project &&
-    row.dueAtMs <= Math.min(nowMs, heldAfter?.get(row.machineId) ?? nowMs) &&
-    shards.has(row.shard);
+    row.dueAtMs <= nowMs &&
+    shards.has(row.shard) &&
+    !isHeld(db, row, held);
   pauseTimeouts(db, db.timers.rows().filter(isDue));
   const due = db.timers.rows().filter(isDue);
   const isUnread = (row: TimerRow) => after === undefined || compareDue(placeOf(row), after) > 0;

@@ -1,5 +1,6 @@
 import type { IntakeStore } from "../../../ports/intake-store.ts";
 import { writeLetter } from "../commit/write-letters.ts";
+import { passHeldTimers } from "../lanes/held-timers.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { MemoryWorker } from "../memory-worker.ts";
 import { keyOf, type Table } from "../table.ts";
@@ -41,6 +42,7 @@ export function memoryIntakeStore(
         .filter((one) => one.topic === topic && one.subject !== "")
         .map(({ type }) => type),
     updateHold: updating(db.intakeHolds),
+    passHeldTimers: async (held) => db.transaction(() => passHeldTimers(db, held)),
     updateRecord: updating(db.intakeRecords),
     keepPartitions: (topic, partitions, replaces) =>
       updating(db.topicPartitions)(topic, (stored) =>

@@ -55,8 +55,8 @@ export function postgresLaneStore(
       );
       return { effects, hasDeliveries: projects.includes(committer.project) };
     },
-    dueTimers: (shards, limit, after, heldAfter) =>
-      dueTimers(relaxed, committer, shards, limit, after, timerFloor.current(), heldAfter),
+    dueTimers: (shards, limit, after, held) =>
+      dueTimers(relaxed, committer, shards, limit, after, timerFloor.current(), held),
     countTimerTry: (timer, change) => countTimerTry(relaxed, timer, change),
     findOvertakingTypes: (letter) => findOvertakingTypes(sql, letter),
     findEnvelope: (envelopeId, use) => findEnvelope(sql, envelopeId, use),

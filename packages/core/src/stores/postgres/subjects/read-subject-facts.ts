@@ -309,6 +309,7 @@ function toInstanceFacts(
     ...version,
     startedAt: new Date(instance.startedAt),
     updatedAt: new Date(instance.updatedAt),
+    hasHeldTimer: instance.hasHeldTimer || undefined,
     timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
     wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
     round: currentRoundOf({ ...instance, ...version }, snapshot, redactor),

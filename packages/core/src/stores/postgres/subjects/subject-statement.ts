@@ -9,6 +9,7 @@ import { STOP_OF_CHILD } from "../instances/stop-sql.ts";
 import { CALL_COLUMNS, FOLLOW_UPS, IS_CANCELLATION } from "../operations/find-past.ts";
 import { retriesOfInstance } from "../retries/retry-sql.ts";
 import { IS_CHART_TIMER, preStartTimersOf } from "../timers/kept-timers.ts";
+import { hasHeldTimerSql } from "../timers/timer-holds.ts";
 import { timerWaitingFor } from "../timers/timer-order.ts";
 import { heldBecause } from "../workers/missing-versions.ts";
 import { workerIsAlive } from "../workers/worker-is-alive.ts";
@@ -91,6 +92,7 @@ const INSTANCES = `
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}) AS "timerDueAt",
+         ${hasHeldTimerSql("i")} AS "hasHeldTimer",
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
            THEN ARRAY(SELECT coalesce(h.cause_seq || ' ', '') || h.cause_id ${STEPS}
                       AND h.cause_kind = 'event' AND h.transitions::text <> '[]') END AS consumed

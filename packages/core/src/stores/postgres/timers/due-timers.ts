@@ -1,4 +1,5 @@
 import type { TimerPage, TimerPlace } from "../../../ports/engine-store.ts";
+import type { HeldTimers } from "../../../ports/intake-store.ts";
 import type { TimerRecord } from "../../../ports/records.ts";
 import { NO_FLOOR } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
@@ -10,6 +11,7 @@ import {
   MAY_BE_TIMEOUT,
   pauseTimeouts,
 } from "./step-timeouts.ts";
+import { isHeldSql } from "./timer-holds.ts";
 import { UNPUBLISHED, waitsForEvent } from "./timer-order.ts";
 
 export const TIMER_COLUMNS =
@@ -71,9 +73,7 @@ const dueTimersSql = (condition: string): string => `
   ORDER BY ${IN_ORDER}`;
 
 const DUE_TIMERS = dueTimersSql("");
-const UNHELD_DUE_TIMERS = dueTimersSql(
-  "AND (due_at > to_timestamp(($9::jsonb ->> machine_id)::float8 / 1000)) IS NOT TRUE",
-);
+const UNHELD_DUE_TIMERS = dueTimersSql(`AND NOT ${isHeldSql("t", "$9::jsonb")}`);
 
 const COUNT_TRY = `
   UPDATE sagascope.timer SET attempts = greatest(0, attempts + $5::int)
@@ -115,7 +115,7 @@ export async function dueTimers(
   limit: number,
   after?: TimerPlace,
   floor = NO_FLOOR,
-  heldAfter?: ReadonlyMap<string, number>,
+  held: readonly HeldTimers[] = [],
 ): Promise<TimerPage> {
   const place = [
     after?.dueAt ?? (floor === NO_FLOOR ? null : floor),
@@ -124,8 +124,8 @@ export async function dueTimers(
     after?.ref ?? "",
   ];
   const values = [project, shards, limit, workerId, ...place];
-  if (heldAfter) values.push(JSON.stringify(Object.fromEntries(heldAfter)));
-  const text = heldAfter ? UNHELD_DUE_TIMERS : DUE_TIMERS;
+  if (held.length > 0) values.push(JSON.stringify(held));
+  const text = held.length > 0 ? UNHELD_DUE_TIMERS : DUE_TIMERS;
   const rows = await sql.query<DueRow>("read due timers", text, values);
   const last = rows.find(({ role }) => role === "last");
   return {

@@ -11,3 +11,6 @@ export const IS_CHART_TIMER: string = `t.event <> '${KEPT_TIMER_EVENT}' AND t.re
 export const preStartTimersOf = (row: string): string => `
   FROM sagascope.timer t
   WHERE t.machine_id = ${row}.machine_id AND t.subject BETWEEN ${row}.subject AND ${row}.subject AND t.pre_start_event IS NOT NULL`;
+
+/** Whether the timer `t` only expires a kept or pre-start event. */
+export const IS_KEPT_TIMER: string = `(t.event = '${KEPT_TIMER_EVENT}')`;

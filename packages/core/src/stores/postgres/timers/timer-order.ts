@@ -11,7 +11,8 @@ import { consumersOf } from "../outbox/event-rows.ts";
  */
 const UNPUBLISHED_MAX = 1_000;
 
-const storedAt = (delivery: string): string =>
+/** The time from which a delivery counts in the order of its instance's events and timers. */
+export const storedAt = (delivery: string): string =>
   `coalesce(${delivery}.scheduled_for, ${delivery}.created_at)`;
 
 /**
