@@ -63,6 +63,14 @@ export function gateStoreContract(options: EngineContractOptions): void {
       expect(probes).toEqual(["o-1", "o-2", "o-1"]);
     });
 
+    it("let a probe pass only once", async () => {
+      await close();
+      await park(await create("o-1"));
+      await close(1);
+      const [probe] = (await claim()) as [EffectRecord];
+      expect([await park(probe), await park(probe)]).toEqual([false, true]);
+    });
+
     it("make a call due at once if it was cancelled between its claim and its parking", async () => {
       await close();
       const call = await create("o-1");

@@ -66,7 +66,7 @@ export interface GateStore {
   update(key: GateKey, decide: (state: GateState | undefined) => GateStep): Promise<GateStep>;
   /**
    * Give up a call's lease and its attempt, if one of its targets is paused, or its gate is closed and it is not the probe.
-   * Its step's timeout is paused meanwhile.
+   * Its step's timeout is paused meanwhile. A probe passes once.
    *
    * @returns false if nothing holds the call back, so that it may be sent
    */

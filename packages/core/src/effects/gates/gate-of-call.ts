@@ -27,7 +27,9 @@ export function gateOfCall(
   policy: EffectPolicy,
 ): CallGate | undefined {
   const { kind, call, machineId, src, queue } = effect;
-  if (kind !== "invoke" || isCallback(call) || call.actor?.kind === "message") return undefined;
+  // The replay of a compensation is stored as an action.
+  const callsService = kind === "invoke" || call.replays !== undefined;
+  if (!callsService || isCallback(call) || call.actor?.kind === "message") return undefined;
   const lookup = versionOf(machines, effect);
   if (lookup.kind === "missing" || itemGroupOf(lookup.runtime, src)) return undefined;
   const { saga, definition } = lookup.runtime;

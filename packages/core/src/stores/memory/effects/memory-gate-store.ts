@@ -68,6 +68,9 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
     park: async (call) =>
       db.transaction(() => {
         const gate = findObstacle(call);
+        const own = call.gate && db.gates.get(rowKeyOf(call.gate));
+        if (own && String(own.probeId) === call.id)
+          db.gates.put(rowKeyOf(own), { ...own, probeId: undefined });
         if (gate === undefined) return false;
         const row = db.effects.get(call.id);
         if (row?.status !== "pending" || String(row.token) !== call.token) return true;

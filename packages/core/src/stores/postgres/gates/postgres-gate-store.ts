@@ -64,6 +64,8 @@ const PARK = `
         due_at = clock_timestamp() + CASE WHEN ${IS_CANCELLED} THEN 0 ELSE $8::double precision END * interval '1 millisecond'
     FROM obstacle o WHERE e.id = $5 AND e.token = $6 AND e.finished_at IS NULL
     RETURNING ${CALL_COLUMNS}
+  ), probed AS (
+    UPDATE sagascope.service_gate SET probe_id = NULL WHERE ${IS_GATE} AND probe_id = $5
   ), timeouts AS (${pauseTimeouts("parked", "true")})
   SELECT (SELECT pg_notify('sagascope_change', json_build_object('i', ARRAY[machine_id || '/' || subject])::text) FROM parked)
   FROM obstacle`;
