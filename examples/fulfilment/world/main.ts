@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
 import { whenAskedToStop } from "../when-asked-to-stop.ts";
+import { scheduleMaintenance } from "./maintenance.ts";
 import { serveWorld } from "./serve-world.ts";
 import { sendTracking } from "./tracking.ts";
 import { createWebhook } from "./webhook.ts";
@@ -47,6 +48,9 @@ function start(seed: number, port: number, calm: boolean): void {
       if (url && token) void sendTracking({ url, token }, shipmentId);
     },
   });
+  // The local stack sets this variable if it runs the shop with its traffic.
+  const { SAGASCOPE_EXAMPLE: isDemo, DATABASE_URL: databaseUrl } = process.env;
+  if (isDemo && databaseUrl && !calm) scheduleMaintenance(databaseUrl);
   const server = serveWorld(world);
   server.once("error", (error) => {
     console.error(`world: cannot listen on port ${port}: ${error.message}`);

@@ -204,6 +204,8 @@ export {
   previewLetters,
   UNPREDICTABLE,
 } from "./operations/preview/preview-letters.ts";
+export { servicesNamed } from "./operations/services/find-named-service.ts";
+export type { ServiceView } from "./operations/services/service-view.ts";
 export { withRejections } from "./operations/story/rejected-hops.ts";
 export {
   letterIdsOf,
@@ -638,6 +640,13 @@ export { findInstancesByAddress } from "./stores/postgres/search/find-by-address
 export { type FieldMatch, findByField } from "./stores/postgres/search/find-by-field.ts";
 export { indexFields } from "./stores/postgres/search/index-fields.ts";
 export { readAddressTag } from "./stores/postgres/search/read-address-tag.ts";
+export { listServices } from "./stores/postgres/services/list-services.ts";
+export {
+  type PauseAction,
+  pauseService,
+  resumeService,
+  type ServiceAction,
+} from "./stores/postgres/services/pause-service.ts";
 export { claimShare, releaseShare } from "./stores/postgres/shares/claim-share.ts";
 export {
   type DatabaseIdentity,

@@ -62,6 +62,7 @@ import {
   sealKeysNew,
   sealKeysReseal,
 } from "./commands/seal-keys.ts";
+import { servicesList, servicesPause, servicesResume } from "./commands/services.ts";
 import { tokenCreate, tokenList, tokenRevoke } from "./commands/token.ts";
 import { dev, up } from "./commands/up.ts";
 import { usersResetLink, usersResetSecondFactor } from "./commands/users.ts";
@@ -113,6 +114,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "replay-job cancel": replayJobCancel,
   "replay-job show": replayJobShow,
   "replay-job list": replayJobList,
+  "services list": servicesList,
+  "services pause": servicesPause,
+  "services resume": servicesResume,
   "feeds list": feedsList,
   "feeds move": feedsMove,
   "feeds delete": feedsDelete,

@@ -31,7 +31,7 @@ export function fieldsOf<Options>(fields: Record<keyof Options, true>): readonly
  * The closest name that contains the given one, or differs from it in at most half of its letters. Of equally close
  * names, one with the same first letter wins.
  */
-function findNearest(given: string, known: readonly string[]): string | undefined {
+export function findNearest(given: string, known: readonly string[]): string | undefined {
   const own = given.toLowerCase();
   return known
     .toSorted((one, other) => Number(other[0] === own[0]) - Number(one[0] === own[0]))

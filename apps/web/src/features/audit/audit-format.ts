@@ -35,6 +35,8 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "schedule resume": "resume a schedule",
   "schedule run": "run a schedule now",
   "scheduled cancel": "cancel a scheduled event",
+  "service pause": "pause a service",
+  "service resume": "resume a service",
   start: "start an instance",
   "token create": "create a token",
   "token revoke": "revoke a token",

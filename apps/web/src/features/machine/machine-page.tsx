@@ -7,6 +7,7 @@ import { ChartView } from "@/components/chart-view.tsx";
 import { NotFoundState } from "@/components/not-found-state.tsx";
 import { SagaDiagram } from "@/components/saga/saga-diagram.tsx";
 import { ViewSwitch } from "@/components/saga/view-switch.tsx";
+import { ServicesCard } from "@/components/services/services-card.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
@@ -253,6 +254,7 @@ function Figures(props: {
         />
         <VersionsCard machine={machine} />
       </div>
+      <ServicesCard machineId={machineId} />
     </>
   );
 }

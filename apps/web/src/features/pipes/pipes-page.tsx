@@ -1,6 +1,7 @@
 "use client";
 
 import { useState } from "react";
+import { ServicesCard } from "@/components/services/services-card.tsx";
 import { chartRangeOf } from "@/lib/chart-range.ts";
 import { useUrlParams } from "@/lib/use-url-params.ts";
 import { QueryView } from "@/trpc/query-view.tsx";
@@ -33,7 +34,7 @@ import {
 
 const REFRESH_MS = 1_000; // limited, because the query counts whole tables
 
-/** The "Queues and workers" page: workers, sources, schedules, limits, backlogs, feeds and timers. */
+/** The "Queues and workers" page: workers, services, sources, schedules, limits, backlogs, feeds and timers. */
 export function PipesPage() {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -76,6 +77,9 @@ export function PipesPage() {
             <BlockageNotes pipes={pipes} />
             <div id="workers">
               <WorkersCard pipes={pipes} onRelease={mayOperate ? setWorkerToRelease : undefined} />
+            </div>
+            <div id="services" className="grid flex-none scroll-mt-24 empty:hidden">
+              <ServicesCard />
             </div>
             {pipes.inputs.length > 0 && (
               <div id="sources" className="grid flex-none">

@@ -1,3 +1,5 @@
+import { listServices, servicesNamed } from "@sagascope/core/internal";
+import { fromPg } from "@sagascope/core/postgres";
 import { sourceEntry } from "../../lib/role-scope.ts";
 import { causeCondition } from "../reads/instances/instance-filter.ts";
 import type { DatabaseHandles } from "./narrow-database.ts";
@@ -80,6 +82,12 @@ const ofPreview: MachinesOf = (db, input) => {
 const ofApproval: MachinesOf = async ({ pool }, { id }) =>
   machinesOfSelection(pool, "s.id = (SELECT target_id FROM sagascope.approval WHERE id = $1)", id);
 
+/** A named limit or a relay belongs to no machine. */
+const ofService: MachinesOf = async ({ pool }, { name, project }) => {
+  const wanted = { name: stringOrNull(name) ?? "", project: stringOrNull(project) ?? undefined };
+  return servicesNamed(await listServices(fromPg(pool)), wanted).map(({ machineId }) => machineId);
+};
+
 /**
  * The mutations that a machine-limited role may call, and how to find the machines that each one affects. All other
  * mutations are refused. `deadLetters.assignSelection` is omitted because it assigns whole causes, which may include
@@ -129,6 +137,8 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "instanceJobs.start": ofSelection,
   "instanceJobs.change": ofJob,
   "instanceJobs.setPace": ofJob,
+  "services.pause": ofService,
+  "services.resume": ofService,
   "approvals.decideReplay": ofApproval,
   "approvals.decideResolve": ofApproval,
   "approvals.decideOperate": ofApproval,

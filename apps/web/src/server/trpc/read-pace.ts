@@ -34,6 +34,7 @@ const PACE_MS: Readonly<Record<string, number>> = {
   "machines.get": 2_000,
   "overview.get": 1_000,
   "pipes.get": 1_000,
+  "services.list": 1_000,
   "shell.counts": 1_000,
 };
 

@@ -23,6 +23,7 @@ import { placesRouter } from "./routers/places.ts";
 import { replayJobsRouter } from "./routers/replay-jobs.ts";
 import { rolesRouter } from "./routers/roles.ts";
 import { searchRouter } from "./routers/search.ts";
+import { servicesRouter } from "./routers/services.ts";
 import { sessionRouter } from "./routers/session.ts";
 import { settingsRouter } from "./routers/settings.ts";
 import { sharesRouter } from "./routers/shares.ts";
@@ -58,6 +59,7 @@ export const appRouter = router({
   places: placesRouter,
   roles: rolesRouter,
   search: searchRouter,
+  services: servicesRouter,
   session: sessionRouter,
   settings: settingsRouter,
   shares: sharesRouter,

@@ -51,6 +51,10 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
       awaitReport(act, requestAction(api, act), api.operations.command, signal),
     findRepairResult: async (id, on) =>
       (await (on === "letter" ? deadLetters : api.operations).command.query({ id })).repair,
+    listServices: () => api.services.list.query(),
+    pauseService: ({ endsAt, ...action }) =>
+      api.services.pause.mutate({ ...action, endsAt: endsAt?.toISOString() }),
+    resumeService: (action) => api.services.resume.mutate(action),
     listFeeds: (project) => commandLine.feeds.query({ project }),
     listFeedHolders: () => commandLine.feedHolders.query(),
     moveFeed: (act) => commandLine.moveFeed.mutate(act),

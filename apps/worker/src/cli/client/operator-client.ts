@@ -29,12 +29,15 @@ import type {
   LetterVersions,
   ListedInstance,
   MovedFeed,
+  PauseAction,
   PurgedLetters,
   RepairResult,
   ReplayItemView,
   ReplayJobView,
   RetryGroups,
   Seen,
+  ServiceAction,
+  ServiceView,
   ShownInstance,
   StoredChart,
   SubjectReport,
@@ -157,6 +160,11 @@ export interface OperatorClient {
   actOnInstance(act: InstanceAct): Promise<Reported<InstanceReport>>;
   /** The status of the work that an operator's command started: running, succeeded or failed. */
   findRepairResult(commandId: string, on: "instance" | "letter"): Promise<RepairResult | undefined>;
+  listServices(): Promise<readonly ServiceView[]>;
+  pauseService(
+    action: Omit<PauseAction, "actor"> & { readonly reason: string },
+  ): Promise<ServiceView>;
+  resumeService(action: Omit<ServiceAction, "actor">): Promise<ServiceView>;
   listFeeds(project?: string): Promise<readonly FeedView[]>;
   listFeedHolders(): Promise<readonly FeedHolder[]>;
   moveFeed(act: FeedAct & { readonly to: FeedTarget }): Promise<MovedFeed>;

@@ -1,0 +1,102 @@
+import { FORMAT_RELEASE, isReleaseBefore } from "../../../kernel/release.ts";
+import { OperationRefusedError } from "../../../operations/errors.ts";
+import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { findNamedService } from "../../../operations/services/find-named-service.ts";
+import type { ServiceName, ServiceView } from "../../../operations/services/service-view.ts";
+import { appendAudit } from "../audit/append-audit.ts";
+import type { Sql, SqlPool } from "../sql.ts";
+import { listServices, PAUSE_IS_ACTIVE } from "./list-services.ts";
+
+const READ_CONDITIONS = "SELECT release, clock_timestamp() AS now FROM sagascope.oldest_release";
+
+/** A pause that replaces an active one keeps its start. */
+const SAVE_PAUSE = `
+  INSERT INTO sagascope.service_pause AS p (project, target, reason, paused_by, paused_at, ends_at)
+  VALUES ($1, $2, $3, $4, clock_timestamp(), $5)
+  ON CONFLICT (project, target) DO UPDATE
+    SET reason = excluded.reason, paused_by = excluded.paused_by, ends_at = excluded.ends_at,
+        paused_at = CASE WHEN ${PAUSE_IS_ACTIVE} THEN p.paused_at ELSE excluded.paused_at END`;
+
+const DELETE_PAUSE = `
+  DELETE FROM sagascope.service_pause p WHERE project = $1 AND target = $2 AND ${PAUSE_IS_ACTIVE} RETURNING 1`;
+
+/** An operator's request to resume a service. */
+export interface ServiceAction extends ServiceName {
+  readonly actor: string;
+  readonly reason?: string | undefined;
+}
+
+/** An operator's request to pause a service. Without `endsAt`, the pause lasts until the service is resumed. */
+export interface PauseAction extends ServiceAction {
+  readonly endsAt?: Date | undefined;
+}
+
+/**
+ * Pause a service, or replace its pause, and audit that in the same transaction.
+ *
+ * @returns the service afterwards
+ * @throws {OperationRefusedError} if the name, reason or end is invalid, or workers that ignore pauses may still run
+ */
+export async function pauseService(pool: SqlPool, action: PauseAction): Promise<ServiceView> {
+  const { actor, endsAt } = action;
+  const { reason } = checkedReason("service pause", action.reason, true, OperationRefusedError);
+  return pool.transaction("pause service", async (sql) => {
+    await requirePausable(sql, endsAt);
+    const service = findNamedService(await listServices(sql), action);
+    const { project, target } = service;
+    await sql.query("save pause", SAVE_PAUSE, [project, target, reason, actor, endsAt ?? null]);
+    const detail = { project, endsAt: endsAt?.toISOString() ?? null };
+    const entry = { actor, action: "service pause", target, outcome: "paused", reason, detail };
+    return finish(sql, service, entry);
+  });
+}
+
+/**
+ * End a service's pause, and audit that in the same transaction. Workers then release its waiting calls.
+ *
+ * @returns the service afterwards, which an outage or a paused limit may still hold
+ * @throws {OperationRefusedError} if the name is invalid, or the service is not paused
+ */
+export async function resumeService(pool: SqlPool, action: ServiceAction): Promise<ServiceView> {
+  const { reason } = checkedReason("service resume", action.reason, false, OperationRefusedError);
+  return pool.transaction("resume service", async (sql) => {
+    const service = findNamedService(await listServices(sql), action);
+    const { project, target } = service;
+    const deleted = await sql.query("delete pause", DELETE_PAUSE, [project, target]);
+    if (deleted.length === 0) throw new OperationRefusedError(notPausedText(service));
+    const entry = { actor: action.actor, action: "service resume", target, outcome: "resumed" };
+    return finish(sql, service, { ...entry, reason, detail: { project } });
+  });
+}
+
+async function requirePausable(sql: Sql, endsAt: Date | undefined): Promise<void> {
+  const [row] = await sql.query<{ release: string; now: Date }>("check pause", READ_CONDITIONS);
+  if (row === undefined || isReleaseBefore(row.release, FORMAT_RELEASE))
+    throw new OperationRefusedError(
+      `this database still allows workers that would ignore a pause; once all are upgraded, run 'sagascope migrate --require ${FORMAT_RELEASE}'`,
+    );
+  if (endsAt !== undefined && endsAt <= row.now)
+    throw new OperationRefusedError(
+      `the pause must end in the future, but ${endsAt.toISOString()} has passed; the database's time is ${row.now.toISOString()}`,
+    );
+}
+
+function notPausedText({ name, status, heldByLimit }: ServiceView): string {
+  if (status === "unavailable")
+    return `'${name}' is not paused; it is unavailable, and its calls continue by themselves once it answers`;
+  if (heldByLimit === null) return `'${name}' is not paused`;
+  return `'${name}' is not paused itself; resume its limit '${heldByLimit}' instead`;
+}
+
+async function finish(
+  sql: Sql,
+  before: ServiceView,
+  entry: Parameters<typeof appendAudit>[1][number],
+): Promise<ServiceView> {
+  const after = (await listServices(sql)).find(
+    ({ project, target }) => project === before.project && target === before.target,
+  );
+  await appendAudit(sql, [entry]);
+  // A service that a deploy has removed is listed only while it is paused.
+  return after ?? { ...before, status: "available", pause: null };
+}
