@@ -40,8 +40,9 @@ export function timeText(at: Date | null): string {
   return at === null ? "-" : `${at.toISOString().slice(0, 19)}Z`;
 }
 
+/** Users write some cells, and a terminal would interpret their control characters. */
 function cellText(text: string): string {
-  return shortened(text.replace(/\s+/g, " "));
+  return shortened(text.replace(/[\s\p{Cc}]+/gu, " "));
 }
 
 export function shortened(text: string): string {
