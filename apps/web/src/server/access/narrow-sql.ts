@@ -26,11 +26,12 @@ const OWN_SELECTION =
 
 /**
  * SQL condition for the gates and pauses of the role's services. A named limit belongs to no machine, so it is visible only
- * while a call of one of the role's machines waits for it.
+ * if one of the role's machines declares it, or has a call that waits for it.
  */
 const OWN_TARGETS = `substring(target FROM '^service:([^/]*)/') = ANY($M)
   OR (starts_with(target, 'limit:') AND (project, target) IN (
-    SELECT project, gate FROM sagascope.effect WHERE gate IS NOT NULL AND status = 'pending' AND machine_id = ANY($M)))`;
+    SELECT project, gate FROM sagascope.effect WHERE gate IS NOT NULL AND status = 'pending' AND machine_id = ANY($M)
+    UNION ALL SELECT project, jsonb_path_query(gate_targets, '$.*[*]') #>> '{}' FROM sagascope.machine_version WHERE machine_id = ANY($M)))`;
 
 /**
  * For each table, the SQL condition for the rows that a limited role may read; any other table is refused. `$M` stands

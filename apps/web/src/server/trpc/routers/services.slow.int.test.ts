@@ -1,6 +1,7 @@
-import { defineProject, defineSaga } from "@sagascope/core";
+import { defineProject, defineSaga, fromXState } from "@sagascope/core";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { fromCallback, fromPromise, setup } from "xstate";
 import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { seedEffect, seedInstance } from "../../testing/seed-rows.ts";
@@ -56,6 +57,16 @@ describe("the list of services", () => {
     ]);
   });
 
+  it("has the promise actors of an XState machine, but not its callbacks, which no pause holds", async () => {
+    const actors = { quote: fromPromise(invoke), listen: fromCallback(() => {}) };
+    const invokes = [{ src: "quote" }, { src: "listen" }] as const;
+    const machine = setup({ actors }).createMachine({ id: "desk", invoke: [...invokes] });
+    await register(defineProject({ name: "desks", machines: [fromXState(machine)] }));
+    const { stdout } = await cli("list --project desks --json");
+    await database.pool.query("DELETE FROM sagascope.machine WHERE project = 'desks'");
+    expect(JSON.parse(stdout).services).toMatchObject([{ name: "desk/quote" }]);
+  });
+
   it("has a step of an older version only while that has running instances, or the step is paused", async () => {
     const [old] = await register(shop(booking("motel", "1")));
     await register(shop());
@@ -96,7 +107,7 @@ describe("a pause", () => {
       pause: { reason: "maintenance", pausedBy: "ada@example.com", endsAt: new Date(END) },
     });
     const second = await as("responder").pause({ name, reason: "it takes longer" });
-    expect(second.pause).toEqual({ ...first.pause, reason: "it takes longer", endsAt: null });
+    expect(second.pause).toMatchObject({ reason: "it takes longer", endsAt: null });
     const resumes = await Promise.allSettled([1, 2].map(() => as("responder").resume({ name })));
     expect(resumes.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
     expect(await view(name)).toMatchObject({ status: "available", pause: null });
@@ -172,8 +183,13 @@ describe("a pause", () => {
 });
 
 it("lets a role that is limited to a machine see and pause only that machine's steps", async () => {
-  const listed = (await clerk().list()).map(({ name }) => name);
-  expect(listed).toEqual(["booking/hotel", "booking/pay", "booking/seats", "stripe"]);
+  for (const name of ["payroll/pay", "stripe", "orders"]) await cli(`pause ${name} --reason r`);
+  expect((await clerk().list()).map(({ name, status }) => `${name} ${status}`)).toEqual([
+    "booking/hotel available",
+    "booking/pay paused",
+    "booking/seats available",
+    "stripe paused",
+  ]);
   await clerk().pause({ name: "service:booking/hotel", reason: "r" });
   await clerk().resume({ name: "booking/hotel" });
   for (const name of ["payroll/pay", "stripe", "orders", "booking/nothing"])

@@ -1,5 +1,6 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import { fingerprintsOf } from "../../../charts/xstate/inline-names.ts";
+import { gateTargetsOf } from "../../../ports/gate-targets-of.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { timeBudgetOf } from "../../../ports/time-budget-of.ts";
 import { chartVersionOf } from "../../../projects/chart-version.ts";
@@ -42,11 +43,13 @@ const INSERT_SHARDS = `
 
 const INSERT_VERSION = `
   INSERT INTO sagascope.machine_version AS v
-    (project, machine_id, version, structure_hash, content_hash, chart, time_budget_ms, fingerprints)
-  VALUES ($1, $2, $3, $4, $5, $6::json, $7, $8::json)
-  ON CONFLICT (machine_id, content_hash) DO UPDATE SET time_budget_ms = excluded.time_budget_ms, fingerprints = excluded.fingerprints
+    (project, machine_id, version, structure_hash, content_hash, chart, time_budget_ms, fingerprints, gate_targets)
+  VALUES ($1, $2, $3, $4, $5, $6::json, $7, $8::json, $9::jsonb)
+  ON CONFLICT (machine_id, content_hash) DO UPDATE
+    SET time_budget_ms = excluded.time_budget_ms, fingerprints = excluded.fingerprints, gate_targets = excluded.gate_targets
     WHERE v.project = excluded.project
-      AND (v.time_budget_ms, v.fingerprints::text) IS DISTINCT FROM (excluded.time_budget_ms, excluded.fingerprints::text)`;
+      AND (v.time_budget_ms, v.fingerprints::text, v.gate_targets)
+          IS DISTINCT FROM (excluded.time_budget_ms, excluded.fingerprints::text, excluded.gate_targets)`;
 
 const FIND_VERSION = `
   SELECT id, machine_id AS "machineId", version, structure_hash AS "structureHash", chart
@@ -135,6 +138,7 @@ async function registerMachine(
     JSON.stringify(chart),
     timeBudgetOf(machine) ?? null,
     machine.logic.xstate ? JSON.stringify(fingerprintsOf(machine.logic.xstate)) : null,
+    JSON.stringify(gateTargetsOf(machine)),
   ]);
   const [record] = await sql.query<ChartRecord>("find chart version", FIND_VERSION, [
     machineId,

@@ -4,18 +4,11 @@ import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { findNamedService } from "../../../operations/services/find-named-service.ts";
 import type { ServiceName, ServiceView } from "../../../operations/services/service-view.ts";
 import { appendAudit } from "../audit/append-audit.ts";
+import { postgresGateStore } from "../gates/postgres-gate-store.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listServices, PAUSE_IS_ACTIVE } from "./list-services.ts";
 
 const READ_CONDITIONS = "SELECT release, clock_timestamp() AS now FROM sagascope.oldest_release";
-
-/** A pause that replaces an active one keeps its start. */
-const SAVE_PAUSE = `
-  INSERT INTO sagascope.service_pause AS p (project, target, reason, paused_by, paused_at, ends_at)
-  VALUES ($1, $2, $3, $4, clock_timestamp(), $5)
-  ON CONFLICT (project, target) DO UPDATE
-    SET reason = excluded.reason, paused_by = excluded.paused_by, ends_at = excluded.ends_at,
-        paused_at = CASE WHEN ${PAUSE_IS_ACTIVE} THEN p.paused_at ELSE excluded.paused_at END`;
 
 const DELETE_PAUSE = `
   DELETE FROM sagascope.service_pause p WHERE project = $1 AND target = $2 AND ${PAUSE_IS_ACTIVE} RETURNING 1`;
@@ -39,12 +32,18 @@ export interface PauseAction extends ServiceAction {
  */
 export async function pauseService(pool: SqlPool, action: PauseAction): Promise<ServiceView> {
   const { actor, endsAt } = action;
-  const { reason } = checkedReason("service pause", action.reason, true, OperationRefusedError);
+  const { reason = "" } = checkedReason(
+    "service pause",
+    action.reason,
+    true,
+    OperationRefusedError,
+  );
   return pool.transaction("pause service", async (sql) => {
     await requirePausable(sql, endsAt);
     const service = findNamedService(await listServices(sql), action);
     const { project, target } = service;
-    await sql.query("save pause", SAVE_PAUSE, [project, target, reason, actor, endsAt ?? null]);
+    const pause = { target, reason, pausedBy: actor, endsAtMs: endsAt?.getTime() };
+    await postgresGateStore(sql, project).pause(pause);
     const detail = { project, endsAt: endsAt?.toISOString() ?? null };
     const entry = { actor, action: "service pause", target, outcome: "paused", reason, detail };
     return finish(sql, service, entry);
@@ -77,7 +76,7 @@ async function requirePausable(sql: Sql, endsAt: Date | undefined): Promise<void
     );
   if (endsAt !== undefined && endsAt <= row.now)
     throw new OperationRefusedError(
-      `the pause must end in the future, but ${endsAt.toISOString()} has passed; the database's time is ${row.now.toISOString()}`,
+      `the pause must end in the future, but ${endsAt.toISOString()} has passed`,
     );
 }
 
