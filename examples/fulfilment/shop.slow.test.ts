@@ -155,19 +155,15 @@ describe("the fulfil saga", () => {
     expect(shop.states("fulfil")).toEqual(["compensationFailed"]);
   });
 
-  it("pauses after retrying through ten minutes of an outage, and completes after a replay", async () => {
+  it("waits out an outage of 20 minutes without a dead letter, and then completes", async () => {
     world.change({ carrier: { down: true } });
     const engine = createMemoryEngine(project);
     await engine.client.start(fulfil, "order-43", ORDER);
-    await engine.advance(9 * 60_000);
+    await engine.advance(20 * 60_000);
     expect(await engine.openLetters()).toEqual([]);
-    await engine.advance(2 * 60_000);
-    const letters = await engine.openLetters();
-    expect(letters).toMatchObject([{ reason: "paused" }]);
 
     world.change({ carrier: { down: false } });
-    for (const { id } of letters)
-      engine.request({ kind: "replay", letterId: id, dryRun: false, reason: "test" });
+    await engine.advance(90_000);
     await engine.client.result(fulfil, "order-43");
     expect(world.calls()).toMatchObject([
       { operation: "warehouse/reservations", carriedOut: 1 },

@@ -7,7 +7,7 @@ import { releaseStock, reserveStock } from "../services/warehouse.ts";
 
 /**
  * A saga that fulfils an order step by step. If a service refuses a step, the earlier steps are compensated in reverse
- * order. If a service is down, the step is retried for ten minutes, and then the saga pauses.
+ * order. If a service is down, the order waits until it answers again.
  */
 export const fulfil = defineSaga<OrderDetails>("fulfil", { version: "2", startEvent: "START" })
   .step("reserve", {

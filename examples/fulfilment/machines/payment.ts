@@ -35,8 +35,8 @@ export const payment: MachineDefinition = {
     successStates: ["settled"],
   },
   services: {
-    // The chart has no `onError`, so the call becomes a dead letter after these attempts. The timeout is generous
-    // because a call that times out may still charge the card.
+    // The chart has no `onError`, so the call becomes a dead letter after these attempts. Without them, it would wait out
+    // an outage. The timeout is generous because a call that times out may still charge the card.
     capturePayment: { timeoutMs: 20_000, attemptsMax: 4, backoffMs: 500 },
     refundPayment: { timeoutMs: 5_000, attemptsMax: 6, backoffMs: 500 },
   },

@@ -30,7 +30,7 @@ export const purchase = defineSaga<OrderDetails, Review>("purchase", {
   })
   .step("charge", {
     invoke: (call) => chargeCard(call, call.context.input),
-    // The customer is waiting, so an outage fails the order after 75 seconds instead of pausing it after ten minutes.
+    // The customer is waiting, so an outage fails the order after 75 seconds instead of making it wait.
     retry: new RetryPolicy({ maxAttempts: 5, baseMs: 5_000, maxMs: 40_000, jitter: "none" }),
     pauseOn: "programming-error",
     // A payment that needs 3-D Secure is pending. A webhook then wakes the saga, and the lookup decides.
