@@ -1,12 +1,11 @@
 import type { ServiceView } from "../../../operations/services/service-view.ts";
-import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
 
 /** A relay's backlog is counted up to this number. */
 const DELIVERIES_MAX = 100_000;
 
 /** SQL that is true if the row `p` of `service_pause` has not ended. */
-export const PAUSE_IS_ACTIVE = `(p.ends_at IS NULL OR p.ends_at > ${NOW})`;
+export const PAUSE_IS_ACTIVE = "(p.ends_at IS NULL OR p.ends_at > clock_timestamp())";
 
 /** The services of each machine's current version, and of versions with running instances. Reads one index entry per version. */
 const REGISTERED = `

@@ -10,8 +10,8 @@ import { listServices, PAUSE_IS_ACTIVE } from "./list-services.ts";
 
 const READ_CONDITIONS = "SELECT release, clock_timestamp() AS now FROM sagascope.oldest_release";
 
-const DELETE_PAUSE = `
-  DELETE FROM sagascope.service_pause p WHERE project = $1 AND target = $2 AND ${PAUSE_IS_ACTIVE} RETURNING 1`;
+const LOCK_PAUSE = `
+  SELECT FROM sagascope.service_pause p WHERE project = $1 AND target = $2 AND ${PAUSE_IS_ACTIVE} FOR UPDATE`;
 
 /** An operator's request to resume a service. */
 export interface ServiceAction extends ServiceName {
@@ -61,8 +61,9 @@ export async function resumeService(pool: SqlPool, action: ServiceAction): Promi
   return pool.transaction("resume service", async (sql) => {
     const service = findNamedService(await listServices(sql), action);
     const { project, target } = service;
-    const deleted = await sql.query("delete pause", DELETE_PAUSE, [project, target]);
-    if (deleted.length === 0) throw new OperationRefusedError(notPausedText(service));
+    const active = await sql.query("lock pause", LOCK_PAUSE, [project, target]);
+    if (active.length === 0) throw new OperationRefusedError(notPausedText(service));
+    await postgresGateStore(sql, project).resume(target);
     const entry = { actor: action.actor, action: "service resume", target, outcome: "resumed" };
     return finish(sql, service, { ...entry, reason, detail: { project } });
   });
