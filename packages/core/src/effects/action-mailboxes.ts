@@ -2,6 +2,7 @@ import { laneKey } from "../planner/work/work.ts";
 import type { EffectStore, InstanceKey } from "../ports/engine-store.ts";
 import { isOrderedAction } from "../ports/ordered-actions.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { isFirstLease } from "./first-lease.ts";
 
 /** The minimum delay before a released action is claimed again, if its predecessor runs on another worker or waits for a limit. */
 const RELEASE_MS_MIN = 500;
@@ -44,6 +45,8 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
   /** The waiting actions by instance, and then by id. No mailbox is empty. */
   const boxes = new Map<string, Map<string, EffectRecord>>();
   const unchecked = new Map<string, InstanceKey>();
+  /** The instances whose next action this worker has let start. Their mailboxes need no check until it ends. */
+  const started = new Set<string>();
 
   const check = ({ machineId, subject }: InstanceKey): void => {
     if (unchecked.size === 0) deps.onWaiting();
@@ -60,18 +63,28 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
 
   return {
     keeps(effect) {
-      if (!isOrderedAction(effect) || effect.isNextAction) return false;
-      const box = boxes.get(laneKey(effect)) ?? new Map<string, EffectRecord>();
-      boxes.set(laneKey(effect), box.set(effect.id, effect));
-      check(effect);
+      if (!isOrderedAction(effect)) return false;
+      const key = laneKey(effect);
+      if (effect.isNextAction) {
+        started.add(key);
+        return false;
+      }
+      boxes.set(key, (boxes.get(key) ?? new Map<string, EffectRecord>()).set(effect.id, effect));
+      // An action that was claimed again may itself be the one that had started.
+      if (!started.has(key) || !isFirstLease(effect)) check(effect);
       return true;
     },
 
     noteEnd(effect) {
-      if (effect.kind === "action" && boxes.has(laneKey(effect))) check(effect);
+      if (effect.kind !== "action") return;
+      started.delete(laneKey(effect));
+      if (boxes.has(laneKey(effect))) check(effect);
     },
 
-    checkAll: () => waiting().forEach(check),
+    checkAll() {
+      started.clear();
+      waiting().forEach(check);
+    },
 
     hasUnchecked: () => unchecked.size > 0,
 
@@ -97,6 +110,7 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
           deps.release([...box.values()].map(take), delayMs);
         }
       }
+      for (const action of ready) started.add(laneKey(action));
       deliver(ready);
       return ready.length;
     },

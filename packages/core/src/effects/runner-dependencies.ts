@@ -56,6 +56,8 @@ export interface EffectRunnerDependencies {
   readonly onSuspect?: () => void;
   /** Called when a slot is free and calls are waiting in the store. If absent, the caller polls `shouldClaim`. */
   readonly onBacklog?: () => void;
+  /** Called when `deliverActions` may start an action, which needs no claim. If absent, the caller polls `shouldClaim`. */
+  readonly onActionsWaiting?: () => void;
   /** Called when a claim may admit more calls to a limited service. */
   readonly onLimited?: () => void;
   /** Called when a call ends, whatever its outcome, and when there is room for calls for another reason. */

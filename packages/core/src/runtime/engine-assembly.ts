@@ -21,7 +21,13 @@ const LOST_CALL_SEARCH_DELAY_MS = 500;
 interface Scheduler
   extends Pick<
     EffectRunnerDependencies,
-    "concurrency" | "inFlightBytes" | "onParked" | "onSuspect" | "onBacklog" | "onEnded"
+    | "concurrency"
+    | "inFlightBytes"
+    | "onParked"
+    | "onSuspect"
+    | "onBacklog"
+    | "onEnded"
+    | "onActionsWaiting"
   > {
   /** Whether a clock from the options is corrected to the store's. The system clock always is. */
   readonly followsStoreClock: boolean;
@@ -123,7 +129,7 @@ export function assembleEngine(options: EnginePartsOptions, scheduler: Scheduler
     claimCalls: async (shards) =>
       (await effects.deliverMessages(shards)) +
         (await claimStored(shards)) +
-        (await effects.deliverActions()) >
+        (calls.onActionsWaiting ? 0 : await effects.deliverActions()) >
       0,
   };
 }

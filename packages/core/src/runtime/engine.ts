@@ -165,6 +165,7 @@ export function createEngineWith(
       claimIn: (delayMs) => claims.runIn(delayMs),
       onSuspect: () => dispatcher.wake(),
       onBacklog: () => claims.runIn(0),
+      onActionsWaiting: () => actionTurns.runIn(0),
       onParked(commit) {
         claimHinted();
         if (handOver) for (const listener of handOver.listeners) listener(commit);
@@ -258,6 +259,12 @@ export function createEngineWith(
     logger,
     "service calls could not be claimed",
   );
+  const actionTurns: PeriodicTask = every(
+    timings.claimMs,
+    async () => void (await effects.deliverActions()),
+    logger,
+    "the order of actions could not be read",
+  );
   const syncGates = async (): Promise<void> => {
     if (await parts.gates.sync()) claims.runIn(0);
   };
@@ -327,6 +334,7 @@ export function createEngineWith(
     promotions,
     every(timings.claimMs, () => commands.poll(), logger, "commands could not be read"),
     jobs,
+    actionTurns,
     claims,
   ];
   let listening: { close(): Promise<void> } | undefined;
