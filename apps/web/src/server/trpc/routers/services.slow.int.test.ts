@@ -1,4 +1,5 @@
 import { defineProject, defineSaga, fromXState } from "@sagascope/core";
+import { eventually, publish, startTestEngine } from "@sagascope/core/internal/testing";
 import { fromPgPool, registerProject } from "@sagascope/core/postgres";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { fromCallback, fromPromise, setup } from "xstate";
@@ -194,4 +195,30 @@ it("lets a role that is limited to a machine see and pause only that machine's s
   await clerk().resume({ name: "booking/hotel" });
   for (const name of ["payroll/pay", "stripe", "orders", "booking/nothing"])
     await expect(clerk().pause({ name, reason: "r" })).rejects.toMatchObject({ code: "FORBIDDEN" });
+});
+
+it("holds a worker's calls under the listed names until they are resumed", async () => {
+  const sent: string[] = [];
+  const record = (name: string) => async () => void sent.push(name);
+  const tour = defineSaga("tour")
+    .forEach("seats", { items: () => [1], invoke: record("seats"), compensate: invoke })
+    .step("pay", { invoke: record("pay"), limit: { name: "bank", concurrency: 1 } })
+    .machine();
+  const routes = [{ topic: "commands", type: "book", machine: "tour", event: "sagascope.start" }];
+  const topics = ["commands", "events"];
+  const project = defineProject({ name: "tours", topics, machines: [tour], routes });
+  await register(project);
+  for (const name of ["tour/seats", "bank"]) await cli(`pause ${name} --reason r`);
+  const engine = await startTestEngine(database, project);
+  try {
+    await publish(database.pool, "commands", "book", "t-1", {});
+    for (const [name, before] of Object.entries({ "tour/seats": [], bank: ["seats"] })) {
+      await eventually("a waiting call", async () => (await view(name))?.waiting === 1);
+      expect(sent).toEqual(before);
+      await cli(`resume ${name}`);
+    }
+    await eventually("both calls", async () => sent.length === 2);
+  } finally {
+    await engine.stop();
+  }
 });

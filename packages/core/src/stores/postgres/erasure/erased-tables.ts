@@ -189,6 +189,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: `${IS_OWN_COMMAND} IS NOT TRUE AND finished_at IS NOT NULL AND ${commandMentions("target, parameters, result")}`,
   },
   { table: "operator_command", where: commandMentions("reason"), set: `reason = '${ERASED}'` },
+  { table: "service_pause", where: mentions("reason"), set: `reason = '${ERASED}'` },
   {
     table: "letter_note",
     kind: "notes",
@@ -308,6 +309,7 @@ export const OTHER_TABLES: Readonly<Record<string, string>> = {
   asyncapi_document:
     "declared or imported documents; examples from traffic are read from `event` when a page is shown",
   delivery_claim: "ids of deliveries",
+  service_gate: "times and digests, which are deleted once a service has recovered",
   service_limit: "ids of calls, which count only while the call exists",
   lane_shard: "a lease",
   revision_lease: "a lease",
