@@ -41,6 +41,10 @@ beforeAll(async () => {
   ] as const) {
     const chartId = await seedChart(prisma, { machineId, chart: chart(machineId) });
     charts[mark] = chartId;
+    await database.pool.query(
+      "INSERT INTO sagascope.service_pause (project, target, reason, paused_by) VALUES ('shop', $1, $2, 'ada')",
+      [`service:${machineId}/pay`, `${mark} is closed`],
+    );
     const subject = `${mark}-1`;
     await seedInstance(prisma, { machineId, subject, chartId, correlationId: `c-${mark}` });
     await seedHistory(prisma, { machineId, subject, chartId, revision: 1 });
@@ -151,6 +155,7 @@ describe("a role that is limited to one machine", () => {
     ["conversations.get", "open-1"],
     ["conversations.skeleton", "event-open"],
     ["overview.get", '"machineId":"parcel"'],
+    ["services.list", "open is closed"],
     ["shell.counts", '"lettersOpen":1'],
   ])("sees its own machine's data in the query %s", async (path, part) => {
     const others: Record<string, object> = {
@@ -345,7 +350,7 @@ describe("a role that is limited to one machine", () => {
   });
 
   it("may run every machine-scoped action on its own machine", async () => {
-    const ids = { ids: ["letter-open"], machine: "parcel" };
+    const ids = { ids: ["letter-open"], machine: "parcel", name: "parcel/pay" };
     for (const path of ACTIONS_BY_MACHINE) {
       if (/^(replay|instance)Jobs\.(?!preview)/.test(path)) continue; // covered below and in instance-job.slow.int.test.ts
       if (path.startsWith("approvals.")) continue; // needs an approval request; covered in approval.slow.int.test.ts

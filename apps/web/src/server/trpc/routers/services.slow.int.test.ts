@@ -18,7 +18,9 @@ const booking = (step: string, version: string) =>
     .step("pay", { invoke, limit })
     .machine();
 const payroll = defineSaga("payroll").step("pay", { invoke }).machine();
-const trip = defineSaga("trip").step("wages", { invoke: payroll, input: () => null }).machine();
+const trip = defineSaga("trip")
+  .step("wages", { invoke: payroll, input: () => null })
+  .machine();
 const relay = (name: string) => ({ name, topic: "events", publish: async () => undefined });
 const shop = (first = booking("hotel", "2")) =>
   defineProject({ name: "shop", machines: [first, payroll, trip], relays: [relay("orders")] });
