@@ -1,4 +1,5 @@
 // Whole days, from real sagas to the pager. Each day states how often it may wake someone.
+import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { NonRetryableError } from "../../../packages/core/src/kernel/retry-errors.ts";
 import { openShop, type Shop } from "./shop.ts";
@@ -76,6 +77,34 @@ async function crash({ shop, traffic }: Day, upMinutes: number): Promise<void> {
   await shop.startWorker();
   await shop.pass(upMinutes);
 }
+
+/** The hotel is down for some minutes, while orders arrive at first. All of them finish afterwards. */
+async function outage(day: Day, minutes: number, machines = ["booking"]): Promise<void> {
+  const { shop, traffic } = day;
+  shop.bank.answer = () => status(503);
+  for (const machine of machines) await shop.place(traffic, machine);
+  const awaitGates = (field: string) =>
+    shop.awaitRows(`service_gate WHERE state ? '${field}' OFFSET ${machines.length - 1}`);
+  await awaitGates("failing");
+  await shop.pass(1);
+  await awaitGates("closedAtMs");
+  // Time passes in small steps at first, because a gate expires if no call reaches it for two minutes.
+  let passed = 1;
+  for (const step of [1, 2, 2, 2, 7, 15, 30]) {
+    if (passed >= minutes) return;
+    await shop.pass(step);
+    passed += step;
+  }
+}
+
+async function recover({ shop }: Day): Promise<void> {
+  shop.bank.answer = () => undefined;
+  await shop.pass(1);
+  await shop.awaitRows("effect WHERE status = 'pending' AND parked_at IS NOT NULL", false);
+  await shop.settle();
+}
+
+const MAINTENANCE = { target: "service:booking/hotel", reason: "maintenance", pausedBy: "ada" };
 
 /** Its name, the fewest and the most pages, and what happens between an ordinary morning and evening. */
 const DAYS: readonly (readonly [string, number, number, (day: Day) => Promise<void>])[] = [
@@ -162,6 +191,67 @@ const DAYS: readonly (readonly [string, number, number, (day: Day) => Promise<vo
         },
       ] as const,
   ),
+  [
+    "a hotel is down for an hour",
+    1,
+    1,
+    async (day) => {
+      await outage(day, 60);
+      expect(day.shop.pages).toEqual([
+        expect.stringMatching(/booking › hotel is unavailable · \d+ waiting: .*503/),
+      ]);
+      expect([day.shop.openKeys.size, await day.shop.warnings()]).toEqual([1, []]);
+      await recover(day);
+      expect(await day.shop.warnings()).toEqual([]);
+    },
+  ],
+  [
+    "a hotel that two sagas share is down",
+    1,
+    1,
+    (day) => outage(day, 15, ["trip", "cruise"]).then(() => recover(day)),
+  ],
+  ["a hotel is down for a minute", 0, 0, (day) => outage(day, 1).then(() => recover(day))],
+  [
+    "a hotel flaps",
+    1,
+    1,
+    async (day) => {
+      for (let flap = 0; flap < 3; flap += 1) {
+        await outage(day, 7);
+        await recover(day);
+        await day.run(4, "booking");
+      }
+    },
+  ],
+  [
+    "a hotel is paused for hours",
+    0,
+    0,
+    async (day) => {
+      const { shop, traffic } = day;
+      await shop.gates.pause(MAINTENANCE);
+      await delay(2_000); // workers read the pauses once per second
+      await shop.place(traffic, "booking");
+      await shop.awaitRows("effect WHERE parked_at IS NOT NULL");
+      for (const minutes of [2, 20, 120]) await shop.pass(minutes);
+      await shop.gates.resume(MAINTENANCE.target);
+      await recover(day);
+      expect(await shop.warnings()).toEqual([]);
+    },
+  ],
+  [
+    "a hotel is paused just after its maintenance has begun",
+    0,
+    0,
+    async (day) => {
+      await outage(day, 3);
+      await day.shop.gates.pause(MAINTENANCE);
+      await day.shop.pass(60);
+      await day.shop.gates.resume(MAINTENANCE.target);
+      await recover(day);
+    },
+  ],
   [
     "no checkout is paid any more",
     1,

@@ -7,6 +7,8 @@ const TIMES: readonly (readonly [table: string, columns: readonly string[], wher
   ["instance", ["started_at", "updated_at", "finished_at", "resumed_at"]],
   ["effect", ["created_at", "started_at", "finished_at"]],
   ["effect", ["due_at"], `status = 'pending' AND due_at < '${PAUSED_DUE_AT}'`],
+  ["effect", ["parked_at"], "parked_at IS NOT NULL"],
+  ["service_pause", ["paused_at", "ends_at"]],
   ["timer", ["scheduled_at", "due_at"]],
   ["delivery", ["created_at", "due_at"]],
   ["saga_failure", ["failed_at"]],
@@ -31,7 +33,14 @@ export async function passTime(pool: pg.Pool, minutes: number): Promise<void> {
       WITH taken AS (DELETE FROM sagascope.work_count WHERE grain = 'minute' RETURNING *) SELECT * FROM taken;
     UPDATE moved SET at = at - ${by};
     INSERT INTO sagascope.work_count SELECT * FROM moved`;
-  const text = ["SET LOCAL session_replication_role = replica", ...updates, counts].join(";\n");
+  // Every number of 13 digits in a gate's state is a time.
+  const gates = `
+    UPDATE sagascope.service_gate SET state = (
+      SELECT string_agg(CASE WHEN token[1] ~ '^\\d{13}$' THEN (token[1]::bigint - ${minutes * 60_000})::text ELSE token[1] END, '' ORDER BY n)
+      FROM regexp_matches(state::text, '"[^"]*"|\\d+|.', 'g') WITH ORDINALITY AS tokens (token, n))::jsonb`;
+  const text = ["SET LOCAL session_replication_role = replica", ...updates, gates, counts].join(
+    ";\n",
+  );
   for (;;) {
     try {
       await pool.query(text);

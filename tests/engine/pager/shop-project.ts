@@ -81,6 +81,16 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
           .step("charge", { invoke: charge, compensate: nothing, rounds: 3, between })
           .machine(),
       ),
+      defineSaga("booking").step("hotel", { invoke: charge, compensate: nothing }).machine(),
+      ...["trip", "cruise"].map((id) =>
+        defineSaga(id)
+          .step("hotel", {
+            invoke: charge,
+            compensate: nothing,
+            limit: { name: "hotels", concurrency: 50 },
+          })
+          .machine(),
+      ),
       defineSaga("fallback")
         .step("charge", { invoke: charge, compensate: nothing, rounds: 2 })
         .machine(),

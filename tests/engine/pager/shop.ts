@@ -13,6 +13,7 @@ import { notifyOfIncidents } from "../../../packages/core/src/stores/postgres/al
 import { postgresAlertStore } from "../../../packages/core/src/stores/postgres/alerts/postgres-alert-store.ts";
 import { createPostgresClient } from "../../../packages/core/src/stores/postgres/client/postgres-client.ts";
 import { openEnginePools } from "../../../packages/core/src/stores/postgres/engine-pools.ts";
+import { postgresGateStore } from "../../../packages/core/src/stores/postgres/gates/postgres-gate-store.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
 import { postgresEngineStores } from "../../../packages/core/src/stores/postgres/postgres-engine-stores.ts";
 import { registerProject } from "../../../packages/core/src/stores/postgres/projects/register-project.ts";
@@ -106,6 +107,12 @@ export async function openShop() {
       passedMs += minutes * 60_000;
       await shop.settle();
     },
+    /** Wait until a table has a row that meets a condition, or has none. */
+    async awaitRows(rows: string, shouldExist = true): Promise<void> {
+      const exists = async () => (await pool.query(`SELECT FROM sagascope.${rows}`)).rowCount !== 0;
+      await eventually(rows, async () => (await exists()) === shouldExist);
+    },
+    gates: postgresGateStore(sql, "shop"),
     async awaitHeld(): Promise<void> {
       await eventually("held instances", async () => (await listHeldInstances(sql)).length > 0);
     },

@@ -1,4 +1,5 @@
 import type { InputStatus } from "../dead-letters/input-status.ts";
+import type { StoredWait } from "../kernel/service-wait.ts";
 import type { Stall } from "../operations/incidents/find-stalls.ts";
 import type { DueWork } from "./due-work.ts";
 
@@ -19,6 +20,7 @@ export interface EngineFacts {
   readonly overdueByMachine: readonly OverdueCount[];
   readonly refusedSteps: readonly RefusedStep[];
   readonly uncompensatedSteps: readonly UncompensatedStep[];
+  readonly awaitedServices?: readonly AwaitedService[];
   /** Unset for a limited role, which sees no observed orders. */
   readonly stalls?: readonly ListedStall[];
   /** For how long alerts have been evaluated without a gap. After an outage of the database, heartbeats are old through no fault of the workers. */
@@ -34,6 +36,19 @@ export interface ProjectWorkers {
   readonly servedSeconds: number;
   /** Set if it runs from a cron job: the pauses between its latest runs. */
   readonly runPausesSeconds?: readonly number[] | null;
+}
+
+/** A service, named limit or relay that is paused, or that calls wait for. */
+export interface AwaitedService extends StoredWait {
+  readonly project: string;
+  /** The calls that wait for it, or a relay's pending events. */
+  readonly count: number;
+  /** How long it has been paused, or unavailable since its last pause. Otherwise, how long its calls have waited. */
+  readonly seconds: number;
+  /** Where those calls come from. `name` is a saga's step or compensation. */
+  readonly steps: readonly Record<"machineId" | "name" | "src", string>[];
+  /** The masked error of the latest attempt. */
+  readonly error?: string | undefined;
 }
 
 /** A stall of observed orders, as the incident list shows it. */

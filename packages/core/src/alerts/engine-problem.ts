@@ -1,3 +1,4 @@
+import type { DetailedWait } from "../kernel/service-wait.ts";
 import type { DueWork } from "./due-work.ts";
 import type { HeldInstances, ListedStall, StalledWork } from "./engine-facts.ts";
 import type { Harm } from "./incident-facts.ts";
@@ -41,5 +42,13 @@ export type EngineProblem = Described &
     | { readonly kind: "stalled"; readonly stalled: StalledWork }
     | { readonly kind: "stalled-orders"; readonly stall: ListedStall }
     | { readonly kind: "held"; readonly held: HeldInstances }
+    | {
+        readonly kind: "service";
+        readonly project: string;
+        readonly target: string;
+        readonly wait: DetailedWait;
+        /** What an alert calls its machine and step. Unset for a limit or a relay. */
+        readonly names?: { readonly saga: string; readonly step: string } | undefined;
+      }
     | { readonly kind: "late"; readonly work: DueWork }
   );

@@ -40,6 +40,18 @@ const source = (more: object) => ({
     },
   ],
 });
+const hotel = (more: object) => ({
+  awaitedServices: [
+    {
+      project: "shop",
+      target: "service:booking/hotel",
+      count: 20,
+      seconds: 3_600,
+      steps: [],
+      ...more,
+    },
+  ],
+});
 const stuck = (count: number, more: object = {}) => ({
   ...{ machineId: "payment", states: ["capturing"], gaveUp: true, oldestAt: new Date() },
   ...{ count, unreported: count, ...more },
@@ -47,6 +59,22 @@ const stuck = (count: number, more: object = {}) => ({
 
 it.each<[string, object[], string[]]>([
   ["nothing is wrong", [source({}), source({ state: "paused" }), due("timer", 59)], []],
+  [
+    "parked calls that no worker releases",
+    [down(600), hotel({})],
+    [
+      "no-worker: Project shop has no live worker: its work is waiting",
+      "none: booking › hotel is available again · 20 waiting",
+    ],
+  ],
+  [
+    "a paused service without a worker",
+    [down(600), hotel({ pause: { pausedBy: "ada", reason: "maintenance" }, outage: {} })],
+    [
+      "delayed: No live worker: events and timers are not processed",
+      "none: booking › hotel is paused by ada (maintenance) · 20 waiting",
+    ],
+  ],
   ["timers that wait briefly for an intake", [source({ timersHeldMs: 59_000 })], []],
   [
     "timers that wait for a long backlog",

@@ -12,6 +12,7 @@ import {
 import type { EngineProblem } from "./engine-problem.ts";
 import { HARM_WORDS } from "./harm-words.ts";
 import type { Harm } from "./incident-facts.ts";
+import { parkedWork, serviceProblems } from "./service-problems.ts";
 import { stalledOrders } from "./stall-problems.ts";
 
 /** A deploy, or the restart of a broker, is over by then. */
@@ -52,6 +53,7 @@ export function listEngineProblems(facts: EngineFacts): readonly EngineProblem[]
     ...lostMessages(facts),
     ...timersOfIntakes(facts),
     ...heldInstances(facts),
+    ...serviceProblems(facts, (seconds) => harmAfter(seconds, "unavailable")),
     ...stalledOrders(facts),
     ...stuckInstances(facts),
     ...refusedSteps(facts),
@@ -69,7 +71,9 @@ function missingWorkers(facts: EngineFacts): EngineProblem[] {
     Math.min(watchedSeconds, findWorkers(facts, project)?.silentSeconds ?? Infinity) >=
     NO_WORKER_SECONDS;
   const common = { kind: "no-worker", place: WORKERS_PLACE, count: 1, link: WORKERS } as const;
-  const waiting = [...dueWork, ...stalled].filter(({ project }) => !isBetweenRuns(facts, project));
+  const waiting = [...dueWork, ...stalled, ...parkedWork(facts)].filter(
+    ({ project }) => !isBetweenRuns(facts, project),
+  );
   const inNeed = new Set([...waiting, ...inputs].map(({ project }) => project));
   const problems = [...inNeed]
     .filter((project) => isUnserved(facts, project))

@@ -82,6 +82,12 @@ export const HARM_WORDS: Readonly<Record<Harm, HarmWords>> = {
     counted: (count) => `${count} overdue`,
     action: "Open one to see which event it waits for, and check the service that sends it.",
   },
+  unavailable: {
+    severity: "error",
+    counted: (count) => `${count} waiting`,
+    action: "Check the provider. The calls continue by themselves once it responds.",
+    mayFlap: true,
+  },
   "lasting-retries": {
     severity: "error",
     counted: (count) => `${count} retrying, with no success in 5 minutes`,

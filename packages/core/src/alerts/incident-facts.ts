@@ -14,6 +14,7 @@ export const HARMS = [
   "lookups",
   "dead-letter",
   "overdue",
+  "unavailable",
   "lasting-retries",
   "compensated",
   "retrying",

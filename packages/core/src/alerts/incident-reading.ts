@@ -38,6 +38,7 @@ const SIGNALS: Readonly<Record<EngineProblem["kind"], readonly AlertSignal[]>> =
   loss: [],
   "stalled-orders": [],
   stuck: [],
+  service: [],
   "refused-step": [],
   "uncompensated-step": [],
   late: ["oldest-waiting"],
@@ -89,6 +90,7 @@ export function problemReadings(problem: EngineProblem): IncidentReading[] {
     impact: `${[label, name].filter(Boolean).join(" ")} ${detail}`,
     action: problem.action ?? action,
     ...(problem.kind === "stalled-orders" && namesOfStall(problem.stall)),
+    ...(problem.kind === "service" && problem.names),
     path: link.path,
     otherCount: 0,
   };

@@ -1,6 +1,7 @@
 import type { Chart } from "../charts/chart.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { StoredWait } from "../kernel/service-wait.ts";
 import type { Share } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { GroupProgress } from "../ports/item-groups.ts";
@@ -38,10 +39,17 @@ export interface SagaReading {
   readonly ledger: readonly LedgerEntry[];
 }
 
+/** A saga's call without an item's index, or another machine's service, that waits at a closed gate or for a pause. */
+export interface WaitingCall {
+  readonly name: string;
+  readonly wait: StoredWait;
+}
+
 /** An instance with its status and, for a saga, its ledger, all as of the same moment. */
 export interface StateReading extends Partial<SagaReading> {
   readonly instance: SagaReading["instance"];
   readonly shownStatus?: InstanceState["shownStatus"] | undefined;
+  readonly waits?: readonly WaitingCall[] | null;
 }
 
 /** The refs of an instance's unfinished calls, by what keeps them from finishing. */
@@ -61,13 +69,14 @@ export interface ProgressFacts {
   /** May be absent while the saga runs or has completed, unless an operator has skipped one of its calls. */
   readonly ledger: readonly LedgerEntry[] | undefined;
   readonly calls: OpenCalls;
+  readonly waits?: readonly WaitingCall[] | null;
 }
 
 /** Identifies what a watcher has seen. */
 export interface ProgressMark {
   /** Differs between two instances that had the same key, one after the other. */
   readonly life: string;
-  /** Changes with the life, the revision, the shown status and the open calls. */
+  /** Changes with the life, the revision, the shown status, the open calls and what they wait for. */
   readonly digest: string;
 }
 

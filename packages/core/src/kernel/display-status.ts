@@ -1,4 +1,12 @@
 // `@sagascope/core/internal/status`: the statuses that the console, the CLI and the metrics report. Browser-safe, not published.
+import { awaitedServiceText, type DetailedWait, waitOutlookText } from "./service-wait.ts";
+
+export {
+  awaitedServiceText,
+  type DetailedWait,
+  serviceLabel,
+  serviceOfTarget,
+} from "./service-wait.ts";
 
 /**
  * The label and meaning of each status, most urgent first. An instance has exactly one, its `shownStatus`, and the stored
@@ -34,7 +42,11 @@ const SHOWN = {
     meaning:
       "A timer or call is more than 5 seconds late, it has exceeded its time budget, or its chart marks its state as overdue.",
   },
-  retrying: { label: "Retrying", meaning: "A call has failed, and its retries have not ended." },
+  retrying: {
+    label: "Retrying",
+    meaning:
+      "A call has failed and its retries have not ended, or it waits for an unavailable or paused service.",
+  },
   compensating: { label: "Compensating", meaning: "It is undoing its completed steps." },
   active: { label: "Active", meaning: "It is running, or waiting for an event or timer." },
   terminated: { label: "Terminated", meaning: "An operator stopped it without compensation." },
@@ -123,21 +135,23 @@ export interface StatusRule<Tested extends ShownStatus = ShownStatus> {
   readonly otherwise: ShownStatus;
 }
 
-/** A step or call that has failed, and that its instance has not given up on. */
+/** A step or call that has failed and is still retried, or that waits for its service. */
 export interface Retry {
   /** The saga's step. For any other machine, the service. */
   readonly step: string;
   readonly isCompensation: boolean;
   /** For a `forEach`, how many items are retrying. The other fields describe one of them. */
   readonly items?: number;
-  /** The last error with its causes, masked. */
+  /** The last error with its causes, masked. `not sent yet` for a waiting call that has none. */
   readonly error: string;
   /** The number of the running or next attempt; if `isExhausted`, of the last one. */
   readonly attempt: number;
-  /** When the backoff ends. Absent while the attempt is running. */
+  /** When the backoff ends. Absent while the attempt is running, or waits for its service. */
   readonly nextAt?: Date;
   /** Whether no attempt is left, so that the step fails at `nextAt`. */
   readonly isExhausted: boolean;
+  /** Set while the call waits for its service, which uses no attempts. */
+  readonly waitingFor?: DetailedWait;
 }
 
 /** Why an active instance cannot finish without an operator: it is paused, or waits for a child that is paused or stuck. */
@@ -185,9 +199,11 @@ export function retriedName({
  * @param when - formats a time together with its preposition
  */
 export function attemptText(
-  { attempt, nextAt, isExhausted }: Retry,
+  { attempt, nextAt, isExhausted, waitingFor }: Retry,
   when = (time: Date): string => `at ${time.toISOString()}`,
 ): string {
+  if (waitingFor)
+    return `attempt ${attempt} waits for ${awaitedServiceText(waitingFor)}; ${waitOutlookText(waitingFor, when)}`;
   if (nextAt === undefined) return `attempt ${attempt} is running`;
   return isExhausted
     ? `attempt ${attempt} was the last, so the step fails ${when(nextAt)}`

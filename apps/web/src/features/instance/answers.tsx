@@ -1,4 +1,5 @@
 import { labelsOf, roundStateLabel } from "@sagascope/core/internal/sagas";
+import { awaitedServiceText, type DetailedWait } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { PendingTimes } from "@/components/saga/pending-times.tsx";
 import { eventWords, joinOr, triggerWords } from "@/lib/event-words.ts";
@@ -163,6 +164,8 @@ function waitingForAnswer(moment: Moment, now: Date, noteIds: readonly string[])
       answer: `the child sagas of ${labelsOf(moment.chart).call(call.ref)}`,
       detail: itemsText(call.items),
     };
+  const [wait] = instance.retries?.flatMap(({ waitingFor }) => waitingFor ?? []) ?? [];
+  if (wait && call?.status !== "dead") return { question, ...awaitedService(wait) };
   if (call) return { question, ...blockingCall(call, now) };
   const letter =
     instance.shownStatus !== "completed" && // a late event's dead letter does not block a completed instance
@@ -188,6 +191,32 @@ function waitingForAnswer(moment: Moment, now: Date, noteIds: readonly string[])
     };
   }
   return { question, ...awaitedEventOrTimer(moment) };
+}
+
+function awaitedService(wait: DetailedWait): Omit<Answer, "question"> {
+  const { kind, until } = wait;
+  const at = until && new Date(until);
+  const details = {
+    outage: (
+      <>
+        {at && (
+          <>
+            Next attempt in <Countdown dueAt={at} />.{" "}
+          </>
+        )}
+        No action needed.
+      </>
+    ),
+    pause: at ? (
+      <>
+        Until <Time at={at} />.
+      </>
+    ) : (
+      "Until an operator resumes it."
+    ),
+    recovery: "No action needed.",
+  };
+  return { answer: awaitedServiceText(wait), detail: details[kind], tone: "amber" };
 }
 
 function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {

@@ -75,6 +75,7 @@ export function itemsText({ total, succeeded, failed }: NonNullable<Call["items"
 export function waitsForLimit(call: Call, now: Date): boolean {
   return (
     call.isLimited &&
+    call.awaitedService === undefined &&
     callStateOf(call, now) === "waiting" &&
     (call.errors.length === 0 || call.dueAt <= now)
   );

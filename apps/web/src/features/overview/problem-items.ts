@@ -21,6 +21,7 @@ export function problemItems({ problems, at }: Situation): AttentionItem[] {
     const [first] = line;
     if (first === undefined) return [];
     if (first.kind === "stalled-orders") return stallItem(first, at);
+    if (first.kind === "service") return serviceItem(first, at);
     const { key, kind, label, detail, link } = first;
     const names = line.slice(0, LINES_MAX).map(({ name }) => name);
     const more = line.length > LINES_MAX ? ` and ${formatCount(line.length - LINES_MAX)} more` : "";
@@ -60,6 +61,27 @@ function stallItem(problem: Extract<Problem, { kind: "stalled-orders" }>, at: Da
       href: paths.choreography({ subject }),
     })),
     since: new Date(at.getTime() - stall.ageMs),
+    action: { label: link.label, href: link.path },
+  };
+}
+
+function serviceItem(problem: Extract<Problem, { kind: "service" }>, at: Date): AttentionItem {
+  const { key, label, name, detail, link, ageMs, error, wait, project, target } = problem;
+  const until = wait.until && new Date(wait.until);
+  return {
+    key,
+    state: wait.kind === "outage" ? "retrying" : "waiting",
+    isBlocking: wait.kind === "outage",
+    what: `${label} ${name}`.trim(),
+    detail,
+    // A probe that is overdue is in flight, or has no call that may be sent yet.
+    next:
+      until && until > at
+        ? { label: wait.kind === "pause" ? "ends" : "next attempt", at: until }
+        : undefined,
+    error,
+    service: { project, target },
+    since: ageMs === undefined ? undefined : new Date(at.getTime() - ageMs),
     action: { label: link.label, href: link.path },
   };
 }

@@ -101,6 +101,14 @@ function findingOf(found: EngineProblem, inputs: readonly InputStatus[]): Findin
       const named = subjects.length > 0 ? ` Waiting longest: '${subjects.join("', '")}'` : "";
       return warning("stalled orders", `${label} ${detail}${named}`, found.action ?? "");
     }
+    case "service":
+      return warning(
+        "services",
+        text.trim(),
+        found.wait.kind === "pause"
+          ? `its work continues when the pause ends, or after 'sagascope services resume ${found.wait.service}'`
+          : "its calls continue by themselves; see 'sagascope services list'",
+      );
     case "refused-step":
       return warning("steps", text, "check the step's provider and the last deploy");
     case "uncompensated-step":

@@ -55,11 +55,23 @@ export function nextAttemptText(retry: RetryInProgress, when?: (time: Date) => s
     : attemptText(retry, when);
 }
 
+/** Says that an operator can leave retries alone, if each of them ends its wait by itself. Otherwise empty. */
+export function noActionNote(retries: readonly RetryInProgress[]): string {
+  const endByThemselves = retries.every(
+    ({ waitingFor }) => waitingFor && (waitingFor.kind !== "pause" || waitingFor.until),
+  );
+  return endByThemselves
+    ? "No action is needed: it continues by itself, and waiting uses no attempts."
+    : "";
+}
+
 /** A retry as a clause: `charge failed (503), and attempt 3 is due at …`. */
 export function retryClause(retry: RetryInProgress, when?: (time: Date) => string): string {
-  const { items, error, progress } = retry;
+  const { items, error, progress, attempt, waitingFor } = retry;
   const next = nextAttemptText(retry, when);
   const before = progress === undefined ? "" : `${progressText(progress)}, `;
   const scope = items === undefined ? "" : ` for ${items} ${items === 1 ? "item" : "items"}`;
+  if (waitingFor && attempt === 1)
+    return `${before}${retriedName(retry)} has not been sent${scope}, and ${next}`;
   return `${before}${retriedName(retry)} failed${scope} (${error}), and ${next}`;
 }

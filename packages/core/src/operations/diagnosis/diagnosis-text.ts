@@ -8,6 +8,7 @@ import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, nextRoundText, timerStartsRound } from "../../sagas/round-standing.ts";
 import { stepAdviceText } from "./advised-step.ts";
+import { noActionNote } from "./call-waits.ts";
 import { comparisonSentences } from "./comparison-text.ts";
 import type {
   Exits,
@@ -331,6 +332,7 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
   return [
     `${lead}: ${items}${clauseOf(problem, wording)}.`,
+    problem.kind === "retries" ? noActionNote(problem.retries) : "",
     problem.isUnmarkedRefusal ? UNMARKED_REFUSAL : "",
     isBrief ? "" : cancellationNote(at, last),
   ];

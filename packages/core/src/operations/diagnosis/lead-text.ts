@@ -4,6 +4,7 @@ import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { cutAtWord } from "../../kernel/cut-at-word.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { plural } from "../../kernel/plural.ts";
+import { awaitedServiceText, waitOutlookText } from "../../kernel/service-wait.ts";
 import { nextAttemptText } from "./call-waits.ts";
 import { comparisonSentences } from "./comparison-text.ts";
 import {
@@ -90,6 +91,10 @@ function additionTo(
   const { at, problem } = cause;
   const { error, thrownAt, progress } = problem;
   if (problem.kind === "ended") return lead === `${outcomeText(at)}.` ? "" : undefined;
+  const [only, ...more] = problem.kind === "retries" ? problem.retries : [];
+  const wait = more.length === 0 && only?.items === undefined && only?.waitingFor;
+  if (wait && lead.includes(awaitedServiceText(wait)))
+    return `${capitalised(waitOutlookText(wait, wording.when))}.`;
   if (!error || !lead.includes(error.replace(/\.$/, "")) || thrownAt || progress || at.round)
     return undefined;
   switch (problem.kind) {
@@ -165,6 +170,15 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
     case "retries": {
       const [retry] = problem.retries;
       if (retry === undefined || cause.status !== "retrying") return "";
+      if (retry.waitingFor) {
+        const { kind, reason } = retry.waitingFor;
+        const service = awaitedServiceText({
+          ...retry.waitingFor,
+          reason: shorten(reason, ERROR_LENGTH_MAX) ?? "",
+        });
+        const waiting = `${isOwnSaga ? "Waiting" : `${name} is waiting`} for ${service}`;
+        return failure(waiting, kind === "outage" ? problem.error : undefined);
+      }
       const head = `${isOwnSaga ? "Retrying" : `${name} is retrying`} ${retriedName(retry)}`;
       return failure(head, problem.error);
     }

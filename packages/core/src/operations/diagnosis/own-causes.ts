@@ -165,22 +165,29 @@ function withRetries(at: Situation, instance: InstanceFacts, causes: FoundCause[
     problem: {
       kind: "retries",
       ...(at.steps && { step: first.step, isCompensation: first.isCompensation || undefined }),
-      error: first.error,
+      // A call that was never sent has no error.
+      error: first.waitingFor && first.attempt === 1 ? undefined : first.error,
       isUnmarkedRefusal: retries.some((one) => one.isUnmarkedRefusal) || undefined,
       retries: retries.map((retry) => withDelays(retry, calls)),
     },
     root: `retries ${machineId} ${subject}`,
   });
-  return [
-    retrying,
-    ...causes.filter(({ status, problem }) => status !== "retrying" || problem.kind === "pending"),
-  ];
+  // A call that waits for its service may have no error yet.
+  const waiting = retries.flatMap((retry) => (retry.waitingFor ? callsOf(retry, calls) : []));
+  const isReplaced = ({ status, problem, root }: FoundCause): boolean =>
+    (status === "retrying" && problem.kind !== "pending") ||
+    (problem.kind === "call" && waiting.some(({ id }) => root === `call ${id}`));
+  return [retrying, ...causes.filter((cause) => !isReplaced(cause))];
+}
+
+function callsOf({ step, isCompensation }: Retry, calls: readonly CallFacts[]): CallFacts[] {
+  const name = isCompensation ? COMPENSATION_PREFIX + step : step;
+  return calls.filter(({ ref = "", src }) => groupRefOf(ref) === name || src === name);
 }
 
 function withDelays(retry: Retry, calls: readonly CallFacts[]): RetryInProgress {
-  const { step, isCompensation, items } = retry;
-  const name = isCompensation ? COMPENSATION_PREFIX + step : step;
-  const own = calls.filter(({ ref = "", src }) => groupRefOf(ref) === name || src === name);
+  const { items } = retry;
+  const own = callsOf(retry, calls);
   return {
     ...retry,
     limits: own.find((call) => call.waiting && (items === undefined || call.error))?.waiting,

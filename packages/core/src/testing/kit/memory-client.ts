@@ -110,14 +110,23 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
   }: ProgressRequest): Promise<ProgressReading | undefined> => {
     const { blocker } = await readOne(key);
     const row = db.instances.get(keyOf(key.machineId, key.subject));
-    const { instance, shownStatus, saga, ledger } = readState(db, key, engine.heldBecause) ?? {};
+    const {
+      instance,
+      shownStatus,
+      saga,
+      ledger,
+      waits = [],
+    } = readState(db, key, engine.heldBecause) ?? {};
     if (!row || !instance || !shownStatus)
       return (seen ?? blocker) && { kind: "missing", deadLetterId: blocker?.id };
     const calls = readOpenCalls(db, key, saga?.steps ?? []);
     // This store deletes no instance, so each key has one life.
-    const mark = { life: "only", digest: JSON.stringify([row.revision, shownStatus, calls]) };
+    const mark = {
+      life: "only",
+      digest: JSON.stringify([row.revision, shownStatus, calls, waits]),
+    };
     if (mark.digest === seen?.digest) return undefined;
-    return { kind: "found", mark, instance, shownStatus, saga, ledger, calls };
+    return { kind: "found", mark, instance, shownStatus, saga, ledger, calls, waits };
   };
 
   const blockerBelow = (key: InstanceKey): LetterRow | undefined => {

@@ -97,8 +97,12 @@ export function defaultActionKind(moment: Moment): ActionKind | undefined {
   return (["retry", "send"] as const).find((kind) => kinds.includes(kind));
 }
 
+/** Whether a retry is in progress that an operator can start early. One that waits for a pause cannot be. */
 export function isRetrying({ retries }: Pick<Instance, "retries">): boolean {
-  return retries?.some(({ isExhausted }) => !isExhausted) === true;
+  return (
+    retries?.some(({ isExhausted, waitingFor }) => !isExhausted && waitingFor?.kind !== "pause") ===
+    true
+  );
 }
 
 export function hasPendingCall({ calls }: Pick<Instance, "calls">): boolean {

@@ -49,7 +49,9 @@ export function CallEntry({ entry }: { readonly entry: CallOf }) {
               <Elapsed since={call.startedAt ?? call.createdAt} />
             )}
             {isQueued && <Elapsed since={call.dueAt} />}
-            {state === "waiting" && !isQueued && <Countdown dueAt={call.dueAt} />}
+            {state === "waiting" && !isQueued && !call.awaitedService && (
+              <Countdown dueAt={call.dueAt} />
+            )}
             {state === "failed" && `attempt ${attempt}`}
             {entry.tookMs !== undefined && formatDuration(entry.tookMs)}
           </span>
@@ -149,6 +151,12 @@ function CallStatusText({
       </>
     );
   }
+  if (call.awaitedService)
+    return (
+      <>
+        attempt {attempt + 1} waits for {call.awaitedService}
+      </>
+    );
   if (state === "waiting") {
     return (
       <>

@@ -347,7 +347,7 @@ function ActivityNote(props: {
   readonly lead?: string | undefined;
   readonly timerText?: string | undefined;
 }) {
-  const { status, attempts, error, dueAt, pending } = props.activity;
+  const { status, attempts, error, dueAt, pending, awaitedService } = props.activity;
   if (pending)
     return (
       <p className={cx(NOTE, "text-ink-2")}>
@@ -355,7 +355,7 @@ function ActivityNote(props: {
       </p>
     );
   const isNew = error !== undefined && !props.isStated(error);
-  if (!isNew && dueAt === undefined) return null;
+  if (!isNew && dueAt === undefined && awaitedService === undefined) return null;
   const next = { retrying: `Attempt ${attempts + 1} is due`, failed: "No attempts left; moves on" }[
     status as string
   ];
@@ -372,6 +372,7 @@ function ActivityNote(props: {
           {error}
         </span>
       )}
+      {awaitedService && <span className="text-ink-2">Waiting for {awaitedService}</span>}
       {dueAt && (
         <span className="text-ink-2">
           {next ?? props.timerText ?? "Times out"} at <Time at={dueAt} show="clock" /> (

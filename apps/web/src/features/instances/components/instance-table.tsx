@@ -1,4 +1,4 @@
-import { retriedName } from "@sagascope/core/internal/status";
+import { awaitedServiceText, retriedName } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
 import { fieldValuesText } from "@/lib/field-values-text.ts";
@@ -123,9 +123,10 @@ function InstanceCell(props: {
   const { id, row, className } = props;
   const { attention, stateLabels, retries } = row;
   const retried = retries
-    ?.map(
-      (one) =>
-        `${retriedName(one)} failed (${one.error}), ${one.isExhausted ? "no attempt left" : `attempt ${one.attempt} ${one.nextAt ? "is next" : "is running"}`}`,
+    ?.map((one) =>
+      one.waitingFor
+        ? `${retriedName(one)} waits for ${awaitedServiceText(one.waitingFor)}`
+        : `${retriedName(one)} failed (${one.error}), ${one.isExhausted ? "no attempt left" : `attempt ${one.attempt} ${one.nextAt ? "is next" : "is running"}`}`,
     )
     .join("; ");
   switch (id) {

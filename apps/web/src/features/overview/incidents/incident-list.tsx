@@ -1,7 +1,10 @@
 import type { UseQueryResult } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { TargetButtons } from "@/components/services/service-buttons.tsx";
+import { formatAge } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { useHeldList } from "@/lib/use-held-list.ts";
+import { useNow } from "@/lib/use-now.ts";
 import { Button, ButtonLink } from "@/ui/button.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { HeldList } from "@/ui/held-list.tsx";
@@ -70,8 +73,13 @@ export function IncidentList({ query, rowsOf, shownMax, linkedId, children }: In
   );
 }
 
+function TimeLeft({ until }: { readonly until: Date }) {
+  const now = useNow();
+  return now ? formatAge(Math.max(1_000, until.getTime() - now.getTime())) : "…";
+}
+
 function Item({
-  item: { key, state, what, detail, orders = [], since, action },
+  item: { key, state, what, detail, orders = [], next, error, service, since, action },
 }: {
   readonly item: AttentionItem;
 }) {
@@ -81,14 +89,22 @@ function Item({
         <StateGlyph state={state} size="md" decorative className="mt-1 flex-none" />
         <p data-row={key} className="min-w-0 text-14 leading-6 wrap-anywhere">
           <b className="font-strong">{what}</b> <span className="text-ink-2">{detail}</span>
+          {next && (
+            <span className="text-ink-2">
+              {" "}
+              · {next.label} in <TimeLeft until={next.at} />
+            </span>
+          )}
           <OrderLinks orders={orders} />
           {since && (
             <span className="text-12 text-ink-2">
               <span className="px-1.5">·</span>since <Time at={since} />
             </span>
           )}
+          {error && <span className="line-clamp-2 text-12 text-ink-2">{error}</span>}
         </p>
       </div>
+      {service && <TargetButtons {...service} />}
       <ButtonLink href={action.href} className="max-narrow:ml-7">
         {action.label}
       </ButtonLink>

@@ -12,7 +12,7 @@ import { Prisma, type PrismaClient } from "@sagascope/database";
 import { type Attention, attentionOf } from "../attention/attention-of.ts";
 import { readOverdueSince } from "../attention/overdue-states.ts";
 import { readLabels } from "../charts/chart-labels.ts";
-import { pendingOf } from "./list-calls.ts";
+import { awaitedServiceOf, pendingOf } from "./list-calls.ts";
 import { type Key, keysQuery } from "./matching-instances.ts";
 import { type PhaseDetail, phaseDetailOf } from "./phase-detail.ts";
 import { readFamilies } from "./root-condition.ts";
@@ -85,6 +85,8 @@ export async function describeInstances(
         dueAt: true,
         leasedUntil: true,
         queue: true,
+        gate: true,
+        parkedAt: true,
         acceptedAt: true,
         pendingUntil: true,
       },
@@ -145,6 +147,7 @@ export async function describeInstances(
           // A pending call counts down to its deadline, because a lookup that finds no news does not refresh the list.
           const dueAt = pendingOf(call)?.until;
           if (dueAt) return { dueAt };
+          if (awaitedServiceOf(call)) return []; // its due time is only a deadline
           return isWaiting(call, now) && (!call.isLimited || call.dueAt > now) ? call : [];
         }),
       ]),

@@ -6,6 +6,7 @@ import {
   maskLastLookup,
 } from "@sagascope/core/internal";
 import { LOOKUP_PREFIX } from "@sagascope/core/internal/sagas";
+import { serviceLabel, serviceOfTarget } from "@sagascope/core/internal/status";
 import type { PrismaClient } from "@sagascope/database";
 import {
   readRedaction,
@@ -38,8 +39,10 @@ export interface CallView {
   /** Set while its provider has accepted it, and has not finished it. */
   readonly pending?: PendingSpan | undefined;
   readonly finishedAt: Date | null;
-  /** When the next attempt is due, if one is pending. */
+  /** When the next attempt is due, if one is pending. With `awaitedService`, only the deadline of that wait. */
   readonly dueAt: Date;
+  /** The unavailable or paused service that it waits for, such as `booking › hotel`. */
+  readonly awaitedService?: string | undefined;
   /** Whether the service has limits, for which each attempt must wait. */
   readonly isLimited: boolean;
   /** The progress that an attempt last saved, masked. */
@@ -143,6 +146,7 @@ export async function listCalls(
       items: itemCountsOf(row.items),
       finishedAt: row.finishedAt,
       dueAt: row.dueAt,
+      awaitedService: awaitedServiceOf(row),
       isLimited: isLimitQueue(row.queue),
       child: related(awaitedChildOf(row.progress)),
       progress:
@@ -166,6 +170,16 @@ export function numberAttempts(errors: readonly ShownError[], call: unknown): Sh
     ...error,
     attempt: (error.attempt || at + 1) + earlierAttemptsOf(call),
   }));
+}
+
+/** Undefined unless the call is parked. A call in its backoff has a real next attempt. */
+export function awaitedServiceOf(row: {
+  readonly status: string;
+  readonly gate: string | null;
+  readonly parkedAt: Date | null;
+}): string | undefined {
+  const { status, gate, parkedAt } = row;
+  return status === "pending" && gate && parkedAt ? serviceLabel(serviceOfTarget(gate)) : undefined;
 }
 
 /** @param mask - without it, the last lookup is left out */

@@ -236,6 +236,11 @@ function openActivity(
     .flatMap((call) => call.pending ?? [])
     .sort((one, other) => one.until.getTime() - other.until.getTime());
   if (pending && open.length === 0) return { status: "accepted", attempts, pending };
+  const waiting = open.find(({ awaitedService }) => awaitedService);
+  if (waiting) {
+    const { awaitedService, errors } = waiting;
+    return { status: "retrying", attempts, error: errors.at(-1)?.message ?? error, awaitedService };
+  }
   const [retried] = open
     .filter(({ errors }) => errors.length > 0)
     .sort((one, other) => one.dueAt.getTime() - other.dueAt.getTime());

@@ -41,5 +41,13 @@ export function foldRounds(
 }
 
 function activityOf(run: StepRun | undefined): Activity | undefined {
-  return run && { status: run.status, attempts: run.attempts, error: run.error, dueAt: run.dueAt };
+  return (
+    run && {
+      status: run.status,
+      attempts: run.attempts,
+      error: run.error,
+      dueAt: run.dueAt,
+      awaitedService: run.awaitedService,
+    }
+  );
 }

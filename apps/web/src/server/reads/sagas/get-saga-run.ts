@@ -11,7 +11,7 @@ import { isStop } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
-import { itemCountsOf, pendingOf } from "../instances/list-calls.ts";
+import { awaitedServiceOf, itemCountsOf, pendingOf } from "../instances/list-calls.ts";
 import { getOwnSteps } from "../instances/own-steps.ts";
 import { shownContext } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
@@ -56,6 +56,7 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
       ...ownerOfCall(saga, row),
       isInFlight: row.status === "pending" && row.leasedUntil !== null && row.leasedUntil > now,
       errors: row.errors as unknown as CallRecord["errors"],
+      awaitedService: awaitedServiceOf(row),
       items: itemCountsOf(row.items),
       pending: pendingOf(row, (text) => redactor.redactErrorText(text, instance.snapshot)),
       childStop: childStops?.get(row.id),

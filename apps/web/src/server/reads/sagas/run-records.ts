@@ -17,6 +17,8 @@ export interface CallRecord {
   readonly finishedAt: Date | null;
   readonly dueAt: Date;
   readonly isInFlight: boolean;
+  /** The unavailable or paused service that it waits for. `dueAt` is then only a deadline. */
+  readonly awaitedService?: string | undefined;
   /** When its provider accepted it, to finish it later. From then on, `startedAt` is that of its latest lookup. */
   /** Set if the child saga that it waits for has stopped. */
   readonly childStop?: Stop | undefined;

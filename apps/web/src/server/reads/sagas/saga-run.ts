@@ -41,6 +41,8 @@ export interface Activity {
   readonly error?: string | undefined;
   /** When the backoff, sleep or timeout ends. */
   readonly dueAt?: Date | undefined;
+  /** The unavailable or paused service that it waits for. */
+  readonly awaitedService?: string | undefined;
   /** Set while it is `accepted`. For a `forEach`, the times of the item that is due first. */
   readonly pending?: PendingSpan | undefined;
 }

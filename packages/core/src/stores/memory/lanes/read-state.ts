@@ -5,7 +5,7 @@ import { deadEndsOf, handledEventsByState } from "../../../charts/dead-ends.ts";
 import { chartGraph } from "../../../charts/graph.ts";
 import { overdueStatesOf } from "../../../charts/overdue-tag.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
-import type { OpenCalls, StateReading } from "../../../client/client-store.ts";
+import type { OpenCalls, StateReading, WaitingCall } from "../../../client/client-store.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import {
   FAILED_START_AGE_MAX_MS,
@@ -16,6 +16,7 @@ import {
   type StatusRule,
   type Stop,
 } from "../../../kernel/display-status.ts";
+import { isClosed } from "../../../kernel/next-gate.ts";
 import { leftEffectsOf } from "../../../ledger/left-effects.ts";
 import { isSerial } from "../../../operations/story/namesakes.ts";
 import { isLimitQueue, isWithdrawn } from "../../../ports/call-limits.ts";
@@ -69,7 +70,8 @@ export function readState(
       retrying: retryingWorkOf(own, reading?.saga.steps ?? []).length > 0,
       compensating: phase === "compensating",
     });
-    return { ...reading, instance, shownStatus: stop ?? shownStatus };
+    const waits = waitsOf(db, own, reading !== undefined);
+    return { ...reading, instance, shownStatus: stop ?? shownStatus, waits };
   }
   const family = [own, ...descendantsOf(db, key).flatMap((child) => findMember(db, child))];
   const doubts = family.flatMap(({ letters }) => letters.filter(isUnknownOutcome));
@@ -104,6 +106,27 @@ export function readOpenCalls(
     accepted: refsOf(calls.filter((call) => isPending(call) && call.accepted)),
     stopped: refsOf(calls.filter((call) => call.status === "dead" || stopBelow(db, [call]))),
   };
+}
+
+/** The first call of each step that waits for its service: a parked one, or else the one that is due first. */
+function waitsOf(db: MemoryDatabase, { calls }: Member, isSaga: boolean): readonly WaitingCall[] {
+  const dueOf = (call: EffectRow): number => (call.parkedAtMs === undefined ? call.dueAtMs : 0);
+  const waits = calls
+    .filter(isPending)
+    .toSorted((one, other) => dueOf(one) - dueOf(other))
+    .flatMap((call): WaitingCall[] => {
+      if (call.gate === undefined || call.kind !== "invoke") return [];
+      const { target, part } = call.gate;
+      const stored = db.pauses.get(keyOf(call.project, target));
+      const pause = stored && (stored.endsAtMs ?? Infinity) > db.nowMs() ? stored : null;
+      const { state } = db.gates.get(keyOf(call.project, target, part)) ?? {};
+      const nextProbeAtMs = Math.max(state?.nextProbeAtMs ?? 0, dueOf(call));
+      const outage = isClosed(state) ? { nextProbeAtMs } : null;
+      if (call.parkedAtMs === undefined && !pause && !outage) return [];
+      return [{ name: isSaga ? callIdOf(call.ref) : call.src, wait: { target, pause, outage } }];
+    });
+  const names = [...new Set(waits.map(({ name }) => name))].sort();
+  return names.flatMap((name) => waits.find((one) => one.name === name) ?? []);
 }
 
 function refsOf(calls: readonly EffectRow[]): readonly string[] {
@@ -280,7 +303,8 @@ function retryingWorkOf({ calls, timers }: Member, steps: readonly ModelStep[]):
     const hasRecovered = row.leasedBy !== undefined && actor?.kind === "callback";
     const isOpen = !row.accepted && !isWithdrawn(row) && row.dueAtMs < PAUSED_DUE_AT_MS;
     const hasFailed = row.errors.length > 0 || earlierAttempts !== undefined;
-    return row.kind === "invoke" && isOpen && hasFailed && !hasRecovered;
+    const isParked = row.parkedAtMs !== undefined;
+    return row.kind === "invoke" && (isParked || (isOpen && hasFailed && !hasRecovered));
   };
   return [
     ...steps.flatMap(({ name, retryTimer }) =>

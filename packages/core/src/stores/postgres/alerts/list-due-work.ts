@@ -2,6 +2,7 @@ import type { DueWork } from "../../../alerts/due-work.ts";
 import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
 import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
 import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
+import { dueAfterPauseSql } from "../retries/wait-sql.ts";
 import { ACTIVE_RUN_SQL } from "../schedules/schedule-rows.ts";
 import type { Sql } from "../sql.ts";
 import { dueAfterHoldSql } from "../timers/timer-holds.ts";
@@ -23,8 +24,7 @@ const BLOCKED_SINCE = `(
 const PENDING: Readonly<Record<DueWork["kind"], string>> = {
   delivery: `SELECT project, sink, ${dueAfterHoldSql("sink", "due_at")} FROM sagascope.delivery WHERE kind <> 'relay'`,
   // While a destination is down, each attempt postpones `due_at`.
-  relay:
-    "SELECT project, sink, least(created_at, due_at) FROM sagascope.delivery WHERE kind = 'relay'",
+  relay: `SELECT project, sink, ${dueAfterPauseSql("least(created_at, due_at)")} FROM sagascope.delivery d WHERE kind = 'relay'`,
   timer: `
     SELECT project, machine_id, ${dueAfterHoldSql("machine_id", "due_at")} FROM sagascope.timer
     WHERE ${IN_A_PROJECT} AND due_at <= ${NOW}`,

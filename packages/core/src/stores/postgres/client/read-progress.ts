@@ -99,6 +99,7 @@ export function progressReader(sql: Sql): ClientStore["readProgress"] {
         saga: chart && sagaModelOf(chart),
         ledger: ledgers.get(nameOf(row)),
         calls: { retrying, accepted, stopped },
+        waits: row.waits,
       };
     }
     return readings;

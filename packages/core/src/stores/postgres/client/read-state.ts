@@ -1,4 +1,4 @@
-import type { ClientStore } from "../../../client/client-store.ts";
+import type { ClientStore, WaitingCall } from "../../../client/client-store.ts";
 import {
   type StoredStatus,
   statusColumnsSql,
@@ -6,7 +6,7 @@ import {
 } from "../instances/latest-effects.ts";
 import { type LedgerRow, ledgerColumnsSql, readingsOf } from "../instances/read-ledger.ts";
 import { SAGA_RECORDS } from "../operations/find-past.ts";
-import { RETRYING_WORK } from "../retries/retry-sql.ts";
+import { RETRYING_WORK, WAITS_OF_INSTANCE } from "../retries/retry-sql.ts";
 import type { Sql } from "../sql.ts";
 import { cachingChartTraits, type QueryWithTraits } from "./chart-traits-cache.ts";
 
@@ -17,10 +17,14 @@ export const TRAITS = "$3::jsonb";
 export const STATUS_COLUMNS = `
   ${statusColumnsSql(TRAITS)},
   ARRAY (SELECT DISTINCT split_part(r.ref, '[', 1) FROM (${RETRYING_WORK}) r
-         WHERE i.status = 'active' AND r.machine_id = i.machine_id AND r.subject = i.subject ORDER BY 1) AS retries`;
+         WHERE i.status = 'active' AND r.machine_id = i.machine_id AND r.subject = i.subject ORDER BY 1) AS retries,
+  ${WAITS_OF_INSTANCE} AS waits`;
 
 /** An instance's status, with the calls that it is retrying. */
-export type StatusRow = StoredStatus & { readonly retries: readonly string[] };
+export type StatusRow = StoredStatus & {
+  readonly retries: readonly string[];
+  readonly waits: readonly WaitingCall[] | null;
+};
 
 /** Whether a row `i` of `sagascope.instance` is a saga. */
 export const IS_SAGA = `(${TRAITS} -> 'sagas') @> to_jsonb(i.chart_id)`;
@@ -44,6 +48,6 @@ export function stateReader(sql: Sql): ClientStore["readState"] {
     if (row === undefined) return undefined;
     const sagas = row.records === null ? [] : await readingsOf(sql, [row]);
     const [facts] = await withLatestEffects(sql, [row], async () => sagas);
-    return { ...sagas[0], instance: row, shownStatus: facts?.shownStatus };
+    return { ...sagas[0], instance: row, shownStatus: facts?.shownStatus, waits: row.waits };
   };
 }

@@ -60,7 +60,7 @@ const PARK = `
     LIMIT 1
   ), parked AS (
     UPDATE sagascope.effect e
-    SET ${REVERT_LEASE_SQL}, errors = $9::json, gate = o.target, gate_part = o.part, parked_at = clock_timestamp(),
+    SET ${REVERT_LEASE_SQL}, errors = $9::json, gate = o.target, gate_part = o.part, parked_at = clock_timestamp(), was_parked = true,
         due_at = clock_timestamp() + CASE WHEN ${IS_CANCELLED} THEN 0 ELSE $8::double precision END * interval '1 millisecond'
     FROM obstacle o WHERE e.id = $5 AND e.token = $6 AND e.finished_at IS NULL
     RETURNING ${CALL_COLUMNS}
@@ -75,6 +75,10 @@ const PAUSE = `
   VALUES ($1, $2, $3, $4, to_timestamp($5::double precision / 1000))
   ON CONFLICT (project, target) DO UPDATE
   SET reason = excluded.reason, paused_by = excluded.paused_by, paused_at = excluded.paused_at, ends_at = excluded.ends_at`;
+
+/** The row stays, because alerts measure an outage and a relay's backlog from the end of the last pause. */
+const RESUME = `
+  UPDATE sagascope.service_pause SET ends_at = least(ends_at, clock_timestamp()) WHERE project = $1 AND target = $2`;
 
 /** {@link GateStore} on PostgreSQL. */
 export function postgresGateStore(sql: Sql, project: string): GateStore {
@@ -113,8 +117,7 @@ export function postgresGateStore(sql: Sql, project: string): GateStore {
     },
 
     async resume(target) {
-      const remove = "DELETE FROM sagascope.service_pause WHERE project = $1 AND target = $2";
-      await sql.query("resume a service", remove, [project, target]);
+      await sql.query("resume a service", RESUME, [project, target]);
     },
   };
 }

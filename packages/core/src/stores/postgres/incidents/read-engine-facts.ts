@@ -12,6 +12,7 @@ import { readChartTraits } from "../instances/chart-traits.ts";
 import { overdueStateSql } from "../instances/display-status-sql.ts";
 import { shownStatusSql } from "../instances/shown-status-sql.ts";
 import { overdueCandidatesSql, stuckGroupsSql } from "../instances/stuck-sql.ts";
+import { listAwaitedServices } from "../retries/list-awaited-services.ts";
 import type { Sql } from "../sql.ts";
 import { listHeldInstances } from "../workers/list-held-instances.ts";
 import { listInputs } from "../workers/list-inputs.ts";
@@ -92,6 +93,7 @@ export async function readEngineFacts(
     ),
     inputs: await listInputs(sql, { declaredOnly: isPartial }),
     ...(!isPartial && { stalls: await listStalls(sql) }),
+    awaitedServices: await share("awaited services", () => listAwaitedServices(sql)),
     stuckGroups: await share("stuck", () => countStuck(sql)),
     refusedSteps: await share("refused steps", () => listRefusedSteps(sql)),
     uncompensatedSteps: await share("uncompensated steps", () => listUncompensatedSteps(sql)),

@@ -1,8 +1,11 @@
+import type { AwaitedService } from "../../../alerts/engine-facts.ts";
 import type { Finding, Incident, ShareRead } from "../../../operations/incidents/incident.ts";
 import { mergeFindings } from "../../../operations/incidents/merge-findings.ts";
+import { serviceTarget } from "../../../ports/gates.ts";
 import { COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import { readCallErrors } from "../effects/read-call-errors.ts";
 import { listAncestors } from "../instances/list-ancestors.ts";
+import { listAwaitedServices } from "../retries/list-awaited-services.ts";
 import { listLastingRetries, type RetriedStep } from "../retries/list-lasting-retries.ts";
 import { type FoldedRetries, listFoldedRetries } from "../retries/list-retry-groups.ts";
 import type { Sql } from "../sql.ts";
@@ -45,8 +48,10 @@ export async function readIncidents(
     letters.findings.some((one) => one.isCompensation && one.name === name);
   const lasting =
     retries.length > 0 ? await share("lasting retries", () => listLastingRetries(sql)) : [];
+  const awaited =
+    retries.length > 0 ? await share("awaited services", () => listAwaitedServices(sql)) : [];
   const others = [
-    ...retryFindings(retries, now, lasting),
+    ...retryFindings(retries, now, lasting).filter((one) => !isAwaited(one, awaited)),
     ...failures.filter((one) => !isReported(one)),
   ];
   const findings = [
@@ -92,6 +97,17 @@ export function retryFindings(
       },
     ];
   });
+}
+
+/** Whether the row of an unavailable or paused service already stands for these retries. */
+function isAwaited(finding: Finding, services: readonly AwaitedService[]): boolean {
+  const { consumer, name, isCompensation } = finding;
+  const call = (isCompensation ? COMPENSATION_PREFIX : "") + name;
+  return services.some(
+    ({ target, pause, outage, steps }) =>
+      ((pause || outage) && target === serviceTarget(consumer, name)) ||
+      steps.some((step) => step.machineId === consumer && [step.name, step.src].includes(call)),
+  );
 }
 
 function keysOf(findings: readonly Finding[]): Record<"machineId" | "subject" | "ref", string>[] {

@@ -131,7 +131,18 @@ export const HAS_LATE_WORK = `
     WHERE ${OWN("e")} AND e.status = 'pending' AND e.queue IN ('', '${LARGE_QUEUE}') AND e.due_at < ${LATE}
       AND (e.leased_until IS NULL OR e.leased_until < statement_timestamp()))`;
 
-const BUDGET_END = "coalesce(i.resumed_at, i.started_at) + v.time_budget_ms * interval '1 ms'";
+/**
+ * When the time budget of an instance `i` began. It starts again after a repair, and at the end of a call that was parked or
+ * asked to retry later, because the budget allows for neither wait.
+ */
+export const BUDGET_START = `greatest(i.started_at, i.resumed_at, (
+  SELECT max(coalesce(e.finished_at, statement_timestamp())) FROM sagascope.effect e
+  WHERE ${OWN("e")} AND (e.was_parked OR e.errors::text LIKE '%"retryAfterMs":%')))`;
+
+const BUDGET = "v.time_budget_ms * interval '1 ms'";
+
+/** The calls are read only for an instance that is older than its budget. */
+const BUDGET_END = `(CASE WHEN i.started_at + ${BUDGET} < statement_timestamp() THEN ${BUDGET_START} ELSE i.started_at END + ${BUDGET})`;
 
 const isInOverdueState = (traits: string): string =>
   `jsonb_exists_any(${traits} -> 'overdueStates' -> i.chart_id::text, i.states)`;
@@ -155,7 +166,8 @@ export const isOverdue = (
   traits: string,
 ): string => `${isInOverdueState(traits)} OR ${HAS_LATE_WORK}
   OR (i.phase = 'running' AND (
-    SELECT ${dueAfterHoldSql("i.machine_id", BUDGET_END)} FROM sagascope.machine_version v WHERE v.id = i.chart_id) < ${LATE})`;
+    SELECT ${dueAfterHoldSql("i.machine_id", "budget.ends_at")} FROM (
+      SELECT ${BUDGET_END} AS ends_at FROM sagascope.machine_version v WHERE v.id = i.chart_id OFFSET 0) budget) < ${LATE})`;
 
 /**
  * A query for `machine_id`, `subject` and `due_at` of each late timer, late service call and exceeded time budget. It
@@ -174,9 +186,9 @@ export function lateWorkSql(now: string, scope = "true"): string {
       SELECT machine_id, subject, due_at FROM sagascope.effect
       WHERE ${scope} AND status = 'pending' AND queue IN ('', '${LARGE_QUEUE}') AND (leased_until IS NULL OR leased_until < ${now})
       UNION ALL
-      SELECT i.machine_id, i.subject, ${dueAfterHoldSql("i.machine_id", BUDGET_END)}
+      SELECT i.machine_id, i.subject, ${dueAfterHoldSql("i.machine_id", "i.ends_at")}
       FROM sagascope.machine_version v CROSS JOIN LATERAL (
-        SELECT machine_id, subject, started_at, resumed_at FROM sagascope.instance
+        SELECT machine_id, subject, ${BUDGET_END} AS ends_at FROM sagascope.instance i
         WHERE chart_id = v.id AND status = 'active' AND phase = 'running'
           AND started_at < statement_timestamp() - (v.time_budget_ms + ${LATE_MS}) * interval '1 ms' OFFSET 0) i
       WHERE v.time_budget_ms IS NOT NULL) AS due

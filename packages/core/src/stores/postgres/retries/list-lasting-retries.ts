@@ -11,18 +11,20 @@ const SEARCHED_MAX = 5_000;
 
 const CALL = "SELECT machine_id, ref, src, status, finished_at FROM sagascope.effect";
 
-/** A saga's step has a call for each attempt. An operator's repair starts the time again. */
+/** A saga's step has a call for each attempt. An operator's repair starts the time again. A call that has been parked counts only after it has failed again. */
 const LIST = `
   SELECT machine_id AS "machineId", name FROM (
     SELECT m.machine_id, ${RETRY_NAME} AS name, min(attempts.first_id) AS first_id
     FROM sagascope.machine m
-    CROSS JOIN LATERAL (SELECT subject, revision, ref, src FROM (${RETRYING_WORK}) r WHERE r.machine_id = m.machine_id LIMIT ${CALLS_MAX}) r
+    CROSS JOIN LATERAL (SELECT subject, revision, ref, src FROM (${RETRYING_WORK}) r WHERE r.machine_id = m.machine_id AND NOT r.is_parked LIMIT ${CALLS_MAX}) r
     CROSS JOIN LATERAL (SELECT states, resumed_at FROM sagascope.instance WHERE machine_id = m.machine_id AND subject = r.subject LIMIT 1) i
     CROSS JOIN LATERAL (
-      SELECT min(id) AS first_id, min(created_at) AS first_at, sum(greatest(attempts, 1)) AS count FROM sagascope.effect e
+      SELECT min(id) AS first_id, min(created_at) AS first_at, sum(greatest(attempts, 1)) AS count,
+             bool_or(e.was_parked AND e.status = 'pending' AND e.due_at <= statement_timestamp()) AS is_released
+      FROM sagascope.effect e
       WHERE e.machine_id = m.machine_id AND e.subject = r.subject AND e.ref = r.ref AND e.status <> 'done'
         AND (e.revision = r.revision OR i.states[1] ~ '${UNFINISHED_STATE}')) attempts
-    WHERE attempts.count >= ${ATTEMPTS_MIN} AND greatest(attempts.first_at, i.resumed_at) < ${LASTING_SINCE}
+    WHERE attempts.is_released IS NOT TRUE AND attempts.count >= ${ATTEMPTS_MIN} AND greatest(attempts.first_at, i.resumed_at) < ${LASTING_SINCE}
     GROUP BY 1, 2) lasting
   WHERE NOT EXISTS (
     SELECT FROM (

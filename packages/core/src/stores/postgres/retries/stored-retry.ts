@@ -2,6 +2,7 @@ import { errorChainText } from "../../../dead-letters/error-chain.ts";
 import type { ErrorRecord } from "../../../dead-letters/letter.ts";
 import type { Retry } from "../../../kernel/display-status.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
+import { detailedWaitOf, type StoredWait } from "../../../kernel/service-wait.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { stepOfCompensation } from "../../../sagas/saga-names.ts";
 import { readDisplayRedaction } from "../projects/read-redaction.ts";
@@ -16,21 +17,26 @@ export interface StoredRetry {
   readonly dueAt: string | null;
   readonly calls: number;
   readonly isExhausted: boolean;
+  readonly wait: StoredWait | null;
 }
 
 /** Convert a stored retry for display. Attempts are numbered as the service sees them. */
 export function toRetry(stored: StoredRetry, redactor: Redactor): Retry {
-  const { name, error, call, attempts, dueAt, calls, isExhausted } = stored;
+  const { name, error, call, attempts, dueAt, calls, isExhausted, wait } = stored;
   const undone = stepOfCompensation(name);
   const mask = (text: string): string => redactor.redactErrorText(text, call);
+  const made = (call.earlierAttempts ?? 0) + attempts;
+  const hasNext = wait !== null || (dueAt !== null && !isExhausted);
+  const withoutError = wait !== null && made === 0 ? "not sent yet" : "timed out";
   return {
     step: undone ?? name,
     isCompensation: undone !== undefined,
     ...(call.forEach && { items: calls }),
-    error: error === null ? "timed out" : errorChainText(error, mask),
-    attempt: (call.earlierAttempts ?? 0) + attempts + (dueAt === null || isExhausted ? 0 : 1),
-    ...(dueAt !== null && { nextAt: new Date(dueAt) }),
+    error: error === null ? withoutError : errorChainText(error, mask),
+    attempt: made + Number(hasNext),
+    ...(dueAt !== null && wait === null && { nextAt: new Date(dueAt) }),
     isExhausted,
+    ...(wait && { waitingFor: detailedWaitOf(wait) }),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { StalledWork } from "../../../alerts/engine-facts.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
+import { dueAfterPauseSql } from "../retries/wait-sql.ts";
 import type { Sql } from "../sql.ts";
 import { dueAfterHoldSql } from "../timers/timer-holds.ts";
 import { waitsForDelivery } from "../timers/timer-order.ts";
@@ -32,8 +33,9 @@ const LIST = `
   FROM idle i CROSS JOIN LATERAL (
     (SELECT DISTINCT ON (d.sink, d.subject) d.sink AS consumer, d.subject, ${dueAfterHoldSql("d.sink", "d.due_at")} AS due_at
      FROM (
-       SELECT id, sink, subject, due_at FROM sagascope.delivery
-       WHERE project = i.project AND shard = ANY (i.shards) ORDER BY shard, id LIMIT $2) d
+       SELECT id, sink, subject, due_at FROM sagascope.delivery d
+       WHERE project = i.project AND shard = ANY (i.shards) AND (${dueAfterPauseSql("NULL")} >= ${CUTOFF}) IS NOT TRUE
+       ORDER BY shard, id LIMIT $2) d
      ORDER BY d.sink, d.subject, d.id)
     UNION ALL
     (SELECT machine_id, subject, ${dueAfterHoldSql("t.machine_id", "t.due_at")} FROM (
