@@ -122,7 +122,7 @@ describe("Retry-After", () => {
   it.each<[string, number, Parameters<typeof asking>[0]]>([
     ["an HTTP date", 60_000, (now) => ({ retryAfter: inAMinute(now).toUTCString() })],
     ["a Date", 60_000, (now) => ({ retryAfter: inAMinute(now) })],
-    ["a past date", 0, () => ({ retryAfter: "Sun Nov  6 08:49:37 1994" })],
+    ["a past date", 100, () => ({ retryAfter: "Sun Nov  6 08:49:37 1994" })],
     ["seconds", 1_500, () => ({ retryAfter: 1.5 })],
     ["milliseconds", 30, () => ({ retryAfterMs: 30 })],
     ["a missing header", 100, () => ({ retryAfter: null })],

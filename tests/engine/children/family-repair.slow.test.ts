@@ -7,6 +7,7 @@ import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { diagnoseInMemory } from "../../../packages/core/src/testing/fixtures/operations/diagnose-in-memory.ts";
+import { TEN_MINUTES } from "../../../packages/core/src/testing/fixtures/ten-minutes.ts";
 import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import type { DeclareSaga } from "../sagas/forward-shop.ts";
 import { createBank, type Faults, startFamily } from "./family-shop.ts";
@@ -306,7 +307,10 @@ it.each(["step", "child"])(
     const bank = createBank({ leave: "resent" });
     const leave = { invoke: bank.step("leave").invoke };
     const shipment = sagaBuilder("shipment").step("leave", bank.step("leave")).machine();
-    const charged = defineSaga("order").step("charge", bank.step("charge"));
+    const charged = defineSaga("order", { defaults: TEN_MINUTES }).step(
+      "charge",
+      bank.step("charge"),
+    );
     const order =
       form === "step"
         ? charged.step("ship", { ...leave, pivot: true }).machine()

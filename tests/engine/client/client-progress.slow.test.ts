@@ -5,6 +5,7 @@ import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
+import { TEN_MINUTES } from "../../../packages/core/src/testing/fixtures/ten-minutes.ts";
 
 const HOUR_MS = 3_600_000;
 const nothing = async () => {};
@@ -16,7 +17,7 @@ function openShop(errors: Record<string, Error | undefined> = {}) {
     if (errors[name]) throw errors[name];
     return name;
   };
-  const order = defineSaga<unknown, Events>("order")
+  const order = defineSaga<unknown, Events>("order", { defaults: TEN_MINUTES })
     .step("reserve", { invoke: call("reserve"), compensate: call("release") })
     .waitFor("approval", {
       event: "APPROVE",

@@ -10,6 +10,7 @@ import {
   PendingError,
 } from "../../../packages/core/src/index.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
+import { TEN_MINUTES } from "../../../packages/core/src/testing/fixtures/ten-minutes.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 
 const HOUR_MS = 3_600_000;
@@ -24,8 +25,10 @@ function openShop(errors: Record<string, Error | undefined> = {}) {
     return name;
   };
   const undoable = (name: string) => ({ invoke: call(name), compensate: call(`undo ${name}`) });
-  const delivery = defineSaga("delivery").step("drive", undoable("drive")).machine();
-  const order = defineSaga<unknown, Events>("order")
+  const delivery = defineSaga("delivery", { defaults: TEN_MINUTES })
+    .step("drive", undoable("drive"))
+    .machine();
+  const order = defineSaga<unknown, Events>("order", { defaults: TEN_MINUTES })
     .step("reserve", undoable("reserve"))
     .step("gift", { ...undoable("gift"), when: () => false })
     .sleep("cooling", { durationMs: HOUR_MS })

@@ -135,13 +135,14 @@ describe("moving a deployed saga from sagaBuilder to defineSaga", () => {
     120_000,
   );
 
-  it("pauses a running order whose outage lasts, as the new code does", async () => {
+  it("makes no running order compensate because its outage lasts", async () => {
     const shop = await parkOrders();
     const { engine } = await shop.deploy("1", () => ({}));
     await engine.advance(60 * MINUTE_MS);
     for (const step of [...UNDONE, "ship", "mail"])
       expect(await engine.client.get("order", `${step}-backoff`)).toMatchObject({
-        shownStatus: "paused",
+        // The old chart retries the other steps itself, so they cannot wait at a gate.
+        shownStatus: ["lines", "ship", "mail"].includes(step) ? "retrying" : "paused",
         step,
       });
   }, 120_000);

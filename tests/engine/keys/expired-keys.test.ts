@@ -33,7 +33,7 @@ describe("an automatic retry", () => {
     );
     await engine.advance(DAY_MS);
     expect(await summary()).toEqual({ state: "failed", entries: ["charge: unknown"], letters: 1 });
-    expect((await ledger())[0]).toMatchObject({ attempts: 2, error: { code: "KEY_EXPIRED" } });
+    expect((await ledger())[0]).toMatchObject({ attempts: 1, error: { code: "KEY_EXPIRED" } });
     expect(provider.log).toEqual(["send"]);
   });
 

@@ -52,8 +52,15 @@ describe("a saga from defineSaga", () => {
     expect(await after(MINUTE_MS)).toBe(expected);
   });
 
+  it("waits out a longer outage, and goes on by itself", async () => {
+    const errors: Record<string, Error | undefined> = { ship: outage() };
+    const { after } = await start(errors);
+    expect(await after(60 * MINUTE_MS)).toBe("charge");
+    errors.ship = undefined;
+    expect(await after(MINUTE_MS)).toBe("charge,ship");
+  });
+
   it.each([
-    ["a longer outage", outage()],
     ["a bug", new TypeError("x is undefined")],
     ["an unfamiliar error", new Error("oops")],
   ])("pauses after %s, and goes on when it is resumed", async (_name, error) => {

@@ -6,6 +6,7 @@ import { fromXState } from "../../../packages/core/src/projects/from-xstate.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
+import { TEN_MINUTES } from "../../../packages/core/src/testing/fixtures/ten-minutes.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 
@@ -27,6 +28,7 @@ async function startOrder({
     const retry = new RetryPolicy({ maxAttempts: 3, baseMs: 10_000, jitter: "none" });
     return defineSaga<unknown, { type: "PAID"; id: string } | { type: "DECLINED" }>("order", {
       startEvent,
+      defaults: TEN_MINUTES,
     })
       .step("reserve", { invoke: call("reserve"), compensate: call("release"), retry })
       .waitFor("payment", {

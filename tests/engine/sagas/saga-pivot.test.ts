@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
+import { TEN_MINUTES } from "../../../packages/core/src/testing/fixtures/ten-minutes.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 import {
   createProviders,
@@ -22,7 +23,7 @@ async function start(
 ) {
   const shop = createProviders();
   for (const [name, error] of Object.entries(errors)) shop.errors.set(name, error);
-  const order = declare("order")
+  const order = declare("order", declare === defineSaga ? { defaults: TEN_MINUTES } : {})
     .step("reserve", shop.undoable("reserve"))
     .step("charge", { ...shop.undoable("charge"), pauseOn: "retryable-error" })
     .step("ship", { ...shop.final("ship"), pivot: true, retry })
@@ -123,7 +124,7 @@ describe("a pivot", () => {
   });
 });
 
-it("a step with pauseOn waits out an outage, and still compensates after a refusal", async () => {
+it("a step with pauseOn pauses in an outage, and still compensates after a refusal", async () => {
   const { shop, after, replay } = await start({ charge: outage });
   expect(await after()).toMatchObject({ state: "steps.charge", letters: ["paused"] });
   expect(shop.books()).toEqual(["reserve"]);

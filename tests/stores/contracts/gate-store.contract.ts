@@ -71,6 +71,17 @@ export function gateStoreContract(options: EngineContractOptions): void {
       expect([await park(probe), await park(probe)]).toEqual([false, true]);
     });
 
+    it("report a probe that has ended without passing", async () => {
+      await close();
+      await park(await create("o-1"));
+      await close(1);
+      const [{ id: effectId, token }] = (await claim()) as [EffectRecord];
+      expect((await gates().read()).gates[0]).not.toHaveProperty("isProbeUnused");
+      const end = { kind: "effect-dead", effectId, token, errors: [] } as const;
+      await bench().stores.lanes.commit([commitOf("o-1", [end])]);
+      expect((await gates().read()).gates).toMatchObject([{ isProbeUnused: true }]);
+    });
+
     it("make a call due at once if it was cancelled between its claim and its parking", async () => {
       await close();
       const call = await create("o-1");

@@ -54,6 +54,8 @@ interface Opening {
 export interface GateReport extends Pick<GateState, "failedAtMs" | "answeredAtMs" | "failing"> {
   /** Answers minus failures. */
   readonly balance: number;
+  /** Set if the probe has ended without a request, so that the next one need not wait. */
+  readonly isProbeUnused?: boolean | undefined;
 }
 
 export const EMPTY_REPORT: GateReport = { balance: 0 };
@@ -94,7 +96,7 @@ export function nextGate(
   const state = withReport(before ?? {}, report);
   if (backlog === "none" && nowMs >= (state.failedAtMs ?? -Infinity) + EVIDENCE_MS)
     return { state: undefined, releases: 0 };
-  if (isClosed(state)) return probe(state, backlog, nowMs);
+  if (isClosed(state)) return probe(state, report, backlog, nowMs);
   // Failures whose calls have since been cancelled must not close the gate.
   const isStillFailing = report.failing !== undefined || backlog !== "none";
   if (!isStillFailing || nowMs < closingAtMs(state)) return release(state, backlog, nowMs);
@@ -159,10 +161,10 @@ function closingAtMs({ failing, answeredAtMs = 0 }: GateState): number {
   return failing.hasOutageError ? silentSinceMs + LONE_SILENCE_MS : Infinity;
 }
 
-function probe(state: GateState, backlog: Backlog, nowMs: number): GateStep {
+function probe(state: GateState, report: GateReport, backlog: Backlog, nowMs: number): GateStep {
   const { nextProbeAtMs = 0, probeExpiresAtMs = 0 } = state;
-  if (backlog !== "ready" || nowMs < Math.max(nextProbeAtMs, probeExpiresAtMs))
-    return { state, releases: 0 };
+  const isDue = report.isProbeUnused || nowMs >= Math.max(nextProbeAtMs, probeExpiresAtMs);
+  if (backlog !== "ready" || !isDue) return { state, releases: 0 };
   const next = {
     nextProbeAtMs: nowMs + probeIntervalMs(state, nowMs),
     probeExpiresAtMs: nowMs + PROBE_INTERVAL_MAX_MS,

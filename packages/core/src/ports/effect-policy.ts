@@ -1,12 +1,7 @@
 import type { CallRetries } from "../charts/logic.ts";
 import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
 import type { ServicePolicy } from "../projects/project.ts";
-import {
-  BACKOFF_CAP_MS,
-  DEFAULT_BACKOFF_MS,
-  DEFAULT_RETRY,
-  DEFAULT_TIMEOUT_MS,
-} from "../sagas/retry-policy.ts";
+import { BACKOFF_CAP_MS, DEFAULT_BACKOFF_MS, DEFAULT_TIMEOUT_MS } from "../sagas/retry-policy.ts";
 
 const DOUBLINGS_MAX = 20;
 /** Default attempts for side-effect actions, and for calls whose failure the chart does not handle. */
@@ -31,8 +26,6 @@ export interface EffectPolicy {
   readonly backoffMs: number;
   /** A retry policy that replaces the default exponential backoff. */
   readonly retry?: CallRetries;
-  /** Whether the number of attempts is the engine's choice, and the project has declared none. */
-  readonly isDefault: boolean;
 }
 
 /** The sources of a service's policy. */
@@ -54,15 +47,15 @@ export function effectPolicyOf(
   chartHandlesErrors: boolean,
 ): EffectPolicy {
   const { timeoutMs = byLogic, backoffMs = DEFAULT_BACKOFF_MS } = declared;
-  const isDeclared = declared.attemptsMax !== undefined || declared.backoffMs !== undefined;
-  const retry = declared.retry ?? (isDeclared ? undefined : ofLogic);
-  if (retry !== undefined) {
-    const isDefault = retry === DEFAULT_RETRY;
-    return { timeoutMs, backoffMs, attemptsMax: retry.maxAttempts, retry, isDefault };
-  }
+  const retry = declaresRetries(declared) ? declared.retry : ofLogic;
+  if (retry !== undefined) return { timeoutMs, backoffMs, attemptsMax: retry.maxAttempts, retry };
   const byDefault = chartHandlesErrors ? 1 : UNHANDLED_ATTEMPTS_MAX;
-  const attemptsMax = declared.attemptsMax ?? byDefault;
-  return { timeoutMs, backoffMs, attemptsMax, isDefault: !isDeclared && !chartHandlesErrors };
+  return { timeoutMs, backoffMs, attemptsMax: declared.attemptsMax ?? byDefault };
+}
+
+/** Whether a project has chosen a service's retries. */
+export function declaresRetries({ retry, attemptsMax, backoffMs }: ServicePolicy = {}): boolean {
+  return (retry ?? attemptsMax ?? backoffMs) !== undefined;
 }
 
 /** The most retry delays that are summed individually. Backoff reaches its cap long before this many retries. */

@@ -27,6 +27,8 @@ export interface StoredGate extends GateKey {
   readonly state?: GateState | undefined;
   /** `ready` if a call is parked at the gate, and `delayed` if all of its calls are still in their backoff. */
   readonly backlog: Backlog;
+  /** Set if the probe has ended before it passed the gate, as when it was cancelled or its key had expired. */
+  readonly isProbeUnused?: true;
 }
 
 /** An operator's order to send nothing to a target. */

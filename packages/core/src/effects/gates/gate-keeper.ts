@@ -53,7 +53,12 @@ export function createGateKeeper(deps: GateKeeperDependencies): GateKeeper {
   const advance = async (gate: StoredGate, report: GateReport | undefined) => {
     const backlog = paused.has(gate.target) && gate.backlog === "ready" ? "delayed" : gate.backlog;
     const decide = (state: GateState | undefined) =>
-      nextGate(state, report ?? EMPTY_REPORT, backlog, nowMs());
+      nextGate(
+        state,
+        { ...(report ?? EMPTY_REPORT), isProbeUnused: gate.isProbeUnused },
+        backlog,
+        nowMs(),
+      );
     const predicted = decide(gate.state);
     if (JSON.stringify(predicted.state) === JSON.stringify(gate.state)) return predicted;
     let wasClosed = false;

@@ -1,16 +1,18 @@
 import { isCallback } from "../../instances/actors/actor-call.ts";
 import { ownerOfCall } from "../../ledger/entries/ledger-of.ts";
 import {
+  handlesError,
   type MachineCatalog,
   type MachineRuntime,
   versionOf,
 } from "../../planner/machines/machine-runtime.ts";
 import { itemGroupOf } from "../../planner/saga/item-groups.ts";
 import { isLimitQueue } from "../../ports/call-limits.ts";
-import type { EffectPolicy } from "../../ports/effect-policy.ts";
+import { declaresRetries, type EffectPolicy } from "../../ports/effect-policy.ts";
 import { type GateKey, limitTarget, serviceTarget } from "../../ports/gates.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import { pausesOnAnyError, pausesOnOutage } from "../../sagas/error-policies.ts";
+import { DEFAULT_RETRY } from "../../sagas/retry-policy.ts";
 
 /** The gate of a call's service. */
 export interface CallGate extends GateKey {
@@ -48,8 +50,11 @@ export function gateOfCall(
     target,
     part: parts.filter(Boolean).join(" "),
     targets: target === own ? [own] : [own, target],
-    waitsOutOutage:
-      policy.isDefault && (!saga || isCompensation || pausesOnFailure(lookup.runtime, step)),
+    waitsOutOutage: saga
+      ? policy.retry === DEFAULT_RETRY && (isCompensation || pausesOnFailure(lookup.runtime, step))
+      : !policy.retry &&
+        !declaresRetries(definition.services?.[src]) &&
+        !handlesError(lookup.runtime, effect),
   };
 }
 

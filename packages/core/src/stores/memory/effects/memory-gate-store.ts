@@ -36,10 +36,13 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
   return {
     async read() {
       const gates = new Map<string, StoredGate>();
-      for (const { target, part, state } of db.gates
-        .rows()
-        .filter((row) => row.project === project))
-        gates.set(rowKeyOf({ target, part }), { target, part, state, backlog: "none" });
+      for (const { target, part, state, probeId, ...row } of db.gates.rows()) {
+        if (row.project !== project) continue;
+        const hasEnded =
+          probeId !== undefined && db.effects.get(keyOf(probeId))?.status !== "pending";
+        const gate = { target, part, state, ...(hasEnded && { isProbeUnused: true as const }) };
+        gates.set(rowKeyOf(gate), { ...gate, backlog: "none" });
+      }
       for (const { gate, parkedAtMs } of listWaiting()) {
         const known = gates.get(rowKeyOf(gate));
         const isReady = parkedAtMs !== undefined || known?.backlog === "ready";
@@ -59,7 +62,7 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
           .slice(0, step.releases);
         for (const row of released)
           putEffect(db, { ...row, gate: undefined, parkedAtMs: undefined, dueAtMs: db.nowMs() });
-        const probeId = released[0]?.id ?? before?.probeId;
+        const probeId = isClosed(step.state) ? (released[0]?.id ?? before?.probeId) : undefined;
         if (step.state === undefined) db.gates.remove(key);
         else db.gates.put(key, { project, target, part, state: step.state, probeId });
         return step;

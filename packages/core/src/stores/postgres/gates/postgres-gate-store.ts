@@ -25,6 +25,8 @@ const READ = `
   SELECT ARRAY(${PAUSED}) AS paused, (
     SELECT coalesce(json_agg(json_strip_nulls(json_build_object(
       'target', target, 'part', part, 'state', g.state,
+      'isProbeUnused', CASE WHEN probe_id IS NOT NULL AND NOT EXISTS (
+        SELECT FROM sagascope.effect WHERE id = probe_id AND finished_at IS NULL) THEN true END,
       'backlog', CASE WHEN w.parked_at IS NOT NULL THEN 'ready' WHEN w.target IS NOT NULL THEN 'delayed' ELSE 'none' END))), '[]')
     FROM (SELECT * FROM sagascope.service_gate WHERE project = $1) g FULL JOIN waiting w USING (target, part)) AS gates`;
 
@@ -39,9 +41,10 @@ const REPLACE = `
     SELECT id FROM sagascope.effect WHERE ${IS_WAITING} AND gate = $2 AND gate_part = $3 AND parked_at IS NOT NULL
     ORDER BY parked_at LIMIT $6 FOR NO KEY UPDATE SKIP LOCKED
   ), replaced AS (
-    INSERT INTO sagascope.service_gate AS g VALUES ($1, $2, $3, $5::jsonb, (SELECT min(id) FROM chosen))
+    INSERT INTO sagascope.service_gate AS g VALUES ($1, $2, $3, $5::jsonb, (SELECT min(id) FROM chosen WHERE $5::jsonb ? 'closedAtMs'))
     ON CONFLICT (project, target, part) DO UPDATE
-    SET state = excluded.state, probe_id = coalesce(excluded.probe_id, g.probe_id) WHERE g.state = $4::jsonb
+    SET state = excluded.state, probe_id = CASE WHEN excluded.state ? 'closedAtMs' THEN coalesce(excluded.probe_id, g.probe_id) END
+    WHERE g.state = $4::jsonb
     RETURNING 1
   ), released AS (
     UPDATE sagascope.effect SET gate = NULL, gate_part = NULL, parked_at = NULL, due_at = clock_timestamp()
