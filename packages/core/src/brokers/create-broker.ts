@@ -2,8 +2,8 @@ import { encodeEnvelope } from "../envelope/encode-envelope.ts";
 import { DEFAULT_MAX_BYTES, type Envelope } from "../envelope/envelope.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { systemTimers } from "../kernel/clock.ts";
-import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import { checkByteLimit } from "../kernel/parse-json.ts";
+import { classifySendFailure } from "../kernel/send-failure.ts";
 import { waitAtMost } from "../kernel/wait.ts";
 import type { Broker, BrokerDelivery, SubscribeOptions } from "./broker.ts";
 import { addressName } from "./broker-address.ts";
@@ -86,7 +86,7 @@ export function createBroker(
       publishing.worked();
     } catch (error) {
       // A rejected message is the publisher's error and does not affect broker health.
-      if (isDestinationOutage(error)) publishing.failed(error);
+      if (classifySendFailure(error, new Date()).kind === "outage") publishing.failed(error);
       throw error;
     }
   };

@@ -24,7 +24,7 @@ import { createReadScheduler } from "./lanes/read-scheduler.ts";
 import { createRedeliveryWatch } from "./lanes/redelivery-watch.ts";
 import { shardChangeOf } from "./lanes/shard-change.ts";
 import { createRelayOffers } from "./relays/relay-offers.ts";
-import type { WatchedRelay } from "./relays/relay-runner.ts";
+import type { GatedRelay } from "./relays/relay-runner.ts";
 import { createConditions, createOutage, createWakeTimer, oncePerTurn } from "./wake-ups.ts";
 import { createWorkRunner } from "./work-runner.ts";
 
@@ -32,7 +32,7 @@ export interface DispatcherDependencies {
   readonly env: PlanEnvironment;
   readonly store: LaneStore;
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
-  readonly relays: ReadonlyMap<string, WatchedRelay>;
+  readonly relays: ReadonlyMap<string, GatedRelay>;
   readonly logger: Logger;
   readonly limits: DispatcherLimits;
   readonly predictShard: (subject: string) => number | undefined;
@@ -146,7 +146,6 @@ export function createDispatcher(deps: DispatcherDependencies): Dispatcher {
 
   const offers = createRelayOffers({
     relays: deps.relays,
-    logger,
     claim,
     onResult: (result) => {
       relayResults.push(result);

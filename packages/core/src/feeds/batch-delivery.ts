@@ -1,5 +1,6 @@
 import { watchDestination } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { createSendGate } from "../kernel/send-gate.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
 import { DeadlyEventError, SinkAbandonedError, SinkTimeoutError } from "./errors.ts";
 import { buildFeedLetter, type FeedLetterContext, feedErrorRecord } from "./feed-letter.ts";
@@ -27,6 +28,7 @@ export interface FeedBatchDeliveryOptions {
   readonly lease: LeaseKeeper;
   readonly letters: FeedLetterContext;
   readonly onSkipped: (error: unknown) => void;
+  readonly nowMs: () => number;
   readonly logger: Logger;
 }
 
@@ -48,6 +50,21 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
   const { partition, policy, cursors, sink, lease, letters, onSkipped, logger } = options;
 
   const destination = watchDestination(logger, "a feed's sink", { ...partition });
+  // A feed sends one batch at a time with its own backoff, so it needs the gate only to recognize an outage of HTTP 500.
+  const gate = createSendGate(options.nowMs);
+  const sendOf = (record: FeedRecord | undefined) =>
+    gate.start(record?.position ?? "", record?.subject ?? "");
+
+  /** Classify a sink's error, and report it to the gate. @param isPart - whether the batch is part of a bisected one */
+  const judge = (thrown: unknown, batch: readonly FeedRecord[], isPart: boolean): Refusal => {
+    const refusal = refusalOf(thrown, letters.clock.now());
+    if (refusal.accepted > 0) sendOf(batch[0]).accepted();
+    const isKnown = refusal.identifiesEvent || batch.length === 1;
+    if (isPart && !isKnown) return refusal;
+    const counts = sendOf(batch[refusal.accepted]).failed(refusal.failure, refusal.error);
+    // A batch of several events is still bisected, because the sink may accept its first event.
+    return isKnown && !counts ? { ...refusal, counts } : refusal;
+  };
 
   const moveTo = async (tally: Tally, move: Omit<CursorMove, "fence">): Promise<boolean> => {
     const moved = await cursors.advance(partition, { ...move, fence: lease.fence() });
@@ -59,7 +76,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
   /** @returns `lost` if the lease was lost, the unaccepted part, or undefined if the whole batch was accepted */
   const tryDeliver = async (
     batch: readonly FeedRecord[],
-    { lineage, tally }: BatchState,
+    { lineage, tally, failures }: BatchState,
     upTo = positionOf(batch.at(-1)),
   ): Promise<"lost" | Leftover | undefined> => {
     try {
@@ -67,9 +84,10 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
         tally.taken(batch.length, await sink.deliver(lineage, batch));
         tally.batchTaken();
         destination.worked();
+        sendOf(batch[0]).accepted();
       }
     } catch (thrown) {
-      const refusal = refusalOf(thrown);
+      const refusal = judge(thrown, batch, failures > 0);
       const isStalled = refusal.accepted === 0 && !(refusal.error instanceof SinkAbandonedError);
       if (isStalled && !refusal.counts) destination.failed(refusal.error);
       const taken = batch.slice(0, refusal.accepted);

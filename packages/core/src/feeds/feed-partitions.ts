@@ -72,6 +72,7 @@ function createPartition(
   const worker = createFeedWorker({
     ...both,
     cycle,
+    clock,
     timers,
     mayLead: () => isWithinFairShare(stores, name, siblings),
   });

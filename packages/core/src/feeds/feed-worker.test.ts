@@ -32,7 +32,15 @@ function workerScene(options: FeedSceneOptions = {}): WorkerScene {
   const { cycle, sink, clock: timers } = scene;
   const partition = partitionOf("test");
   const logger = loggerOf(scene);
-  const worker = createFeedWorker({ cycle, sink, partition, settings, timers, logger });
+  const worker = createFeedWorker({
+    cycle,
+    sink,
+    partition,
+    settings,
+    clock: scene.clock,
+    timers,
+    logger,
+  });
   return { ...scene, worker };
 }
 

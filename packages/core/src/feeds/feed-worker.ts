@@ -1,10 +1,12 @@
-import type { Timers } from "../kernel/clock.ts";
+import type { Clock, Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
+import { classifySendFailure } from "../kernel/send-failure.ts";
+import { requestedWaitMs } from "../kernel/send-gate.ts";
 import type { FeedSettings } from "../projects/feed-settings.ts";
 import type { FeedCycle } from "./feed-cycle.ts";
 import { loggableError } from "./feed-letter.ts";
 import type { FeedPartition } from "./feed-stores.ts";
-import { feedRetryDelayMs, requestedDelayMs } from "./retry-delay.ts";
+import { feedRetryDelayMs } from "./retry-delay.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 
 /**
@@ -33,6 +35,7 @@ export interface FeedWorkerOptions {
     FeedSettings,
     "pollMs" | "retryMinMs" | "retryMaxMs" | "leaseMs" | "renewMs"
   >;
+  readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
   /** Whether this worker may request the lease; default always. */
@@ -78,7 +81,7 @@ export function createFeedWorker(options: FeedWorkerOptions): FeedWorker {
           failures,
           error: loggableError(error),
         });
-      const requestedMs = requestedDelayMs(error);
+      const requestedMs = requestedWaitMs(classifySendFailure(error, options.clock.now()));
       await waitAsLeader(requestedMs);
       await cycle.release(); // release before the backoff, since another worker may succeed
       const backoffMs = feedRetryDelayMs(failures, settings.retryMinMs, settings.retryMaxMs);

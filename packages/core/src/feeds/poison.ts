@@ -1,6 +1,6 @@
 import { EnvelopeCorruptError } from "../envelope/errors.ts";
-import { isDestinationOutage } from "../kernel/destination-outage.ts";
 import { SagascopeError } from "../kernel/errors.ts";
+import { classifySendFailure, type SendFailure } from "../kernel/send-failure.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
 import { BatchRefusedError } from "./errors.ts";
 
@@ -10,6 +10,7 @@ export interface Refusal {
   readonly accepted: number;
   /** Why the remaining events were rejected. */
   readonly error: unknown;
+  readonly failure: SendFailure;
   /** Whether the first unaccepted event is known to be the cause. */
   readonly identifiesEvent: boolean;
   /** Whether the events may have caused the failure. False for an outage or a misconfigured sink. */
@@ -17,15 +18,16 @@ export interface Refusal {
 }
 
 /** Classify a sink's error. */
-export function refusalOf(thrown: unknown): Refusal {
+export function refusalOf(thrown: unknown, now: Date): Refusal {
   const partial = thrown instanceof BatchRefusedError;
   const error = partial ? thrown.cause : thrown;
+  const failure = classifySendFailure(error, now);
   return {
     accepted: partial ? thrown.accepted : 0,
     error,
+    failure,
     identifiesEvent: partial,
-    counts:
-      error instanceof SagascopeError ? error.fault === "message" : !isDestinationOutage(error),
+    counts: error instanceof SagascopeError ? error.fault === "message" : failure.kind !== "outage",
   };
 }
 
@@ -46,7 +48,8 @@ export function decidePoison(
   failures: number,
 ): PoisonDecision {
   if (policy === "block" || !refusal.counts) return { action: "wait" };
-  const hopeless = refusal.error instanceof EnvelopeCorruptError;
+  const hopeless =
+    refusal.failure.kind === "rejected" || refusal.error instanceof EnvelopeCorruptError;
   if (!hopeless && failures < policy.afterFailures) return { action: "wait" };
   return { action: refusal.identifiesEvent ? "leave_out_first" : "bisect" };
 }

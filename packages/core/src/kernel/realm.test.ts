@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { defineProject } from "../projects/define-project.ts";
 import { defineSaga } from "../sagas/define-saga.ts";
 import { createMemoryEngine } from "../testing/kit/memory-engine.ts";
-import { isDestinationOutage } from "./destination-outage.ts";
 import { createRedactor } from "./redaction/redactor.ts";
+import { classifySendFailure } from "./send-failure.ts";
 import { toJsonValue } from "./to-json-value.ts";
 
 const VALUES = [
@@ -55,8 +55,7 @@ it("a saga accepts plain input and output objects created in another vm context"
   expect(await runSaga(value, value)).toMatchObject({ save: { amount: 5 } });
 });
 
-it("isDestinationOutage recognizes a socket error created in another vm context", () => {
-  expect(
-    isDestinationOutage(runInNewContext("Object.assign(new Error(), { code: 'ECONNREFUSED' })")),
-  ).toBe(true);
+it("classifySendFailure recognizes a socket error created in another vm context", () => {
+  const error = runInNewContext("Object.assign(new Error(), { code: 'ECONNREFUSED' })");
+  expect(classifySendFailure(error, new Date()).kind).toBe("outage");
 });

@@ -90,7 +90,8 @@ describe("classifySendFailure", () => {
     ["a passed header", new RetryAfterError("busy", { retryAfter: "3" }), "outage", 3_000],
     ["the code's own delay", new RetryAfterError("later", { retryAfterMs: 5 }), "failed", 5],
   ])("reads the requested delay from %s", (_what, error, kind, retryAfterMs) => {
-    expect(classifySendFailure(error, NOW)).toEqual({ kind, retryAfterMs });
+    const isReply = kind === "outage" || undefined;
+    expect(classifySendFailure(error, NOW)).toEqual({ kind, retryAfterMs, isReply });
   });
 
   it.each<[string, unknown, true | undefined]>([
@@ -109,7 +110,8 @@ describe("classifySendFailure", () => {
       undefined,
     ],
   ])("says whether nothing was sent if %s", (_what, error, isUnsent) => {
-    expect(classifySendFailure(error, NOW)).toEqual({ kind: "outage", isUnsent });
+    const failure = classifySendFailure(error, NOW);
+    expect([failure.kind, failure.isUnsent]).toEqual(["outage", isUnsent]);
   });
 
   it.each<[Error, string]>([

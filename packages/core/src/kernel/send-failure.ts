@@ -20,6 +20,8 @@ export interface SendFailure {
   readonly isServerError?: true;
   /** Set if the client failed to connect, so that nothing was sent. */
   readonly isUnsent?: true;
+  /** Set for an outage that the destination has reported itself, as with a 503. */
+  readonly isReply?: true;
 }
 
 interface SendOptions {
@@ -44,10 +46,11 @@ export function classifySendFailure(
     if (chain.some((one) => one instanceof SagascopeError && isOwnOutage(one, options)))
       return { kind: "outage", ...requested };
     if (options.countsNetworkErrors) return { kind: "failed", ...requested };
-    const isOutage =
-      chain.some((one) => !speaksForCauses(one) && showsOutage(one)) ||
-      (!chain.some(speaksForCauses) && requestedDelayOf(chain[0], now)?.isHeader);
-    if (!isOutage) {
+    const foreign = chain.filter((one) => !speaksForCauses(one));
+    const isReply =
+      foreign.some((one) => isUnavailableReply(one) || isThrottled(one)) ||
+      (foreign.length === chain.length && requestedDelayOf(chain[0], now)?.isHeader === true);
+    if (!isReply && !foreign.some(showsConnectionFailure)) {
       const isServerError = chain.some((one) => httpStatusIn(one) === 500);
       return { kind: "failed", ...requested, ...(isServerError && { isServerError }) };
     }
@@ -56,7 +59,7 @@ export function classifySendFailure(
       chain.some((one) => wasNotSent(one) || isUnsentGrpcCall(one)) &&
       chain.every((one) => httpStatusIn(one) === undefined) &&
       outcomeOfError(error) === "inconclusive";
-    return { kind: "outage", ...requested, ...(isUnsent && { isUnsent }) };
+    return { kind: "outage", ...requested, ...(isUnsent ? { isUnsent } : isReply && { isReply }) };
   } catch {
     return { kind: "failed", ...requested }; // a getter threw
   }
@@ -76,8 +79,7 @@ function isOwnOutage(error: SagascopeError, { isServiceCall }: SendOptions): boo
   return error.fault === "infrastructure";
 }
 
-function showsOutage(failure: Failure): boolean {
-  if (isUnavailableReply(failure) || isThrottled(failure)) return true;
+function showsConnectionFailure(failure: Failure): boolean {
   // A failed reply proves that the connection worked, whatever the client calls its error.
   return (httpStatusIn(failure) ?? 0) < 300 && isConnectionFailure(failure);
 }

@@ -1,6 +1,9 @@
 import { buildLetter, wireOf } from "../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../dead-letters/envelope-work-key.ts";
+import { exponentialDelayMs } from "../kernel/exponential-delay.ts";
+import { classifySendFailure } from "../kernel/send-failure.ts";
+import { requestedWaitMs } from "../kernel/send-gate.ts";
 import type { DeliveryRecord } from "../ports/records.ts";
 import { settleOnly } from "../ports/step-commit.ts";
 import type { RelayDefinition } from "../projects/project.ts";
@@ -10,6 +13,9 @@ import type { Plan } from "./plan.ts";
 import type { PlanEnvironment } from "./plan-environment.ts";
 import { decodeForPlan } from "./work/delivery-work.ts";
 import type { EffectOutcome } from "./work/work.ts";
+
+/** The backoff after HTTP 500. The default attempts then last 40 seconds, so a brief fault does not reorder a subject. */
+const SERVER_ERROR_BACKOFF = { baseMs: 1_000, factor: 3, maxMs: 30_000 };
 
 /** Plan the outcome of sending an envelope to a relay's destination. */
 export function planRelayResult(
@@ -35,8 +41,13 @@ export function planRelayResult(
     scrub: (text) => env.capture.scrub(text, delivery.sink, wireOf(delivery.envelope)),
   });
   const errors = [...delivery.errors, record];
-  if (settled.action === "retry") {
-    const delayMs = env.retryDelayMs(settled.attempts);
+  const failure = classifySendFailure(error, env.clock.now());
+  if (settled.action === "retry" && failure.kind !== "rejected") {
+    const delayMs = Math.max(
+      env.retryDelayMs(settled.attempts),
+      failure.isServerError ? exponentialDelayMs(SERVER_ERROR_BACKOFF, settled.attempts) : 0,
+      requestedWaitMs(failure),
+    );
     const retry = {
       ...done,
       kind: "delivery-retry" as const,

@@ -1,8 +1,7 @@
 import { choreographyOfProject } from "../choreography/choreography-of-project.ts";
-import type { WatchedRelay } from "../dispatcher/relays/relay-runner.ts";
+import { type GatedRelay, withGate } from "../dispatcher/relays/relay-runner.ts";
 import { createGateKeeper, type GateKeeper } from "../effects/gates/gate-keeper.ts";
 import type { FeedStores } from "../feeds/feed-stores.ts";
-import { watchBusyReplies } from "../kernel/busy-watch.ts";
 import { type Clock, systemTimers, type Timers } from "../kernel/clock.ts";
 import type { Logger } from "../kernel/logger.ts";
 import type { SealKeyRing } from "../kernel/seal/seal-key-ring.ts";
@@ -11,6 +10,7 @@ import type { OperationDependencies } from "../operations/operation-dependencies
 import { createPlanEnvironment } from "../planner/create-plan-environment.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
 import type { EngineStores } from "../ports/engine-stores.ts";
+import { relayTarget } from "../ports/gates.ts";
 import type { ChartRecord } from "../ports/records.ts";
 import type { RetentionPolicy } from "../ports/retention.ts";
 import type { Project } from "../projects/define-project.ts";
@@ -51,7 +51,7 @@ export interface EngineParts {
   readonly prepareCharts: (chartIds: readonly number[]) => Promise<void>;
   readonly operations: OperationDependencies;
   readonly gates: GateKeeper;
-  readonly relays: ReadonlyMap<string, WatchedRelay>;
+  readonly relays: ReadonlyMap<string, GatedRelay>;
   /** The project's dead-letter sources, which the caller must close. */
   readonly sources: ProjectSources;
   /** Start the due occurrences of recurring schedules. @returns how long until the next one, if that is known */
@@ -69,8 +69,12 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const env = { ...createPlanEnvironment(options, stores.charts), canKeepEvents };
   const nowMs = (): number => env.clock.now().getTime();
   const gates = createGateKeeper({ store: stores.gates, isEnabled: canKeepEvents, nowMs, logger });
+  const isRelayPaused = (name: string): boolean => gates.isPaused(relayTarget(name));
   const relays = new Map(
-    project.relays?.map((relay) => [relay.name, { ...relay, busyWatch: watchBusyReplies(nowMs) }]),
+    project.relays?.map((relay) => [
+      relay.name,
+      withGate(relay, { clock: env.clock, logger, isPaused: isRelayPaused }),
+    ]),
   );
   warnOfCycles(project, logger);
   for (const problem of projectWarningsOf(project)) {
@@ -84,6 +88,7 @@ export function createEngineParts(options: EnginePartsOptions): EngineParts {
     project,
     lanes,
     feeds,
+    isRelayPaused,
     keys,
     timers,
     intake: stores.intake,

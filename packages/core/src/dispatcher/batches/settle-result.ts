@@ -30,8 +30,8 @@ export function dropsLaneBuffer(result: BatchResult): boolean {
 }
 
 /**
- * Whether the result is held because a relay's destination is unavailable. The relay runner already logs such an
- * outage, once.
+ * Whether the result is held because a relay is paused or its destination is unavailable. The relay's gate already logs
+ * an outage, once.
  */
 export function isRelayOutage(result: BatchResult): boolean {
   return (

@@ -1,8 +1,7 @@
-import type { Logger } from "../../kernel/logger.ts";
 import type { Work } from "../../planner/work/work.ts";
 import type { DeliveryRecord } from "../../ports/records.ts";
 import type { DeliveryClaim } from "../lanes/delivery-claim.ts";
-import { createRelayRunner, type WatchedRelay } from "./relay-runner.ts";
+import { createRelayRunner, type GatedRelay } from "./relay-runner.ts";
 
 /**
  * Tracks deliveries in flight to relay destinations. Each is claimed before it is sent, and leaves the claim once its
@@ -19,8 +18,7 @@ export interface RelayOffers {
 
 /** @param onResult - called once for each offered delivery */
 export function createRelayOffers(deps: {
-  readonly relays: ReadonlyMap<string, WatchedRelay>;
-  readonly logger: Logger;
+  readonly relays: ReadonlyMap<string, GatedRelay>;
   readonly claim: Pick<DeliveryClaim, "begin" | "end">;
   readonly onResult: (result: Extract<Work, { readonly kind: "relay-result" }>) => void;
 }): RelayOffers {
@@ -28,16 +26,12 @@ export function createRelayOffers(deps: {
   const outcomeWaiters = new Map<string, () => void>();
   let inFlightCount = 0;
 
-  const runner = createRelayRunner(
-    deps.relays,
-    (delivery, outcome) => {
-      inFlightCount -= 1;
-      claim.end([delivery.id]);
-      deps.onResult({ kind: "relay-result", delivery, outcome });
-      outcomeWaiters.get(delivery.id)?.();
-    },
-    deps.logger,
-  );
+  const runner = createRelayRunner(deps.relays, (delivery, outcome) => {
+    inFlightCount -= 1;
+    claim.end([delivery.id]);
+    deps.onResult({ kind: "relay-result", delivery, outcome });
+    outcomeWaiters.get(delivery.id)?.();
+  });
 
   return {
     async offer(deliveries) {

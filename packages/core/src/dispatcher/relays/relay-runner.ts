@@ -1,10 +1,8 @@
-import type { BusyWatch } from "../../kernel/busy-watch.ts";
-import {
-  type DestinationWatch,
-  isDestinationOutage,
-  watchDestination,
-} from "../../kernel/destination-outage.ts";
-import { type Logger, silentLogger } from "../../kernel/logger.ts";
+import type { Clock } from "../../kernel/clock.ts";
+import { watchDestination } from "../../kernel/destination-outage.ts";
+import type { Logger } from "../../kernel/logger.ts";
+import { classifySendFailure } from "../../kernel/send-failure.ts";
+import { createSendGate, type SendGate } from "../../kernel/send-gate.ts";
 import { inSpan } from "../../kernel/tracing.ts";
 import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
@@ -18,10 +16,38 @@ import { spanOfDelivery } from "../batches/trace-work.ts";
 
 export const DEFAULT_RELAY_TIMEOUT_MS = 5_000;
 const DEFAULT_CONCURRENCY = 64;
+const ACCEPTED: EffectOutcome = { kind: "answered", output: null };
 
-/** A relay, with what its engine has seen of the destination. */
-export interface WatchedRelay extends RelayDefinition {
-  readonly busyWatch: BusyWatch;
+type Sent = Pick<DeliveryRecord, "topic" | "envelope" | "subject" | "attempts">;
+
+/** What a relay needs from its engine. */
+interface RelayEngine {
+  readonly clock: Clock;
+  /** Whether an operator has paused the relay with this name. */
+  readonly isPaused: (name: string) => boolean;
+}
+
+/** A relay, with the gate of its destination. */
+export interface GatedRelay extends RelayDefinition, RelayEngine {
+  readonly gate: SendGate;
+  /** The outcome of a delivery that waits, and is offered again shortly. */
+  readonly held: EffectOutcome;
+}
+
+/** Give a relay its gate. Each worker has its own, which knows only what that worker has sent. */
+export function withGate(
+  relay: RelayDefinition,
+  { logger, ...engine }: RelayEngine & { readonly logger: Logger },
+): GatedRelay {
+  const { name, publish } = relay;
+  const broker = isBrokerPublish(publish) && { broker: publish.broker.name };
+  const watch = watchDestination(logger, "a relay's destination", { relay: name, ...broker });
+  return {
+    ...relay,
+    ...engine,
+    gate: createSendGate(() => engine.clock.now().getTime(), watch),
+    held: { kind: "failed", error: new RelayUnavailableError(name, "waiting for its destination") },
+  };
 }
 
 /** Sends envelopes to relay destinations, within each relay's concurrency limit. */
@@ -35,46 +61,34 @@ export interface RelayRunner {
  *   being sent.
  */
 export function createRelayRunner(
-  relays: ReadonlyMap<string, WatchedRelay>,
+  relays: ReadonlyMap<string, GatedRelay>,
   onOutcome: (delivery: DeliveryRecord, outcome: EffectOutcome) => void,
-  logger: Logger = silentLogger,
 ): RelayRunner {
   const queues = new Map<string, RelayQueue>();
 
   const queueOf = (sink: string): RelayQueue => {
-    const known = queues.get(sink);
-    if (known !== undefined) return known;
-    const publish = relays.get(sink)?.publish;
-    const broker =
-      publish !== undefined && isBrokerPublish(publish) ? { broker: publish.broker.name } : {};
-    const watch = watchDestination(logger, "a relay's destination", { relay: sink, ...broker });
-    const queue = { waiting: [], running: 0, outage: undefined, watch };
+    const queue = queues.get(sink) ?? { waiting: [], running: 0 };
     queues.set(sink, queue);
     return queue;
   };
 
-  const pump = (queue: RelayQueue, relay: WatchedRelay): void => {
-    const { concurrency = DEFAULT_CONCURRENCY } = relay;
+  const pump = (queue: RelayQueue, relay: GatedRelay): void => {
+    const { concurrency = DEFAULT_CONCURRENCY, gate } = relay;
     while (queue.running < concurrency) {
       const delivery = queue.waiting.shift();
       if (delivery === undefined) return;
+      const { id, sink } = delivery;
+      if (relay.isPaused(sink) || gate.backoffLeftMs(id) > 0 || gate.admit(id) > 0) {
+        onOutcome(delivery, relay.held);
+        continue;
+      }
       queue.running += 1;
-      const isProbe = queue.watch.isDown();
-      void offerToRelay(relay, delivery, delivery.id).then((offered) => {
+      void sendThroughGate(relay, delivery).then((outcome) => {
         queue.running -= 1;
-        const outcome = attributeOutcome(relay, delivery, offered);
-        // Ignore the outcome of a call that began during an outage that has since ended, so that its failure does not
-        // start a new outage.
-        if (!isProbe || queue.watch.isDown()) noteOutcome(queue, outcome);
         onOutcome(delivery, outcome);
         pump(queue, relay);
       });
     }
-    // During an outage, fail the queued deliveries immediately. Otherwise they would wait behind calls that time out,
-    // and occupy the worker for minutes.
-    const { outage } = queue;
-    if (outage !== undefined)
-      for (const delivery of queue.waiting.splice(0)) onOutcome(delivery, outage);
   };
 
   return {
@@ -99,33 +113,22 @@ export function createRelayRunner(
 interface RelayQueue {
   readonly waiting: DeliveryRecord[];
   running: number;
-  /** The latest outcome, if it was an outage. */
-  outage: EffectOutcome | undefined;
-  readonly watch: DestinationWatch;
 }
 
-/** Turn an outage that only this delivery meets into its own failure. */
-function attributeOutcome(
-  { busyWatch }: WatchedRelay,
-  { id }: DeliveryRecord,
-  outcome: EffectOutcome,
-): EffectOutcome {
-  if (outcome.kind === "answered") busyWatch.accepted(id);
-  else if (outcome.error instanceof RelayUnavailableError) {
-    const { cause } = outcome.error;
-    if (busyWatch.isSingledOut(id, cause)) return { kind: "failed", error: cause };
+/** A failure that does not count against the delivery becomes a `RelayUnavailableError`, which holds it. */
+async function sendThroughGate(
+  relay: GatedRelay,
+  delivery: DeliveryRecord,
+): Promise<EffectOutcome> {
+  const send = relay.gate.start(delivery.id, delivery.subject);
+  try {
+    await publishToRelay(relay, delivery, delivery.id);
+  } catch (error) {
+    const counts = send.failed(classifySendFailure(error, relay.clock.now(), relay), error);
+    return { kind: "failed", error: counts ? error : new RelayUnavailableError(relay.name, error) };
   }
-  return outcome;
-}
-
-function noteOutcome(queue: RelayQueue, outcome: EffectOutcome): void {
-  if (outcome.kind === "failed" && outcome.error instanceof RelayUnavailableError) {
-    queue.outage = outcome;
-    queue.watch.failed(outcome.error.cause);
-  } else {
-    queue.outage = undefined;
-    if (outcome.kind === "answered") queue.watch.worked();
-  }
+  send.accepted();
+  return ACCEPTED;
 }
 
 function refusalOf(
@@ -144,30 +147,34 @@ function refusalOf(
     : undefined;
 }
 
-/** Make one attempt to send an envelope to the relay's destination, within its timeout. */
-export async function offerToRelay(
-  relay: RelayDefinition,
-  delivery: Pick<DeliveryRecord, "topic" | "envelope" | "subject" | "attempts">,
-  deliveryId?: string,
-): Promise<EffectOutcome> {
-  const { timeoutMs = DEFAULT_RELAY_TIMEOUT_MS } = relay;
+/** Make one attempt to send an envelope to the relay's destination, regardless of its gate. */
+export async function offerToRelay(relay: RelayDefinition, delivery: Sent): Promise<EffectOutcome> {
   try {
-    const { topic, envelope, subject, attempts } = delivery;
-    await inSpan(
-      () => spanOfDelivery("relay", relay.name, delivery),
-      () =>
-        withinTime({ timeoutMs }, (call) =>
-          relay.publish(
-            withSignal(call, { topic, envelope, subject, deliveryId, attempt: attempts + 1 }),
-          ),
-        ),
-    );
-    return { kind: "answered", output: null };
+    await publishToRelay(relay, delivery);
+    return ACCEPTED;
   } catch (error) {
-    const isOutage = isDestinationOutage(error, relay);
+    const isOutage = classifySendFailure(error, new Date(), relay).kind === "outage";
     return {
       kind: "failed",
       error: isOutage ? new RelayUnavailableError(relay.name, error) : error,
     };
   }
+}
+
+async function publishToRelay(
+  relay: RelayDefinition,
+  delivery: Sent,
+  deliveryId?: string,
+): Promise<void> {
+  const { timeoutMs = DEFAULT_RELAY_TIMEOUT_MS } = relay;
+  const { topic, envelope, subject, attempts } = delivery;
+  await inSpan(
+    () => spanOfDelivery("relay", relay.name, delivery),
+    () =>
+      withinTime({ timeoutMs }, (call) =>
+        relay.publish(
+          withSignal(call, { topic, envelope, subject, deliveryId, attempt: attempts + 1 }),
+        ),
+      ),
+  );
 }

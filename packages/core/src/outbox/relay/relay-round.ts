@@ -1,7 +1,5 @@
 import type { Message } from "../../envelope/messages/message.ts";
-import { watchBusyReplies } from "../../kernel/busy-watch.ts";
 import type { Timers } from "../../kernel/clock.ts";
-import { isDestinationOutage, watchDestination } from "../../kernel/destination-outage.ts";
 import type { Logger } from "../../kernel/logger.ts";
 import { withSignal } from "../../kernel/with-signal.ts";
 import { withinTime } from "../../kernel/within-time.ts";
@@ -13,6 +11,7 @@ import { createRunSerially } from "../work/run-serially.ts";
 import { createSettler } from "../work/settle-outcomes.ts";
 import { type ClaimPlan, planClaim, withoutAlone } from "../work/suspects.ts";
 import { type MessageRunContext, toRuns, type Verdict, workRun } from "../work/work-run.ts";
+import { createGatedOffer } from "./gated-offer.ts";
 import { createPublishSlots } from "./publish-slots.ts";
 import type { createHookCaller, RelayRound } from "./relay-hooks.ts";
 import type { RelaySettings } from "./relay-settings.ts";
@@ -89,10 +88,7 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     onLost: teller.leaseLost,
   });
 
-  const destination = watchDestination(logger, "a relay's destination", { owner });
-  const busyWatch = watchBusyReplies(nowMs);
-  const isOutage = (error: unknown, { id }: ClaimedRow): boolean =>
-    isDestinationOutage(error, settings) && !busyWatch.isSingledOut(id, error);
+  const offerThroughGate = createGatedOffer(options);
 
   const claim = async (limit: number): Promise<readonly ClaimedRow[]> => {
     const { visibilityDelayMs, reclaimsOwn } = settings;
@@ -142,21 +138,17 @@ export function createRelayRounds<Body>(options: RelayRoundOptions<Body>): Relay
     const outcomes = createRoundOutcomes(options);
     return {
       crew: {
-        policy: { ...policyOf(settings), isOutage },
+        policy: policyOf(settings),
         decode: options.decode,
         nowMs,
         isHeld: watch.isHeld,
         isStopping: () => signal.aborted || outcomes.stoppedBy() !== undefined,
-        offer: (message, body) => {
-          teller.call("onOffered", message);
-          return offer(options, { ...message, body }, signal, outcomes.fail);
-        },
+        offer: (message, body, row) =>
+          offerThroughGate(row, () => {
+            teller.call("onOffered", message);
+            return offer(options, { ...message, body }, signal, outcomes.fail);
+          }),
         onOutcome: (outcome) => {
-          if (outcome.kind === "delivered") {
-            destination.worked();
-            busyWatch.accepted(outcome.row.id);
-          } else if (outcome.kind === "retry" && isOutage(outcome.error, outcome.row))
-            destination.failed(outcome.error);
           unsettled.push(outcome);
           outcomes.note(outcome);
         },

@@ -17,8 +17,6 @@ export interface FailurePolicy {
    * an outage.
    */
   readonly longestWaitMs: number;
-  /** Whether an error counts as an outage, in addition to errors whose fault is `infrastructure`. */
-  readonly isOutage?: (error: unknown, row: ClaimedRow) => boolean;
 }
 
 /** What happens to a message that is no longer retried. */
@@ -34,6 +32,8 @@ export type OutboxPoisonPolicy =
 
 export interface Failure {
   readonly error: unknown;
+  /** Set if a relay's gate attributes the error to the destination. An `infrastructure` fault is always an outage. */
+  readonly outage?: { readonly probeInMs: number };
   /** Set if a retry cannot succeed, with the reason. */
   readonly permanentReason?: OutboxLetterReason;
   /** Milliseconds since the message first failed. */
@@ -46,7 +46,7 @@ export interface Failure {
  * `block` holds, and never makes `drop` delete a message early.
  */
 export function decideFailure(row: ClaimedRow, failure: Failure, policy: FailurePolicy): Outcome {
-  const { error, permanentReason, failingForMs } = failure;
+  const { error, permanentReason, failingForMs, outage } = failure;
   if (permanentReason !== undefined) {
     return applyPoisonPolicy(
       row,
@@ -66,12 +66,12 @@ export function decideFailure(row: ClaimedRow, failure: Failure, policy: Failure
   } catch (strategyError) {
     return { kind: "retry", row, delayMs: longestWaitMs, error: strategyError, counts: true };
   }
-  const isOutage = isInfrastructureError(error) || policy.isOutage?.(error, row);
   const asked = requestedDelayOf(error, new Date());
   // Where no attempt limit ends the retries, an error may only lengthen the delay.
   const atLeast = (ms: number) => Math.max(ms, asked?.ms ?? 0);
-  if (isOutage) {
-    return { kind: "retry", row, delayMs: atLeast(delayMs ?? longestWaitMs), error, counts: false };
+  if (outage !== undefined || isInfrastructureError(error)) {
+    const waitMs = Math.max(delayMs ?? longestWaitMs, outage?.probeInMs ?? 0);
+    return { kind: "retry", row, delayMs: atLeast(waitMs), error, counts: false };
   }
   if (delayMs !== undefined && attempts < policy.attemptsMax) {
     // A header that replaced the backoff would let the destination use up all attempts within seconds.

@@ -21,31 +21,47 @@ const FAILURES = {
   nonRetryable: { error: new NonRetryableError("401"), isRefusal: true },
   flagged: { error: Object.assign(new Error("401"), { nonRetryable: true }), isRefusal: true },
   rejected: { error: new MessageRejectedError("400"), isRefusal: true },
-  shortHeader: { error: header(1), atLeastMs: 1_000 },
-  longHeader: { error: header(90), atLeastMs: 90_000 },
-  pastDate: { error: new RetryAfterError("busy", { retryAfter: "Sun, 06 Nov 1994 08:49:37 GMT" }) },
+  shortHeader: { error: header(1), isHeader: true, atLeastMs: 1_000 },
+  longHeader: { error: header(90), isHeader: true, atLeastMs: 90_000 },
+  pastDate: {
+    error: new RetryAfterError("busy", { retryAfter: "Sun, 06 Nov 1994 08:49:37 GMT" }),
+    isHeader: true,
+  },
   exact: { error: new RetryAfterError("busy", { retryAfterMs: 5, retryAfter: 90 }), exactMs: 5 },
   ownExact: { error: Object.assign(new Error("busy"), { retryAfterMs: 7 }), exactMs: 7 },
   outage: { error: outage(), isOutage: true },
   outageWithHeader: { error: outage(header(90)), isOutage: true, atLeastMs: 90_000 },
 };
 type Name = keyof typeof FAILURES;
-type Meaning = { isRefusal?: boolean; isOutage?: boolean; atLeastMs?: number; exactMs?: number };
+type Meaning = {
+  isRefusal?: boolean;
+  isOutage?: boolean;
+  isHeader?: boolean;
+  atLeastMs?: number;
+  exactMs?: number;
+};
 
 /** The delays between the attempts of "placed", and its end, as the manual's tables give them. */
-function predict(script: readonly Name[], onPoison: string) {
+function predict(kind: string, script: readonly Name[], onPoison: string) {
   const delays: number[] = [];
   let attempts = 0;
+  let outageMs = 0;
   for (const name of script) {
-    const { isRefusal, isOutage, atLeastMs = 0, exactMs } = FAILURES[name] as Meaning;
+    const { isRefusal, isHeader, atLeastMs = 0, exactMs, ...meaning } = FAILURES[name] as Meaning;
+    const isOutage = meaning.isOutage || (kind === "relay" && isHeader);
     const isLast = attempts + 1 >= ATTEMPTS_MAX;
     if (!isOutage && onPoison !== "block") {
       if (isRefusal) return { delays, end: onPoison === "skip" ? "resolved" : "dead" };
       if (isLast) return { delays, end: { skip: "resolved", drop: "deleted" }[onPoison] ?? "dead" };
     }
-    delays.push(
+    // After a minute of outage, a relay's gate closes, and the next probe follows after a fifth of the outage's age.
+    const isGated = kind === "relay" && isOutage && outageMs >= 60_000;
+    const delayMs = Math.max(
       isLast ? Math.max(KEPT_MS, atLeastMs) : (exactMs ?? Math.max(BACKOFF_MS, atLeastMs)),
+      isGated ? Math.min(60_000, Math.round(outageMs / 5)) : 0,
     );
+    delays.push(delayMs);
+    outageMs = isOutage ? outageMs + delayMs : 0;
     if (!isOutage) attempts += 1;
   }
   return { delays, end: "delivered" };
@@ -88,7 +104,7 @@ describe.each(["relay", "queue"])("a message that fails in a %s", (kind) => {
       const scripts = fc.array(fc.constantFrom(...(Object.keys(FAILURES) as Name[])));
       await fc.assert(
         fc.asyncProperty(scripts, async (script) => {
-          const expected = predict(script, onPoison);
+          const expected = predict(kind, script, onPoison);
           const received = expected.end === "delivered" ? ["placed", "paid"] : ["paid"];
           const observed = await observe(kind, script, onPoison as "block");
           expect(observed).toEqual({ ...expected, received });

@@ -4,14 +4,16 @@ import { DeliveriesSpentError } from "../errors.ts";
 import type { DecodeBody } from "../message-body.ts";
 import type { ClaimedRow } from "../outbox-storage.ts";
 import { readClaimed } from "../read-claimed.ts";
-import { decideFailure, type FailurePolicy } from "./decide-failure.ts";
+import { decideFailure, type Failure, type FailurePolicy } from "./decide-failure.ts";
 import type { Outcome } from "./outcome.ts";
 import { deliveriesLeft } from "./suspects.ts";
 
 /** A handler's result. */
 export type Verdict =
   | { readonly kind: "delivered" }
-  | { readonly kind: "failed"; readonly error: unknown }
+  | ({ readonly kind: "failed" } & Pick<Failure, "error" | "outage">)
+  /** The message was not sent, because the gate of its destination is closed. */
+  | { readonly kind: "held"; readonly delayMs: number }
   /** The message failed and must not be retried. */
   | { readonly kind: "rejected"; readonly error: unknown }
   /** The call was aborted, and its result is unknown. */
@@ -22,7 +24,7 @@ export interface MessageRunContext<Body> {
   readonly policy: FailurePolicy;
   readonly decode: DecodeBody<Body>;
   /** Pass a message to the handler or destination. Never throws. */
-  offer(message: Message, body: Body): Promise<Verdict>;
+  offer(message: Message, body: Body, row: ClaimedRow): Promise<Verdict>;
   isHeld(row: ClaimedRow): boolean;
   /** Whether the consumer is stopping, in which case no further message is started. */
   isStopping(): boolean;
@@ -61,7 +63,7 @@ function followerOf(outcome: Outcome): ((row: ClaimedRow) => Outcome) | undefine
     case "retry":
       return (row) => ({ kind: "blocked", row, head: outcome.row, delayMs: outcome.delayMs });
     case "untried":
-      return (row) => ({ kind: "untried", row });
+      return (row) => ({ ...outcome, row });
     case "lost":
       return (row) => ({ kind: "lost", row });
     default:
@@ -85,7 +87,7 @@ async function workOne<Body>(row: ClaimedRow, crew: MessageRunContext<Body>): Pr
     return decideFailure(row, { error, permanentReason: "corrupt", failingForMs }, policy);
   }
   const startedAtMs = crew.nowMs();
-  const verdict = await crew.offer(read.message, read.body);
+  const verdict = await crew.offer(read.message, read.body, row);
   const spentMs = row.attempts === 0 ? 0 : crew.nowMs() - startedAtMs;
   return outcomeOf(
     verdict,
@@ -105,12 +107,14 @@ function outcomeOf(
       return { kind: "delivered", row, message };
     case "abandoned":
       return { kind: "untried", row };
+    case "held":
+      return { kind: "untried", row, delayMs: verdict.delayMs };
     case "rejected": {
       const { error } = verdict;
       return decideFailure(row, { error, permanentReason: "rejected", failingForMs }, policy);
     }
     case "failed":
-      return decideFailure(row, { error: verdict.error, failingForMs }, policy);
+      return decideFailure(row, { ...verdict, failingForMs }, policy);
   }
 }
 

@@ -40,6 +40,7 @@ async function askedFor(given: LetterRecord): Promise<unknown> {
   const lanes = { findEnvelope: async () => undefined, findOvertakingTypes: async () => [] };
   const { intake, schedule } = emptyMemoryStores();
   await createReplayDestinations({
+    isRelayPaused: () => false,
     project,
     intake,
     schedule,

@@ -26,6 +26,7 @@ export interface ReplayDestinationParts extends IntakeReplayParts {
   readonly feeds: FeedStores | undefined;
   readonly schedule: Pick<ScheduleStore, "catchUp">;
   readonly timers: Timers;
+  readonly isRelayPaused: (name: string) => boolean;
   readonly share?: Share | undefined;
 }
 
@@ -61,6 +62,8 @@ async function findRelay(
 ): Promise<ReplayDestination> {
   const relay = parts.project.relays?.find(({ name }) => name === letter.consumer);
   if (relay === undefined) return none(`relay '${letter.consumer}' is no longer declared`);
+  if (parts.isRelayPaused(relay.name))
+    return none(`relay '${relay.name}' is paused; resume it first`);
   const text = await originalOf(parts, letter);
   if (text === undefined) return none(NOT_KEPT);
   const { topic = relay.topic, subject } = letter;

@@ -1,6 +1,7 @@
 import { type Clock, systemClock } from "../../../kernel/clock.ts";
 import { InvalidConfigError } from "../../../kernel/errors.ts";
 import { isError } from "../../../kernel/realm.ts";
+import { requestedDelayOf } from "../../../kernel/retry-errors.ts";
 import { errorMessage } from "../../../kernel/thrown.ts";
 import type { FeedReceipt, FeedRecord, FeedSink } from "../../../projects/feed.ts";
 import { cloudEventEncoding } from "../../encoding/cloud-event-encoding.ts";
@@ -130,7 +131,7 @@ async function post(
     throw new WebhookUnavailableError(reasonOf(error), { cause: error });
   }
   if (response.ok) return;
-  const retryAfterMs = parseRetryAfter(response.headers.get("retry-after") ?? "", clock.now());
+  const retryAfterMs = requestedDelayOf(response, clock.now())?.ms;
   if (REFUSAL_STATUSES.has(response.status) && retryAfterMs === undefined)
     throw new WebhookRefusedError(response.status);
   throw new WebhookUnavailableError(`answered ${response.status}`, { retryAfterMs });
@@ -144,13 +145,6 @@ function mergeHeaders(
   const names = new Set(Object.keys(overrides).map((name) => name.toLowerCase()));
   const kept = Object.entries(defaults).filter(([name]) => !names.has(name.toLowerCase()));
   return { ...Object.fromEntries(kept), ...overrides };
-}
-
-/** Parse a `Retry-After` value, in seconds or as an HTTP date (RFC 9110, 10.2.3), into milliseconds from now. */
-function parseRetryAfter(value: string, now: Date): number | undefined {
-  if (/^\d+(\.\d+)?$/.test(value)) return Number(value) * 1_000;
-  const atMs = value.endsWith("GMT") ? Date.parse(value) : Number.NaN;
-  return Number.isNaN(atMs) ? undefined : Math.max(0, atMs - now.getTime());
 }
 
 /** The reason why a request failed. `fetch` reports only "fetch failed", and puts the real reason in `cause`. */
