@@ -162,7 +162,8 @@ describe("ten minutes of outage lose and reorder nothing", () => {
     proxy.refuse(true);
     await relayThroughOutage(options, () => proxy.refuse(false));
     const { rows } = await database.pool.query("SELECT subject FROM sagascope.delivery");
-    expect(rows).toEqual([{ subject: "order-1" }, { subject: "order-1" }]);
+    // The second start is ignored by the client, which stores nothing for it.
+    expect(rows).toEqual([{ subject: "order-1" }]);
   });
 
   it.each(sized(OUTAGES.slice(0, 1), [...OUTAGES]))(
