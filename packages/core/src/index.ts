@@ -108,6 +108,7 @@ export type {
   ResultOptions,
   SendOptions,
   SendResult,
+  StartOptions,
   StartResult,
   StepOutcome,
   WakeOptions,

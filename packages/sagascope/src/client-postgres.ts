@@ -16,6 +16,7 @@ export {
   SagascopeError,
   type SendOptions,
   type SendResult,
+  type StartOptions,
   type StartResult,
   type StepOutcome,
   type StepStatus,

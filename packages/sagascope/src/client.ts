@@ -7,6 +7,7 @@ export type {
   ResultOptions,
   SendOptions,
   SendResult,
+  StartOptions,
   StartResult,
   StepOutcome,
   WakeOptions,

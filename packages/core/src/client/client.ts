@@ -54,6 +54,15 @@ export interface WriteOptions {
   readonly correlationId?: string;
 }
 
+/** Options of `start`. */
+export interface StartOptions extends WriteOptions {
+  /**
+   * While work waits for a worker or a limit, `high` goes before instances without a priority, and `low` after them. The
+   * instance keeps its priority, and its children and published events inherit it. Default: none.
+   */
+  readonly priority?: "high" | "low" | undefined;
+}
+
 /** Options of `send`. */
 export interface SendOptions extends WriteOptions {
   /**
@@ -149,8 +158,8 @@ export interface StartResult {
 
 /** The input may be left out only where the machine's type allows it. */
 type StartArguments<Input> = undefined extends Input
-  ? [input?: Input, options?: WriteOptions]
-  : [input: Input, options?: WriteOptions];
+  ? [input?: Input, options?: StartOptions]
+  : [input: Input, options?: StartOptions];
 
 /**
  * Starts instances, sends them events and reads them. Inputs and events are JSON.

@@ -239,7 +239,11 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
   return {
     async start(machine, subject, ...[input, options]) {
       requireOptions("start", options);
-      const body = { input: startInputJson(machine, input), ...bodyOptions(options) };
+      const body = {
+        input: startInputJson(machine, input),
+        priority: options?.priority,
+        ...bodyOptions(options),
+      };
       const { alreadyKnown } = await request({ machine, subject, path: "/start", body });
       return { alreadyKnown: alreadyKnown === true } as never;
     },

@@ -2,6 +2,7 @@ import { durableIdOf } from "../charts/xstate/durable-id.ts";
 import { isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import { findPriorityProblem } from "../kernel/priority.ts";
 import { NotDurableError, storeValue } from "../kernel/stored-value.ts";
 import { fieldsOf, findUnknownOption } from "../kernel/unknown-options.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
@@ -11,9 +12,9 @@ import type {
   CancelOptions,
   ResultOptions,
   SendOptions,
+  StartOptions,
   WakeOptions,
   WatchOptions,
-  WriteOptions,
 } from "./client.ts";
 import { InvalidInputError } from "./errors.ts";
 
@@ -24,7 +25,7 @@ const WRITE_OPTIONS = { transaction: true, correlationId: true } as const;
 const SEND_OPTIONS = { ...WRITE_OPTIONS, id: true, waitMs: true } as const;
 const WAIT_OPTIONS = fieldsOf<ResultOptions>({ timeoutMs: true, signal: true });
 const OPTIONS = {
-  start: fieldsOf<WriteOptions>(WRITE_OPTIONS),
+  start: fieldsOf<StartOptions>({ ...WRITE_OPTIONS, priority: true }),
   send: fieldsOf<SendOptions>(SEND_OPTIONS),
   cancel: fieldsOf<CancelOptions>({ ...SEND_OPTIONS, reason: true }),
   wake: fieldsOf<WakeOptions>({ key: true }),
@@ -41,6 +42,8 @@ export function requireOptions(method: keyof typeof OPTIONS, options: object | u
   const found = findUnknownOption(options, OPTIONS[method]);
   if (found)
     throw new InvalidConfigError(found.option, `is not an option of ${method}; ${found.advice}`);
+  const problem = findPriorityProblem((options as StartOptions).priority);
+  if (problem !== undefined) throw new InvalidConfigError("priority", problem);
 }
 
 /** The machine id of any kind of `MachineRef`. */

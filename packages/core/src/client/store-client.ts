@@ -8,10 +8,11 @@ import { findActiveTraceparent } from "../kernel/caller-trace.ts";
 import { InvalidConfigError } from "../kernel/errors.ts";
 import type { JsonValue } from "../kernel/json.ts";
 import { uuidOfKey } from "../kernel/key-uuid.ts";
+import { PRIORITY_EXTENSION } from "../kernel/priority.ts";
 import { requireOwnSubject } from "../kernel/share.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { MachineRef } from "../projects/machine-types.ts";
-import type { Client, SendOptions } from "./client.ts";
+import type { Client, SendOptions, StartOptions } from "./client.ts";
 import type { ClientStore, Settling } from "./client-store.ts";
 import { defaultCorrelationIdOf } from "./default-correlation-id.ts";
 import { outputOf, reportOf } from "./instance-outcome.ts";
@@ -43,7 +44,7 @@ const CLIENT_SOURCE = "sagascope/client";
  */
 export const REQUEST_TRACE: unique symbol = Symbol.for("sagascope.requestTrace");
 
-interface TracedOptions extends SendOptions {
+interface TracedOptions extends SendOptions, StartOptions {
   readonly [REQUEST_TRACE]?: string | undefined;
 }
 
@@ -93,11 +94,13 @@ export function createStoreClient(
   const envelopeOf = (
     { machineId, subject }: InstanceKey,
     { type, data }: ClientEvent,
-    { id, correlationId, [REQUEST_TRACE]: traceparent }: TracedOptions = {},
+    { id, correlationId, priority, [REQUEST_TRACE]: traceparent }: TracedOptions = {},
   ): Envelope => {
     const correlationid = correlationId ?? defaultCorrelationIdOf({ machineId, subject });
     const extensions =
-      id === undefined && type !== START_EVENT ? { [GENERATED_ID_EXTENSION]: true } : {};
+      id === undefined && type !== START_EVENT
+        ? { [GENERATED_ID_EXTENSION]: true }
+        : { [PRIORITY_EXTENSION]: priority };
     const fields = { type, data, id, subject, correlationid, extensions, source: CLIENT_SOURCE };
     const envelope = keepingNumbers(createEnvelope(fields, sources));
     return withTraceparent(envelope, traceparent ?? findActiveTraceparent());

@@ -152,7 +152,12 @@ async function advance(
     (child ?? call).correlationId ??
     (await lanes.load([effect], [])).instance(effect)?.correlationId ??
     effect.causeEventId;
-  const cause = { ...effect, correlationId, traceparent: call.traceparent };
+  const cause = {
+    ...effect,
+    correlationId,
+    traceparent: call.traceparent,
+    priority: call.priority,
+  };
   const parent = linkOf(env, effect);
   let command: EventWrite;
   try {

@@ -4,6 +4,7 @@ import { actorExtensionsOf } from "../instances/actors/actor-extensions.ts";
 import type { CallHost } from "../instances/actors/call-host.ts";
 import type { MachineEvent, SentEvent } from "../instances/machine-events.ts";
 import { type Logger, redactForLog } from "../kernel/logger.ts";
+import { PRIORITY_EXTENSION } from "../kernel/priority.ts";
 import { DEPTH_EXTENSION } from "../planner/causation-depth.ts";
 import { versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
@@ -96,7 +97,12 @@ export function createCallHost(
         causationid,
         correlationid: call.correlationId,
         machineid: machineId,
-        extensions: { [DEPTH_EXTENSION]: depth, ...extensions, traceparent: call.traceparent },
+        extensions: {
+          [DEPTH_EXTENSION]: depth,
+          ...extensions,
+          traceparent: call.traceparent,
+          [PRIORITY_EXTENSION]: call.priority,
+        },
       });
       await before;
       await whenAvailable(

@@ -194,6 +194,7 @@ function itemWrite(
       pausesOnBugs: call.pausesOnBugs,
       correlationId: call.correlationId,
       traceparent: call.traceparent,
+      priority: call.priority,
     },
     idempotencyKey: reusedKey ?? itemKeyOf(idempotencyKey, index),
     causeEventId,

@@ -1,6 +1,7 @@
 import { readLine } from "../dispatcher/batches/read-line.ts";
 import { isUndoneAbove } from "../dispatcher/batches/undone-above.ts";
 import { remainingOf } from "../dispatcher/batches/undone-step.ts";
+import { priorityOfSnapshot } from "../kernel/priority.ts";
 import { findKeyHistory, keyOutcomeOf } from "../ledger/key-history.ts";
 import { hasServiceResult } from "../ledger/key-statements.ts";
 import {
@@ -148,7 +149,11 @@ async function reportOnce(
     effect.call.replays !== undefined &&
     remainingOf(ledger, entry?.step ?? "").every((one) => one === entry);
   const outgoing = compensatedByReplay(runtime, isUndone ? entry?.step : undefined);
-  const cause = { ...effect, correlationId: correlationIdOf(effect.call, instance) };
+  const cause = {
+    ...effect,
+    correlationId: correlationIdOf(effect.call, instance),
+    priority: priorityOfSnapshot(instance.snapshot),
+  };
   const events = eventsOf(env, runtime, subject, undefined, outgoing, cause);
   await commit({ deadLetters, events });
 }

@@ -1,3 +1,4 @@
+import { findPriorityProblem, PRIORITY_EXTENSION } from "../kernel/priority.ts";
 import { checkCharacters } from "./check-text.ts";
 import type { ExtensionValue } from "./envelope.ts";
 import { ATTEMPT_EXTENSION, isEnvelopeAttribute } from "./envelope.ts";
@@ -61,6 +62,8 @@ export function checkExtensions(
 function checkExtension(name: string, value: unknown): ExtensionValue {
   if (name === ATTEMPT_EXTENSION) return checkAttempt(value);
   if (name === TRACEPARENT_EXTENSION) return checkTraceparent(value);
+  const problem = name === PRIORITY_EXTENSION ? findPriorityProblem(value) : undefined;
+  if (problem !== undefined) throw new EnvelopeCorruptError(name, problem);
   if (typeof value === "string") checkCharacters(name, value);
   else if (typeof value !== "boolean" && !Number.isSafeInteger(value)) {
     throw new EnvelopeCorruptError(name, "must be a string, integer or boolean");

@@ -11,7 +11,7 @@ import type { RetentionPolicy } from "../ports/retention.ts";
 import { dataChecksOf, dataParsersOf, declaredChecksOf } from "../projects/data-schemas.ts";
 import type { Project } from "../projects/define-project.ts";
 import { ownRoutesOf } from "../projects/own-routes.ts";
-import { ignoresEarlyOf, mayStartOf } from "../projects/subscriptions.ts";
+import { ignoresEarlyOf, mayStartOf, routePriorityOf } from "../projects/subscriptions.ts";
 import { DEFAULT_CAUSATION_DEPTH_MAX } from "./causation-depth.ts";
 import { backoffMs } from "./failures/settle-failure.ts";
 import { createMachineCatalog, type LazyMachineCatalog } from "./machines/machine-catalog.ts";
@@ -66,6 +66,7 @@ export function createPlanEnvironment(
     dataParser: dataParsersOf(project),
     mayStart: mayStartOf(project.routes),
     ignoresEarly: ignoresEarlyOf(project.routes),
+    routePriority: routePriorityOf(project.routes),
     ownRoutes: ownRoutesOf(project),
     declaredCheck: declaredChecksOf(project),
     causationDepthMax: project.causationDepthMax ?? DEFAULT_CAUSATION_DEPTH_MAX,

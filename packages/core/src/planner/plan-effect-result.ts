@@ -4,6 +4,7 @@ import { isCancelling } from "../instances/cancel-saga.ts";
 import { serviceDone, serviceFailed } from "../instances/machine-events.ts";
 import { stepInstance } from "../instances/step.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import { priorityOfSnapshot } from "../kernel/priority.ts";
 import { isKeyRefused } from "../ledger/entries/call-attempts.ts";
 import type { EndedGroup } from "../ledger/kept-keys.ts";
 import { leavesEffects } from "../ports/child-calls.ts";
@@ -251,6 +252,7 @@ function causeOf(effect: EffectRecord, instance: InstanceRecord, event: string) 
     causeEventId: effect.causeEventId,
     causeDepth: effect.causeDepth,
     correlationId: correlationIdOf(effect.call, instance),
+    priority: priorityOfSnapshot(instance.snapshot),
     ...(effect.call.traceparent === undefined ? {} : { traceparent: effect.call.traceparent }),
   };
 }

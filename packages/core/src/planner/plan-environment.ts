@@ -4,7 +4,7 @@ import type { LossLog } from "../kernel/lost-values.ts";
 import type { Share } from "../kernel/share.ts";
 import type { DataCheckOf, DataParserOf, DeclaredCheckOf } from "../projects/data-schemas.ts";
 import type { OwnRoute } from "../projects/own-routes.ts";
-import type { MayStart, RouteTest } from "../projects/subscriptions.ts";
+import type { MayStart, RoutePriority, RouteTest } from "../projects/subscriptions.ts";
 import type { MachineCatalog } from "./machines/machine-runtime.ts";
 import type { MarkNewerRoutes } from "./newer-routes.ts";
 
@@ -31,6 +31,8 @@ export interface PlanEnvironment {
   readonly mayStart?: MayStart;
   /** Decides whether a route ignores an early event. If absent, none does. */
   readonly ignoresEarly?: RouteTest;
+  /** If absent, no route sets a priority. */
+  readonly routePriority?: RoutePriority;
   /** See `EngineStores.canKeepEvents`. If absent, an early event becomes a dead letter at once. */
   readonly canKeepEvents?: () => boolean;
   /**

@@ -3,6 +3,7 @@ import type { DeadLetterSource, ErrorRecord } from "../dead-letters/letter.ts";
 import type { StoredEdit } from "../dead-letters/letter-edits.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Priority } from "../kernel/priority.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
 import type { Answer, ChildLedger } from "./ledger-entry.ts";
 import type { PendingState } from "./pending-calls.ts";
@@ -46,6 +47,8 @@ export interface DeliveryRecord {
   readonly eventSeq?: string;
   /** The chart event that the route names. If undefined, the type's default name is used. */
   readonly event?: string;
+  /** The priority of its route, or else of its event. */
+  readonly priority?: Priority;
   readonly deliveries: number;
   readonly attempts: number;
   readonly errors: readonly ErrorRecord[];

@@ -6,6 +6,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { Priority } from "../kernel/priority.ts";
 import type { AbandonedEnding } from "./abandoned-ending.ts";
 import type { ChildSettlement } from "./child-calls.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
@@ -352,6 +353,8 @@ export interface EffectCall {
   readonly correlationId?: string;
   /** The causing envelope's trace, as a W3C `traceparent`. Work caused by the result joins that trace. */
   readonly traceparent?: string;
+  /** The priority of the call's instance. */
+  readonly priority?: Priority | undefined;
 }
 
 export interface TimerWrite {

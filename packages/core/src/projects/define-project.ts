@@ -1,4 +1,5 @@
 import type { JsonObject } from "../kernel/json.ts";
+import { findPriorityProblem } from "../kernel/priority.ts";
 import { hasSagaLogic } from "../sagas/saga-model.ts";
 import { checkedSources } from "./checked-sources.ts";
 import { declaredDataSchemas, requireRouteSchemas } from "./data-schemas.ts";
@@ -177,6 +178,8 @@ function requireRoutes(
       const problem = `must be 'dead_letter' or 'ignore', got '${String(route.onEarly)}'`;
       throw new InvalidProjectError(`${field}.onEarly`, problem);
     }
+    const priorityProblem = findPriorityProblem(route.priority);
+    if (priorityProblem) throw new InvalidProjectError(`${field}.priority`, priorityProblem);
     if (route.type === "" || route.type === "*") {
       throw new InvalidProjectError(`${field}.type`, `must be an exact type, got '${route.type}'`);
     }

@@ -137,6 +137,8 @@ export interface Route {
    * 15 minutes, and becomes a dead letter if it is still unused.
    */
   readonly onEarly?: "dead_letter" | "ignore";
+  /** The priority of the route's events, and of the instances that they start. Default: the priority of each event, if it has one. */
+  readonly priority?: "high" | "low";
 }
 
 /** A chart, its implementation, and its execution settings. */

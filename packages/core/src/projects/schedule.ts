@@ -2,13 +2,23 @@ import { Cron } from "croner";
 import { findNonJson } from "../kernel/find-non-json.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { toStoredJson } from "../kernel/lost-values.ts";
+import { findPriorityProblem, type Priority } from "../kernel/priority.ts";
 import { findUnknownOption } from "../kernel/unknown-options.ts";
 import { InvalidProjectError } from "./errors.ts";
 import { requireName } from "./names.ts";
 
 const OVERLAP = ["allow", "skip", "wait"] as const;
 const MISSED = ["latest", "all", "skip"] as const;
-const OPTIONS = ["name", "cron", "timeZone", "input", "missed", "missedAfterMs", "overlap"];
+const OPTIONS = [
+  "name",
+  "cron",
+  "timeZone",
+  "input",
+  "missed",
+  "missedAfterMs",
+  "overlap",
+  "priority",
+];
 const DEFAULT_MISSED_AFTER_MS = 60_000;
 const AWS_ADVICE =
   "looks like an AWS expression, which ends with the year, but here six fields begin with seconds; remove the year, write * for ?, and write weekdays as names, such as MON";
@@ -29,6 +39,8 @@ export type ScheduleDefinition = {
   readonly missed?: (typeof MISSED)[number];
   /** How late an occurrence must be to count as missed; default 60,000. */
   readonly missedAfterMs?: number;
+  /** The priority of each run's instance or event. Default: none. */
+  readonly priority?: "high" | "low";
 } & (
   | {
       /** The id of the machine to start. */
@@ -47,14 +59,23 @@ export interface Schedule {
   readonly input: JsonObject;
   readonly missed: (typeof MISSED)[number];
   readonly missedAfterMs: number;
+  readonly priority?: Priority;
   readonly overlap: (typeof OVERLAP)[number];
   readonly target: { readonly machine: string } | { readonly topic: string; readonly type: string };
 }
 
 export function scheduleOf(definition: ScheduleDefinition): Schedule {
   const { name, cron, timeZone = "UTC", input = {}, missed = "latest" } = definition;
-  const { missedAfterMs = DEFAULT_MISSED_AFTER_MS } = definition;
-  const common = { name, cron, timeZone, input, missed, missedAfterMs };
+  const { missedAfterMs = DEFAULT_MISSED_AFTER_MS, priority } = definition;
+  const common = {
+    name,
+    cron,
+    timeZone,
+    input,
+    missed,
+    missedAfterMs,
+    ...(priority && { priority }),
+  };
   if ("machine" in definition) {
     const { machine, overlap = "allow" } = definition;
     return { ...common, overlap, target: { machine } };
@@ -98,6 +119,8 @@ export function requireSchedules(
       if ("overlap" in definition) refuse("overlap", "needs a machine, whose runs have an end");
     }
     if (!OVERLAP.includes(overlap)) refuse("overlap", `must be one of ${OVERLAP.join(", ")}`);
+    const priorityProblem = findPriorityProblem(definition.priority);
+    if (priorityProblem) refuse("priority", priorityProblem);
     if (!MISSED.includes(missed)) refuse("missed", `must be one of ${MISSED.join(", ")}`);
     if (!(Number.isSafeInteger(missedAfterMs) && missedAfterMs >= 1_000))
       refuse("missedAfterMs", `must be an integer of at least 1000, got ${missedAfterMs}`);

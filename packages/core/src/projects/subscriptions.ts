@@ -1,3 +1,4 @@
+import type { Priority } from "../kernel/priority.ts";
 import type { Project } from "./define-project.ts";
 import { ANY_TYPE } from "./names.ts";
 import type { Route } from "./project.ts";
@@ -14,6 +15,8 @@ export interface Subscription {
   readonly event: string | null;
   /** The route's `keyFrom`, if it sets one. */
   readonly keyFrom?: string;
+  /** The route's priority, which replaces that of its events. */
+  readonly priority?: Priority;
 }
 
 /** A project's subscriptions: one per route and relay type, and the project's own for types that match no route. */
@@ -25,6 +28,7 @@ export function subscriptionsOf(project: Project): readonly Subscription[] {
     kind: "queue" as const,
     event: route.event ?? null,
     ...(route.keyFrom === undefined ? {} : { keyFrom: route.keyFrom }),
+    ...(route.priority && { priority: route.priority }),
   }));
   const unknown = project.topics
     .filter((topic) => topic.onUnknown === "dead_letter")
@@ -59,6 +63,16 @@ export function mayStartOf(routes: readonly Route[]): MayStart {
       .map(({ machine, topic, type }) => keyOf(machine, topic, type)),
   );
   return (machine, topic, type) => never.size === 0 || !never.has(keyOf(machine, topic, type));
+}
+
+/** The priority that the route of a machine, topic and event type sets. */
+export type RoutePriority = (machine: string, topic: string, type: string) => Priority | undefined;
+
+export function routePriorityOf(routes: readonly Route[]): RoutePriority {
+  const prioritized = routes.filter(({ priority }) => priority !== undefined);
+  return (machine, topic, type) =>
+    prioritized.find((one) => one.type === type && one.machine === machine && one.topic === topic)
+      ?.priority;
 }
 
 /** A question about the route of a machine, topic and event type. */

@@ -88,6 +88,7 @@ const OF_ENTRIES = {
     keyFrom: true,
     starts: true,
     onEarly: true,
+    priority: true,
   }),
   topics: fieldsOf<TopicDefinition>({ name: true, onUnknown: true, keyFrom: true }),
   relays: fieldsOf<RelayDefinition>({

@@ -3,6 +3,7 @@ import { keepingNumbers } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import { localTime } from "../kernel/local-time.ts";
+import { PRIORITY_EXTENSION } from "../kernel/priority.ts";
 import { ownSubject, type Share } from "../kernel/share.ts";
 import { directTopicOf } from "../projects/names.ts";
 import { cronOf, type ScheduleDefinition, scheduleOf } from "../projects/schedule.ts";
@@ -231,7 +232,7 @@ function start(
   kind: "scheduled" | "manual",
   scheduledFor: string,
 ): SchedulePlan {
-  const { name, target, input } = plan.state.schedule;
+  const { name, target, input, priority } = plan.state.schedule;
   const subject = ownSubject(share, `${name}${kind === "manual" ? "-manual" : ""}-${scheduledFor}`);
   const { topic, type } =
     "machine" in target ? { topic: directTopicOf(target.machine), type: START_EVENT } : target;
@@ -243,6 +244,7 @@ function start(
     data: { ...input, scheduledFor },
     type,
     subject,
+    extensions: { [PRIORITY_EXTENSION]: priority },
   });
   const run = { kind, scheduledFor, subject, ...("machine" in target ? target : {}) };
   return {

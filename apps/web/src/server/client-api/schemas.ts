@@ -20,6 +20,10 @@ export const startBody = z.strictObject({
   input: z.unknown().optional().describe("The machine's input: any JSON."),
   reason,
   correlationId,
+  priority: z
+    .enum(["high", "low"])
+    .optional()
+    .describe("Whether the instance's work goes before or after that of others. Default: none."),
 });
 
 const id = z

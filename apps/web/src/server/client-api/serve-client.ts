@@ -62,12 +62,11 @@ const ACCEPTED: JsonAnswer = { status: 202, body: { accepted: true } };
 
 /** `POST …/start` */
 export const answerStart: Answer = operation("/start", async (call) => {
-  const { input, reason, correlationId } = await bodyOf(call, startBody);
+  const { input, reason, ...options } = await bodyOf(call, startBody);
   const { alreadyKnown } = await write(call, {
     action: "start",
     reason,
-    run: (client) =>
-      client.start(call.machine, call.subject, input, traced(call, { correlationId })),
+    run: (client) => client.start(call.machine, call.subject, input, traced(call, options)),
   });
   return { status: 202, body: { accepted: true, alreadyKnown } };
 });

@@ -10,6 +10,7 @@ import {
 } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
+import { asPriority, PRIORITY_EXTENSION } from "../../kernel/priority.ts";
 import { PRE_START_REVISION, type PreStartEvent } from "../../ports/kept-events.ts";
 import { type StepCommit, settleOnly } from "../../ports/step-commit.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
@@ -197,6 +198,9 @@ function planStep(
       parent: parentCommandOf(envelope, delivery.topic)?.parent,
       keyTag: work.keyTag,
       waitedMs,
+      priority:
+        env.routePriority?.(delivery.sink, delivery.topic, envelope.type) ??
+        asPriority(envelope.extensions[PRIORITY_EXTENSION]),
     },
   );
   const preStartReceipts = waiting.flatMap(({ receipt }) => receipt ?? []);

@@ -4,6 +4,7 @@ import type { Envelope } from "../../envelope/envelope.ts";
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import type { Clock } from "../../kernel/clock.ts";
 import type { JsonValue } from "../../kernel/json.ts";
+import { PRIORITY_EXTENSION, type Priority } from "../../kernel/priority.ts";
 import type { ParentLink } from "../../ports/child-calls.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { EffectWrite, EventWrite } from "../../ports/step-commit.ts";
@@ -25,6 +26,7 @@ export interface ParentCommand {
 export type CommandCause = Pick<EffectWrite, "causeEventId" | "causeDepth"> & {
   readonly correlationId: string;
   readonly traceparent?: string | undefined;
+  readonly priority?: Priority | undefined;
 };
 
 /** The event that carries a parent's command to the child's direct topic. */
@@ -56,7 +58,7 @@ export function eventForChild(
   env: { readonly clock: Clock },
   child: InstanceKey,
   { machineId, subject }: InstanceKey,
-  { causeEventId, causeDepth, correlationId, traceparent }: CommandCause,
+  { causeEventId, causeDepth, correlationId, traceparent, priority }: CommandCause,
   { id, type, data, details }: EventContent,
 ): EventWrite {
   const envelope = createEnvelope({
@@ -73,6 +75,7 @@ export function eventForChild(
       ...(details && { [DETAILS]: details }),
       [DEPTH_EXTENSION]: causeDepth + 1,
       ...(traceparent && { traceparent }),
+      ...(priority && { [PRIORITY_EXTENSION]: priority }),
     },
   });
   return { topic: directTopicOf(child.machineId), envelope: keepingNumbers(envelope) };

@@ -1,6 +1,7 @@
 import { wireOf } from "../../dead-letters/build-letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
+import { priorityOfSnapshot } from "../../kernel/priority.ts";
 import type { Judgement } from "../../ledger/outcome-reports.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
@@ -54,6 +55,7 @@ export function undone({ handling, instance }: Reply): readonly EventWrite[] {
     causeEventId: envelope.id,
     causeDepth: causationDepthOf(envelope),
     correlationId,
+    priority: priorityOfSnapshot(instance.snapshot),
   };
   const outgoing = compensatedByReplay(runtime, work.undoneStep);
   return eventsOf(env, runtime, subject, undefined, outgoing, cause);

@@ -3,6 +3,7 @@ import type { ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
 import type { StoredEdit } from "../../dead-letters/letter-edits.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { GateState } from "../../kernel/next-gate.ts";
+import type { Priority } from "../../kernel/priority.ts";
 import type { KeyFingerprint } from "../../kernel/seal/seal-key-ring.ts";
 import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { AbandonedEnding } from "../../ports/abandoned-ending.ts";
@@ -95,6 +96,7 @@ export interface DeliveryRow {
   readonly envelope: string;
   /** When the event was stored; for a scheduled event, when it became due. */
   readonly storedAtMs: number;
+  readonly priority?: Priority | undefined;
   readonly dueAtMs: number;
   readonly deliveries: number;
   readonly attempts: number;
@@ -137,6 +139,7 @@ export interface EffectRow extends Omit<EffectWrite, "call" | "commandId" | "rep
   readonly machineId: string;
   readonly subject: string;
   readonly call: string;
+  readonly priority?: Priority | undefined;
   readonly status: EffectStatus;
   readonly attempts: number;
   readonly deaths: number;

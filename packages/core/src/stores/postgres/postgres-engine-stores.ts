@@ -2,6 +2,7 @@ import { type Logger, redactingLogger } from "../../kernel/logger.ts";
 import { FORMAT_RELEASE, isReleaseBefore } from "../../kernel/release.ts";
 import type { DatabasePassword } from "../../ports/database-password.ts";
 import type { EngineStores } from "../../ports/engine-stores.ts";
+import { createCallRanks } from "./effects/call-ranks.ts";
 import { postgresEffectStore } from "./effects/postgres-effect-store.ts";
 import type { EnginePools } from "./engine-pools.ts";
 import { postgresGateStore } from "./gates/postgres-gate-store.ts";
@@ -56,6 +57,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
     project,
     workerId,
     effectLeaseMs,
+    ranks: createCallRanks(),
     referenceLengthMin: () => switches?.lengthMin,
     firstKeyTag: () => switches?.firstKeyTag ?? undefined,
   };

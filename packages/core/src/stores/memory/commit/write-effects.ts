@@ -28,6 +28,7 @@ export function writeEffects(
       machineId,
       subject,
       call: JSON.stringify(call),
+      priority: call.priority,
       status: "pending",
       attempts: isQueued ? 0 : 1,
       deaths: 0,

@@ -69,6 +69,7 @@ function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): Deli
     envelope,
     eventSeq: String(row.eventSeq),
     ...(event === undefined ? {} : { event }),
+    ...(row.priority && { priority: row.priority }),
     deliveries,
     attempts,
     errors,

@@ -1,5 +1,6 @@
 import { encodeEnvelope } from "../../../envelope/encode-envelope.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import { asPriority, PRIORITY_EXTENSION } from "../../../kernel/priority.ts";
 import { instanceKeyOf } from "../../../projects/instance-key.ts";
 import { ANY_TYPE, machineOfTopic } from "../../../projects/names.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -120,7 +121,8 @@ function insertEvent(
   db.events.put(keyOf(row.seq), row);
   if (db.eventsById.get(id) === undefined) db.eventsById.put(id, row);
   if (consumers.length === 0) db.untaken.put(keyOf(row.seq), row);
-  for (const consumer of consumers) insertDelivery(db, row, consumer, storedAtMs);
+  const priority = asPriority(envelope.extensions[PRIORITY_EXTENSION]);
+  for (const consumer of consumers) insertDelivery(db, row, { priority, ...consumer }, storedAtMs);
   return consumers;
 }
 
@@ -209,11 +211,11 @@ export function receivedEnvelope(
 function insertDelivery(
   db: MemoryDatabase,
   event: EventRow,
-  consumer: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom">,
+  consumer: Pick<SubscriptionRow, "project" | "sink" | "kind" | "keyFrom" | "priority">,
   storedAtMs = event.atMs,
 ): string {
   const { topic, type } = event;
-  const { project, sink, kind, keyFrom } = consumer;
+  const { project, sink, kind, keyFrom, priority } = consumer;
   const envelope = receivedEnvelope(
     db,
     event,
@@ -234,6 +236,7 @@ function insertDelivery(
     eventSeq: event.seq,
     envelope,
     storedAtMs,
+    priority,
     dueAtMs: db.nowMs(),
     deliveries: 0,
     attempts: 0,

@@ -3,6 +3,7 @@ import { groupBy } from "../../../kernel/group-by.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { abandonCalls, endReportedCalls } from "../effects/abandoned-call-store.ts";
 import { noteCalls } from "../effects/call-lookups.ts";
+import { type CallRanks, createCallRanks } from "../effects/call-ranks.ts";
 import { writeStepEvents } from "../outbox/write-step-events.ts";
 import { referToResults } from "../results/refer-to-results.ts";
 import type { Statement } from "../statement.ts";
@@ -54,6 +55,8 @@ export interface Committer {
   readonly project: string;
   readonly workerId: string;
   readonly effectLeaseMs: number;
+  /** Shared with the worker's claims. */
+  readonly ranks?: CallRanks;
   /** The `lengthMin` of `referToResults`; undefined before the worker's first heartbeat. */
   readonly referenceLengthMin?: () => number | undefined;
 }
@@ -141,9 +144,9 @@ function writeEffectsAndTimers(
   committer: Committer,
   commits: readonly StepCommit[],
 ): readonly Statement[] {
-  const { project, workerId, effectLeaseMs: leaseMs } = committer;
+  const { project, workerId, effectLeaseMs: leaseMs, ranks = createCallRanks() } = committer;
   return [
-    ...writeEffects({ project, workerId, leaseMs }, requestedEffects(commits)),
+    ...writeEffects({ project, workerId, leaseMs, ranks }, requestedEffects(commits)),
     ...withdrawEffects(commits),
     ...cancelTimers(commits),
     ...writeTimers(project, commits),

@@ -4,6 +4,7 @@ import { findCachedText } from "../../../kernel/result-texts.ts";
 import { isOrderedAction } from "../../../ports/ordered-actions.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import type { EffectCall, EffectWrite, StepCommit } from "../../../ports/step-commit.ts";
+import type { CallRanks } from "../effects/call-ranks.ts";
 import { inMs } from "../effects/effect-row.ts";
 import { nextActionSql } from "../effects/next-actions.ts";
 import { LARGE_SNAPSHOT_LENGTH } from "../history/snapshot-patch.ts";
@@ -28,6 +29,7 @@ const COLUMNS = {
   attempts: "int",
   brief_call: "json text",
   queue: "text",
+  priority: "int",
 } as const;
 
 /**
@@ -37,9 +39,9 @@ const COLUMNS = {
 const insertSql = (rows: string): string => `
   INSERT INTO sagascope.effect
     (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, attempts,
-     brief_call, queue, status, leased_by, token, leased_until, started_at)
-  SELECT $14, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $15 END, 1,
-         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $16::double precision * interval '1 millisecond' END,
+     brief_call, queue, priority, status, leased_by, token, leased_until, started_at)
+  SELECT $15, sagascope.shard_of(e.subject), e.*, 'pending', CASE WHEN e.attempts = 1 THEN $16 END, 1,
+         CASE WHEN e.attempts = 1 THEN clock_timestamp() + $17::double precision * interval '1 millisecond' END,
          CASE WHEN e.attempts = 1 THEN clock_timestamp() END
   FROM ${rows} e
   RETURNING id, ${inMs("created_at")}`;
@@ -58,11 +60,11 @@ const INPUT_MARK = 0x1f;
 /** A shorter input is sent again, so that many calls share one statement. */
 const SENT_ONCE_LENGTH_MIN = 32_000;
 
-/** A saga's first call holds the input in its context, its event and its brief form. Here it is sent only once, as `$17`. */
+/** A saga's first call holds the input in its context, its event and its brief form. Here it is sent only once, as `$18`. */
 const insertWithInput = overRows(WRITE_EFFECTS, { ...COLUMNS, call: "json text" }, (rows) => {
   const columns = Object.entries(COLUMNS).map(([name, type]) =>
     type.startsWith("json")
-      ? `replace(${name}, chr(${INPUT_MARK}), $17::text)${type === "json" ? "::json" : ""} AS ${name}`
+      ? `replace(${name}, chr(${INPUT_MARK}), $18::text)${type === "json" ? "::json" : ""} AS ${name}`
       : name,
   );
   return insertSql(`(SELECT ${columns.join(", ")} FROM ${rows} r)`);
@@ -95,12 +97,17 @@ export function requestedEffects(commits: readonly StepCommit[]): readonly Reque
  * input order.
  */
 export function writeEffects(
-  owner: { readonly project: string; readonly workerId: string; readonly leaseMs: number },
+  owner: {
+    readonly project: string;
+    readonly workerId: string;
+    readonly leaseMs: number;
+    readonly ranks: CallRanks;
+  },
   requested: readonly RequestedEffect[],
 ): readonly Statement[] {
   const lease = [owner.project, owner.workerId, owner.leaseMs];
   let at = 0;
-  const inserts = splitLargeRows(requested.map(rowOf)).map((group) => {
+  const inserts = splitLargeRows(requested.map((one) => rowOf(one, owner.ranks))).map((group) => {
     const input = findCachedText(requested[at]?.effect.call.context.input) ?? "";
     const hasAction = requested
       .slice(at, at + group.length)
@@ -144,7 +151,7 @@ function linkCommand({ commit, effect }: RequestedEffect): readonly Statement[] 
   return [{ operation: "link a service call to its command", text: LINK_COMMAND, values }];
 }
 
-function rowOf({ commit, effect }: RequestedEffect): Row {
+function rowOf({ commit, effect }: RequestedEffect, ranks: CallRanks): Row {
   const call = storedCallText(commit, effect.call);
   return [
     commit.machineId,
@@ -160,6 +167,7 @@ function rowOf({ commit, effect }: RequestedEffect): Row {
     effect.isQueued ? 0 : 1,
     isLarge(call) ? briefCall(commit, effect.call, call) : null,
     effect.queue ?? "",
+    ranks.storedRankOf(effect.call.priority),
   ];
 }
 

@@ -1,3 +1,4 @@
+import { RANK } from "../../../kernel/priority.ts";
 import type { DeliveryRecord } from "../../../ports/records.ts";
 import { DELIVERED_ENVELOPE } from "../outbox/received-envelope.ts";
 import { isReferringSql } from "../results/referring-text.ts";
@@ -21,7 +22,7 @@ export const deliveryColumns = (bytesMax: string): string => `
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq,
-  (date_part('epoch', statement_timestamp() - coalesce(d.scheduled_for, d.created_at)) * 1000)::bigint`;
+  (date_part('epoch', statement_timestamp() - coalesce(d.scheduled_for, d.created_at)) * 1000)::bigint, d.priority`;
 
 /**
  * Columns of a delivery's instance `i`, which follow {@link deliveryColumns}. A snapshot that is large or has references is left
@@ -48,7 +49,8 @@ const AT = {
   waitsForTimer: 13,
   eventSeq: 14,
   waitedMs: 15,
-  instance: 16,
+  priority: 16,
+  instance: 17,
 } as const;
 
 /** Whether a row holds a delivery, as opposed to only the read's metadata. */
@@ -64,6 +66,7 @@ export function isDeliveryRow(row: TextRow): boolean {
 export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[]): DeliveryRecord {
   const shard = Number(row[AT.shard]);
   const errors = row[AT.errors];
+  const rank = row[AT.priority];
   return {
     id: row[AT.id] ?? "",
     fence: { shard, token: tokens[shard] ?? "" },
@@ -74,6 +77,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     envelope: row[AT.envelope] ?? "",
     eventSeq: row[AT.eventSeq] ?? undefined,
     event: row[AT.event] ?? undefined,
+    ...(rank ? { priority: Number(rank) === RANK.high ? "high" : "low" } : {}),
     deliveries: Number(row[AT.deliveries] ?? 0),
     attempts: Number(row[AT.attempts] ?? 0),
     errors: errors ? JSON.parse(errors) : [],

@@ -1,3 +1,4 @@
+import { RANK } from "../../../kernel/priority.ts";
 import type { Project } from "../../../projects/define-project.ts";
 import { InvalidProjectError } from "../../../projects/errors.ts";
 import { foreignKeySourceError } from "../../../projects/instance-key.ts";
@@ -13,9 +14,10 @@ const INSERT_TOPICS = `
 const DELETE_SUBSCRIPTIONS = "DELETE FROM sagascope.subscription WHERE project = $1";
 
 const INSERT_SUBSCRIPTIONS = `
-  INSERT INTO sagascope.subscription (topic, type, sink, kind, project, event, key_from)
-  SELECT s.topic, s.type, s.sink, s.kind, $6, s.event, s.key_from
-  FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $7::text[]) AS s (topic, type, sink, kind, event, key_from)
+  INSERT INTO sagascope.subscription (topic, type, sink, kind, project, event, key_from, priority)
+  SELECT s.topic, s.type, s.sink, s.kind, $6, s.event, s.key_from, s.priority
+  FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $7::text[], $8::smallint[])
+    AS s (topic, type, sink, kind, event, key_from, priority)
   ON CONFLICT DO NOTHING
   RETURNING 1`;
 
@@ -50,6 +52,7 @@ export async function registerSubscriptions(sql: Sql, project: Project): Promise
     subscriptions.map((subscription) => subscription.event),
     project.name,
     subscriptions.map((subscription) => subscription.keyFrom ?? null),
+    subscriptions.map(({ priority }) => (priority ? RANK[priority] : null)),
   ]);
   if (written.length !== subscriptions.length) {
     throw new InvalidProjectError("routes", "clash with the subscriptions of another project");

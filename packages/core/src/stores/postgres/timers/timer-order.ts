@@ -29,7 +29,7 @@ export const UNPUBLISHED = `
     SELECT topic, type, subject, envelope, due_at, greatest(due_at, set_at) AS scheduled_for FROM sagascope.scheduled_event
     WHERE due_at <= ${NOW} ORDER BY due_at, seq LIMIT ${UNPUBLISHED_MAX}
   ), unpublished_lanes (project, shard, sink, kind, subject, scheduled_for) AS MATERIALIZED (
-    ${consumersOf("unpublished", "e.scheduled_for")}
+    ${consumersOf("unpublished", () => "e.scheduled_for")}
   )`;
 
 /** Whether the instance of a timer has a pending delivery from before the timer was due. Uses `delivery_subject_idx`. */
