@@ -14,8 +14,8 @@ END $$;
 
 -- Finds the calls of one priority in a limit's queue, or among one machine's calls as `effect_turn_idx` groups them.
 CREATE INDEX IF NOT EXISTS effect_priority_idx ON sagascope.effect (project, priority,
-  ((CASE WHEN queue IN ('', 'large') THEN machine_id || ' ' || (queue || CASE WHEN leased_by IS NULL AND accepted_at IS NULL
-    AND (attempts > 0 OR coalesce(brief_call, call::text) LIKE '%"earlierAttempts":%') THEN '/' || src ELSE '' END) ELSE queue END) COLLATE "C"), due_at)
+  (CASE WHEN queue IN ('', 'large') THEN machine_id || ' ' || (queue || CASE WHEN leased_by IS NULL AND accepted_at IS NULL
+    AND (attempts > 0 OR coalesce(brief_call, call::text) LIKE '%"earlierAttempts":%') THEN '/' || src ELSE '' END) ELSE queue END), due_at)
   WHERE CASE WHEN status = 'pending' THEN priority END IS NOT NULL;
 
 CREATE INDEX IF NOT EXISTS delivery_priority_idx ON sagascope.delivery (project, priority, id) WHERE priority IS NOT NULL;

@@ -14,6 +14,7 @@ import { laneLettersContract } from "./lane-letters.contract.ts";
 import { laneReadingContract } from "./lane-reading.contract.ts";
 import { laneTimersContract } from "./lane-timers.contract.ts";
 import { missedDeadlinesContract } from "./missed-deadlines.contract.ts";
+import { prioritiesContract } from "./priorities.contract.ts";
 import { projectStateContract } from "./project-state.contract.ts";
 import { publishingContract } from "./publishing.contract.ts";
 import { receiptsContract } from "./receipts.contract.ts";
@@ -41,6 +42,7 @@ export function engineStoresContract(options: EngineContractOptions): void {
   intakeStoreContract(options);
   keyCallsContract(options);
   missedDeadlinesContract(options);
+  prioritiesContract(options);
   projectStateContract(options);
   revivedCallsContract(options);
   sentLettersContract(options);

@@ -1,5 +1,8 @@
-import { type DueCalls, isSameKind, retriedServiceOf } from "../ports/due-calls.ts";
+import { RANK, rankOf } from "../kernel/priority.ts";
+import { countOldestTurns } from "../kernel/priority-order.ts";
+import { countByRank, type DueCalls, isSameKind, retriedServiceOf } from "../ports/due-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import type { WaitingCalls } from "./waiting-calls.ts";
 
 /** One service's retries may always hold this part of the slots that other services' retries leave, and at least one. */
 const RETRY_SHARE = 1 / 4;
@@ -17,6 +20,12 @@ interface Usage {
   readonly fitsAll: boolean;
 }
 
+/** A machine, and the rank of the call that it would start next. */
+interface Contender {
+  readonly machineId: string;
+  readonly rank: number;
+}
+
 /** The calls that wait in a worker's memory. */
 interface InMemory {
   readonly machineIds: Iterable<string>;
@@ -25,11 +34,16 @@ interface InMemory {
 }
 
 /**
- * Shares slots among the calls without a declared limit. The machine that started a call least recently goes first. Turns
- * alone would not do, because a call that hangs keeps the slot that it wins, so each service's retries are bounded too.
+ * Shares slots among the calls without a declared limit. The highest priority goes first, except in every tenth turn, and then
+ * the machine that started a call least recently. Turns alone would not do, because a call that hangs keeps the slot that it
+ * wins, so each service's retries are bounded too.
  */
 export interface MachineTurns {
   noteStart(effect: EffectRecord): void;
+  /** Whether the next slot goes to a machine's oldest call, whatever its priority. */
+  isOldestTurn(): boolean;
+  /** Record that a call that waited in memory has had its turn. */
+  noteTurn(machineId: string): void;
   noteEnd(effect: EffectRecord, wasAborted: boolean): void;
   /** Record a call that this worker has left in the store. */
   noteDeferred(effect: EffectRecord, isLarge: boolean): void;
@@ -46,7 +60,7 @@ export interface MachineTurns {
   release(): void;
   /** Whether a call in the store could start now. */
   shouldClaim(): boolean;
-  /** These machines in the order of their turns, up to the first turn of another machine whose calls are in the store. */
+  /** These machines in the order of their turns, up to the first turn of calls that are in the store. */
   inTurn(machineIds: Iterable<string>): readonly string[];
   /** Whether a call is a retry that would exceed its service's bound, or overtake its retries in the store. */
   holdsBack(effect: EffectRecord): boolean;
@@ -56,6 +70,7 @@ export function createMachineTurns(deps: {
   readonly slots: number;
   /** The calls that run, or wait in memory. */
   readonly held: () => readonly EffectRecord[];
+  readonly inMemory: Pick<WaitingCalls, "rankOf" | "hasPriorities">;
   /** How many small or large calls may be claimed. */
   readonly room: (isLarge: boolean) => number;
 }): MachineTurns {
@@ -65,6 +80,28 @@ export function createMachineTurns(deps: {
   const hanging = new Set<string>();
   let startCount = 0;
   let stored: readonly DueCalls[] = [];
+  let turnCount = 0;
+  /** When each machine last had an oldest turn. They rotate separately, or a machine with urgent calls would never get one. */
+  const lastOldestTurns = new Map<string, number>();
+
+  const isOldestTurn = (): boolean =>
+    countOldestTurns(turnCount, 1) > 0 &&
+    (deps.inMemory.hasPriorities() || stored.some(({ ranks }) => ranks !== undefined));
+
+  const noteTurn = (machineId: string): void => {
+    if (isOldestTurn()) note(lastOldestTurns, machineId);
+    turnCount += 1;
+  };
+
+  const compare = (
+    starts: ReadonlyMap<string, number>,
+    first: Contender,
+    second: Contender,
+  ): number => {
+    const by = (last: typeof starts) =>
+      (last.get(first.machineId) ?? 0) - (last.get(second.machineId) ?? 0);
+    return isOldestTurn() ? by(lastOldestTurns) : second.rank - first.rank || by(starts);
+  };
 
   const measure = (due: readonly DueCalls[]): Usage => {
     const held = deps.held();
@@ -97,13 +134,19 @@ export function createMachineTurns(deps: {
 
   return {
     noteStart: (effect) => note(lastStarts, effect.machineId),
+    isOldestTurn,
+    noteTurn,
     noteEnd({ machineId, src }, wasAborted) {
       if (wasAborted) hanging.add(serviceKey({ machineId, retryOf: src }));
       else if (hanging.size > 0) hanging.delete(serviceKey({ machineId, retryOf: src }));
     },
     noteDeferred(effect, isLarge) {
       const own = kindOf(effect, isLarge);
-      if (!stored.some((one) => isSameKind(one, own))) stored = [...stored, own];
+      const known = stored.find((one) => isSameKind(one, own));
+      const rank = rankOf(effect.call.priority);
+      if (known !== undefined && rank <= rankAt(known, 0)) return;
+      const ranked = { ...(known ?? own), ranks: countByRank([rank], 1).ranks };
+      stored = [...stored.filter((one) => one !== known), ranked];
     },
     divide(slots, due, inMemory) {
       stored = due;
@@ -113,6 +156,14 @@ export function createMachineTurns(deps: {
       const starts = new Map(lastStarts);
       const usage = measure(stored);
       const taken = new Map<DueCalls, number>();
+      const oldest = new Map<DueCalls, number>();
+      const contenderOf = (one: DueCalls) => ({
+        one,
+        machineId: one.machineId,
+        rank: waiting.has(one)
+          ? deps.inMemory.rankOf(one.machineId)
+          : rankAt(one, (taken.get(one) ?? 0) - (oldest.get(one) ?? 0)),
+      });
       const room = { all: deps.room(false), large: deps.room(true) };
       const mayClaim = (one: DueCalls): boolean =>
         (taken.get(one) ?? 0) < one.count &&
@@ -120,17 +171,20 @@ export function createMachineTurns(deps: {
         mayRetry(usage, one);
       for (let left = slots; left > 0; left -= 1) {
         const next = [...waiting, ...due.filter(mayClaim)]
-          .sort((first, second) => compare(starts, first.machineId, second.machineId))
-          .find((one) => !waiting.has(one) || inMemory.start(one.machineId));
+          .map(contenderOf)
+          .sort((first, second) => compare(starts, first, second))
+          .find(({ one }) => !waiting.has(one) || inMemory.start(one.machineId))?.one;
         if (next === undefined) break;
         note(starts, next.machineId);
         if (waiting.has(next)) continue;
+        if (isOldestTurn()) increment(oldest, next);
+        noteTurn(next.machineId);
         increment(taken, next);
         use(usage, next);
         room.all -= 1;
         if (next.isLarge) room.large -= 1;
       }
-      return [...taken].map(([one, count]) => ({ ...one, count }));
+      return [...taken].map(([one, count]) => ({ ...one, count, oldestCount: oldest.get(one) }));
     },
     noteDrained(calls) {
       stored = stored.filter((one) => !calls.some((drained) => isSameKind(one, drained)));
@@ -140,10 +194,12 @@ export function createMachineTurns(deps: {
     },
     shouldClaim: () => claimable().length > 0,
     inTurn(machineIds) {
-      const others = claimable();
+      const others = claimable().map((one) => ({ ...one, rank: rankAt(one, 0) }));
       return [...machineIds]
-        .filter((id) => others.every(({ machineId }) => compare(lastStarts, id, machineId) <= 0))
-        .sort((first, second) => compare(lastStarts, first, second));
+        .map((machineId) => ({ machineId, rank: deps.inMemory.rankOf(machineId) }))
+        .filter((own) => others.every((other) => compare(lastStarts, own, other) <= 0))
+        .sort((first, second) => compare(lastStarts, first, second))
+        .map(({ machineId }) => machineId);
     },
     holdsBack(effect) {
       if (retriedServiceOf(effect) === undefined) return false;
@@ -168,8 +224,8 @@ function serviceKey({ machineId, retryOf = "" }: Pick<DueCalls, "machineId" | "r
   return `${machineId}\n${retryOf}`;
 }
 
-function compare(starts: ReadonlyMap<string, number>, first: string, second: string): number {
-  return (starts.get(first) ?? 0) - (starts.get(second) ?? 0);
+function rankAt({ ranks }: DueCalls, at: number): number {
+  return ranks?.[at] ?? RANK.normal;
 }
 
 function increment<Key>(counts: Map<Key, number>, key: Key): void {

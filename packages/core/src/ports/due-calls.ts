@@ -1,3 +1,4 @@
+import { RANK } from "../kernel/priority.ts";
 import { isLimitQueue } from "./call-limits.ts";
 import type { EffectRecord } from "./records.ts";
 
@@ -12,6 +13,20 @@ export interface DueCalls {
   /** Whether the calls were deferred as large. */
   readonly isLarge: boolean;
   readonly count: number;
+  /** The rank of each call, highest first. If absent, all are normal. */
+  readonly ranks?: readonly number[] | undefined;
+  /** For a claim: how many of the calls are chosen by age alone, before the others are chosen by priority. */
+  readonly oldestCount?: number | undefined;
+}
+
+/** The `count` and `ranks` of up to `countMax` of these calls. */
+export function countByRank(
+  ranks: readonly number[],
+  countMax: number,
+): Pick<DueCalls, "count" | "ranks"> {
+  const count = Math.min(ranks.length, countMax);
+  if (ranks.every((rank) => rank === RANK.normal)) return { count };
+  return { count, ranks: ranks.toSorted((first, second) => second - first).slice(0, count) };
 }
 
 /** Whether both stand for the same calls, apart from their number. */

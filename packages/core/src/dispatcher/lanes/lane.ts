@@ -1,3 +1,4 @@
+import { RANK, rankOf } from "../../kernel/priority.ts";
 import { type LaneName, laneKey, type Work } from "../../planner/work/work.ts";
 import type { DeliveryRecord } from "../../ports/records.ts";
 import type { BatchWork } from "../batches/sort-work.ts";
@@ -125,6 +126,18 @@ export function dueAtMs({ urgent, queue, notBeforeMs }: Lane): number | undefine
   for (const { notBeforeMs: atMs } of unblocked(urgent))
     due = due === undefined ? atMs : Math.min(due, atMs);
   return due;
+}
+
+/**
+ * The highest rank of a lane's work, because that work must wait for all that precedes it. A result is never low: until it
+ * is committed, its call holds a lease and counts against its limit.
+ */
+export function rankOfLane({ urgent, queue }: Lane): number {
+  let rank: number = urgent.length > 0 ? RANK.normal : RANK.low;
+  for (const { priority } of queue) rank = Math.max(rank, rankOf(priority));
+  for (const { work } of urgent)
+    if (work.kind === "effect-result") rank = Math.max(rank, rankOf(work.effect.call.priority));
+  return rank;
 }
 
 /** Take the lane's next due work. Suspects are skipped. */

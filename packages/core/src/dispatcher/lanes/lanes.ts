@@ -272,7 +272,7 @@ export function createLanes(): Lanes {
 
     takeReady(limit, nowMs, only) {
       const taken: Work[] = [];
-      for (const lane of ready.due(nowMs)) {
+      for (const lane of ready.due(nowMs, limit)) {
         if (taken.length >= limit) break;
         const work = nextOf(lane, nowMs, only);
         if (work !== undefined) taken.push(take(lane, work));

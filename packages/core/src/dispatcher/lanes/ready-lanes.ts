@@ -1,12 +1,14 @@
-import { dueAtMs, type Lane, suspectOf } from "./lane.ts";
+import { RANK } from "../../kernel/priority.ts";
+import { countOldestTurns, inOrderOfService } from "../../kernel/priority-order.ts";
+import { dueAtMs, type Lane, rankOfLane, suspectOf } from "./lane.ts";
 
 /** Idle lanes that have work, either due or delayed. */
 export interface ReadyLanes {
   /** Add a lane that has work. Call it again whenever that work changes. */
   put(lane: Lane): void;
   remove(lane: Lane): void;
-  /** Lanes with due work, longest waiting first. */
-  due(nowMs: number): Iterable<Lane>;
+  /** Lanes with due work, by priority and then longest waiting first, for a batch that takes up to `limit` of them. */
+  due(nowMs: number, limit: number): Iterable<Lane>;
   dueCount(nowMs: number): number;
   /** Lanes whose next work is a suspected poison message. */
   suspects(): Iterable<Lane>;
@@ -22,6 +24,8 @@ export function createReadyLanes(): ReadyLanes {
   const dueLanes = new Set<Lane>();
   const waiting = new Map<Lane, number>();
   const suspects = new Set<Lane>();
+  const ranks = new Map<Lane, number>(); // of the lanes whose priority is not normal
+  let turns = 0;
   let nowMs: number | undefined; // the latest time passed in
   let nextMs: number | undefined; // lower bound on the due times in `waiting`, if it has any
   let isExact = true; // whether a lane is due exactly at `nextMs`
@@ -63,16 +67,24 @@ export function createReadyLanes(): ReadyLanes {
       if (atMs === undefined) return;
       if (suspectOf(lane, "any time") === undefined) suspects.delete(lane);
       else suspects.add(lane);
+      const rank = rankOfLane(lane);
+      if (rank === RANK.normal) ranks.delete(lane);
+      else ranks.set(lane, rank);
       sort(lane, atMs);
     },
     remove(lane) {
       dueLanes.delete(lane);
       stopWaiting(lane);
       suspects.delete(lane);
+      ranks.delete(lane);
     },
-    due(atMs) {
+    due(atMs, limit) {
       wake(atMs);
-      return dueLanes;
+      if (ranks.size === 0) return dueLanes;
+      const count = Math.max(0, Math.min(limit, dueLanes.size));
+      const oldestCount = countOldestTurns(turns, count);
+      turns += count;
+      return inOrderOfService([...dueLanes], oldestCount, (lane) => ranks.get(lane) ?? RANK.normal);
     },
     dueCount(atMs) {
       wake(atMs);

@@ -208,6 +208,45 @@ describe("queries for due work", () => {
     },
   );
 
+  it.each([
+    ["stale", false],
+    ["fresh", false],
+    ["stale", true],
+    ["fresh", true],
+  ])(
+    "find high and normal calls behind a backlog of low ones without scanning it, with %s planner statistics (limited: %s)",
+    async (statistics, isLimited) => {
+      const limit = { machineId: "order", src: "priority", concurrency: Infinity };
+      await database.pool.query("TRUNCATE sagascope.effect; ANALYZE sagascope.effect");
+      await database.pool.query(
+        `INSERT INTO sagascope.effect
+         (project, shard, machine_id, subject, revision, ref, kind, src, call, idempotency_key, cause_event_id, cause_depth, status, queue, priority)
+       SELECT 'shop', n % 64, 'order', 'order-' || n, 1, 'pay', 'invoke', 'pay', '{}', 'k', 'e', 0, 'pending', $1,
+              greatest(-1, n - ${WAITING - 1}) ${EACH}`,
+        [isLimited ? queueOf(limit, "", { context: {}, event: {}, input: null }) : ""],
+      );
+      if (statistics === "fresh") await database.pool.query("ANALYZE sagascope.effect");
+      const store = postgresEffectStore(sql, OWNER);
+      const before = await rowsRead("effect");
+      const claimed: string[] = [];
+      for (let round = 0; round < 7; round += 1) {
+        const calls = isLimited
+          ? await store.claimLimited(limit, 1)
+          : await store.claimEffects(
+              SHARDS,
+              1,
+              [],
+              undefined,
+              1,
+              await store.listDueCalls(SHARDS, 1),
+            );
+        claimed.push(...calls.map(({ subject }) => subject));
+      }
+      expect(claimed).toEqual([WAITING, WAITING - 1, 1, 2, 3, 4, 5].map((n) => `order-${n}`));
+      expect((await rowsRead("effect")) - before).toBeLessThan(WAITING / 10);
+    },
+  );
+
   describe("with a backlog behind many finished calls and calls in flight", () => {
     const [FINISHED, IN_FLIGHT] = [3_000, 500];
 

@@ -10,6 +10,7 @@ import { keyOf } from "../table.ts";
  * Grant permits to as many of a service's calls as its limits allow. Keys are served round-robin.
  *
  * @param due - the service's claimable calls, oldest first
+ * @param after - the queue after which the turns continue; if given, the limit's own position is not used or changed
  */
 export function admitCalls(
   db: MemoryDatabase,
@@ -18,6 +19,7 @@ export function admitCalls(
   due: readonly EffectRow[],
   limit: number,
   onNext: (delayMs: number) => void,
+  after?: string,
 ): readonly { readonly row: EffectRow; readonly permitId: string }[] {
   const { machineId, src, concurrency, rate, perKey } = service;
   const nowMs = db.nowMs();
@@ -39,7 +41,7 @@ export function admitCalls(
   const room = Math.min(limit, allowedBy(permits, atOnce, rate));
   if (room <= 0) return [];
 
-  const last = db.lastQueues.get(keyOf(machineId, src)) ?? "";
+  const last = after ?? db.lastQueues.get(keyOf(machineId, src)) ?? "";
   const queues = [...new Set(due.map(({ queue = "" }) => queue))].sort();
   const ready = [
     ...queues.filter((queue) => queue > last),
@@ -54,7 +56,7 @@ export function admitCalls(
   const { shares, hasMore } = divideSlots(ready, room);
   if (hasMore) onNext(0);
   return shares.flatMap(({ queue, allowed }) => {
-    db.lastQueues.put(keyOf(machineId, src), queue);
+    if (after === undefined) db.lastQueues.put(keyOf(machineId, src), queue);
     const rows = due.filter((row) => row.queue === queue).slice(0, allowed);
     return rows.map((row) => {
       const [id, untilMs] = [db.next("permit"), nowMs + worker.effectLeaseMs];

@@ -1,27 +1,46 @@
+import { rankOf } from "../../../kernel/priority.ts";
+import { inOrderOfService } from "../../../kernel/priority-order.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
-import { type DueCalls, isSameKind } from "../../../ports/due-calls.ts";
+import { countByRank, type DueCalls, isSameKind } from "../../../ports/due-calls.ts";
 import type { EffectRow } from "../rows.ts";
 
 /** Count claimable calls by their kind, up to `countMax` of each. */
 export function countDueCalls(rows: readonly EffectRow[], countMax: number): readonly DueCalls[] {
-  const kinds: (DueCalls & { count: number })[] = [];
-  for (const own of rows.flatMap((row) => kindOf(row) ?? [])) {
-    const known = kinds.find((one) => isSameKind(one, own));
-    if (known === undefined) kinds.push(own);
-    else known.count = Math.min(countMax, known.count + 1);
-  }
-  return kinds;
+  return groupByKind(rows).map(({ kind, own }) => ({
+    ...kind,
+    ...countByRank(own.map(rankOfRow), countMax),
+  }));
 }
 
-/** A filter that keeps the given number of calls of each kind, and the calls that have no kind. */
-export function takeOnly(only: readonly DueCalls[]): (row: EffectRow) => boolean {
-  const left = only.map((one) => ({ ...one }));
-  return (row) => {
-    const own = kindOf(row);
-    if (own === undefined) return true;
-    const wanted = left.find((one) => isSameKind(one, own));
-    return wanted !== undefined && --wanted.count >= 0;
-  };
+/** Keep the given number of calls of each kind, and the calls that have no kind. */
+export function takeOnly(
+  rows: readonly EffectRow[],
+  only: readonly DueCalls[] | undefined,
+): readonly EffectRow[] {
+  if (only === undefined) return rows;
+  const chosen = new Set(
+    groupByKind(rows).flatMap(({ kind, own }) => {
+      const { count = 0, oldestCount = 0 } = only.find((one) => isSameKind(one, kind)) ?? {};
+      return inOrderOfService(own, oldestCount, rankOfRow).slice(0, count);
+    }),
+  );
+  return rows.filter((row) => chosen.has(row) || kindOf(row) === undefined);
+}
+
+export function rankOfRow({ priority }: EffectRow): number {
+  return rankOf(priority);
+}
+
+function groupByKind(rows: readonly EffectRow[]) {
+  const groups: { readonly kind: DueCalls; readonly own: EffectRow[] }[] = [];
+  for (const row of rows) {
+    const kind = kindOf(row);
+    if (kind === undefined) continue;
+    const known = groups.find((one) => isSameKind(one.kind, kind));
+    if (known === undefined) groups.push({ kind, own: [row] });
+    else known.own.push(row);
+  }
+  return groups;
 }
 
 function kindOf(row: EffectRow): DueCalls | undefined {

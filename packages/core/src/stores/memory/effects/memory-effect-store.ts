@@ -4,6 +4,7 @@ import { readJson } from "../../../kernel/read-json.ts";
 import { isWithdrawn, LARGE_QUEUE, WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { EffectStore, LaneChoice } from "../../../ports/engine-store.ts";
 import type { KeyNote } from "../../../ports/key-notes.ts";
+import { createPriorityAdmission } from "../../../ports/priority-admission.ts";
 import type { EffectRecord } from "../../../ports/records.ts";
 import { queueRangeOf, type ServiceLimit } from "../../../projects/service-limits.ts";
 import { addCounts } from "../counts/add-counts.ts";
@@ -14,7 +15,7 @@ import { keyOf } from "../table.ts";
 import { workerDied } from "../worker-died.ts";
 import { memoryAbandonedCalls, noteEnding } from "./abandoned-call-store.ts";
 import { admitCalls, findPermitId, reportPermit } from "./call-permits.ts";
-import { countDueCalls, takeOnly } from "./due-calls.ts";
+import { countDueCalls, rankOfRow, takeOnly } from "./due-calls.ts";
 import { findLaterWork } from "./find-later-work.ts";
 import { memoryItemStore } from "./memory-item-store.ts";
 import { findNextAction } from "./next-action.ts";
@@ -34,6 +35,8 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
     const row = pending(id);
     return row?.leasedBy === worker.workerId ? row : undefined;
   };
+
+  const admitByPriority = createPriorityAdmission();
 
   const lease = (row: EffectRow): EffectRecord => {
     startTimeout(db, row);
@@ -60,9 +63,10 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
       db.transaction(() => {
         const isQueued = inQueuesOf(except);
         let largeCount = 0;
-        return claimable(db, worker.project)
-          .filter((row) => shards.includes(row.shard) && !isQueued(row))
-          .filter(only === undefined ? () => true : takeOnly(only))
+        const due = claimable(db, worker.project).filter(
+          (row) => shards.includes(row.shard) && !isQueued(row),
+        );
+        return takeOnly(due, only)
           .filter(({ queue }) => queue !== LARGE_QUEUE || ++largeCount <= largeLimit)
           .sort((first, second) => Number(isWithdrawn(second)) - Number(isWithdrawn(first)))
           .slice(0, limit)
@@ -90,12 +94,19 @@ export function memoryEffectStore(db: MemoryDatabase, worker: MemoryWorker): Eff
         }
       }),
 
-    claimLimited: async (service, limit, onNext = () => undefined) =>
-      db.transaction(() => {
-        const due = claimable(db, worker.project).filter(inQueuesOf([service]));
-        const admitted = admitCalls(db, worker, service, due, limit, onNext);
-        return admitted.map(({ row, permitId }) => ({ ...lease(row), permitId }));
-      }),
+    async claimLimited(service, limit, onNext = () => undefined) {
+      const listDue = () => claimable(db, worker.project).filter(inQueuesOf([service]));
+      const priorities = new Set(listDue().map(({ priority }) => priority));
+      const waiting = { hasHigh: priorities.has("high"), hasLow: priorities.has("low") };
+      return admitByPriority(service, waiting, limit, async ({ slots, only }) =>
+        db.transaction(() => {
+          const due = listDue().filter((row) => only === undefined || rankOfRow(row) === only.rank);
+          const admitted = admitCalls(db, worker, service, due, slots, onNext, only?.lastQueue);
+          const calls = admitted.map(({ row, permitId }) => ({ ...lease(row), permitId }));
+          return { calls, lastQueue: calls.at(-1)?.queue };
+        }),
+      );
+    },
 
     hasQueuedCalls: async (service) =>
       db.transaction(() => claimable(db, worker.project).some(inQueuesOf([service]))),

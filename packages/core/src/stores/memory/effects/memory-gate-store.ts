@@ -4,6 +4,7 @@ import type { CallToPark, GateKey, GateStore, StoredGate } from "../../../ports/
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
+import { rankOfRow } from "./due-calls.ts";
 import { withLeaseUndone } from "./memory-effect-store.ts";
 import { putEffect } from "./put-effect.ts";
 import { pauseTimeoutOf } from "./step-timeouts.ts";
@@ -56,9 +57,12 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
         const key = rowKeyOf({ target, part });
         const before = db.gates.get(key);
         const step = decide(before?.state);
+        // Probes ignore priority, or a broken urgent order would keep the gate closed.
+        const rankOf = isClosed(step.state) ? () => 0 : rankOfRow;
         const released = listWaiting()
           .filter(({ gate, parkedAtMs }) => parkedAtMs !== undefined && rowKeyOf(gate) === key)
           .sort((first, second) => Number(first.parkedAtMs) - Number(second.parkedAtMs))
+          .sort((first, second) => rankOf(second) - rankOf(first))
           .slice(0, step.releases);
         for (const row of released)
           putEffect(db, { ...row, gate: undefined, parkedAtMs: undefined, dueAtMs: db.nowMs() });

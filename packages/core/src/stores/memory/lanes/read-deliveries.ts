@@ -1,3 +1,6 @@
+import { groupBy } from "../../../kernel/group-by.ts";
+import { rankOf } from "../../../kernel/priority.ts";
+import { inOrderOfService, OLDEST_EVERY } from "../../../kernel/priority-order.ts";
 import type { DeliveryRequest } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord } from "../../../ports/records.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
@@ -15,13 +18,14 @@ export function readDeliveries(
   project: string,
   request: DeliveryRequest,
 ): readonly DeliveryRecord[] {
+  const { limit, claimWith, lanes } = request;
   const held = request.shards.filter((fence) => isHeld(db, project, fence));
   const fences = new Map(held.map((fence) => [fence.shard, fence]));
   const except = new Set(request.exceptIds);
   const isAsked = laneTest(request.lanes);
   const { envelopeBytesMax = Number.POSITIVE_INFINITY } = request;
   const order = readTimerOrder(db);
-  return db.deliveries
+  const wanted = db.deliveries
     .rows()
     .filter(
       (row) =>
@@ -30,13 +34,29 @@ export function readDeliveries(
         !except.has(String(row.id)) &&
         isAsked(row),
     )
-    .sort((first, second) => first.id - second.id)
-    .slice(0, request.limit)
-    .map((row) => ({
-      ...toRecord(db, row, fences.get(row.shard) as ShardFence),
-      ...(order.waitsForTimer(row) ? { waitsForTimer: true } : {}),
-      ...(row.envelope.length > envelopeBytesMax ? { envelope: "", isLarge: true } : {}),
-    }));
+    .sort((first, second) => first.id - second.id);
+  const isReordered = wanted.length > limit && claimWith === undefined && lanes?.kind !== "only";
+  const hasPriorities = isReordered && wanted.some(({ priority }) => priority !== undefined);
+  return (hasPriorities ? pageByPriority(wanted, limit) : wanted.slice(0, limit)).map((row) => ({
+    ...toRecord(db, row, fences.get(row.shard) as ShardFence),
+    ...(order.waitsForTimer(row) ? { waitsForTimer: true } : {}),
+    ...(row.envelope.length > envelopeBytesMax ? { envelope: "", isLarge: true } : {}),
+  }));
+}
+
+/** The oldest tenth of a page, and then the lanes of the highest priorities, each from its start. In id order. */
+function pageByPriority(rows: readonly DeliveryRow[], limit: number): readonly DeliveryRow[] {
+  const oldestCount = Math.ceil(limit / OLDEST_EVERY);
+  const laneOf = ({ sink, subject }: DeliveryRow): string => keyOf(sink, subject);
+  const rest = groupBy(rows.slice(oldestCount), laneOf);
+  const chosen = inOrderOfService(rows, oldestCount, ({ priority }) => rankOf(priority));
+  const lanes = [...groupBy(chosen.slice(oldestCount, limit), laneOf)].flatMap(([lane, own]) => {
+    const lastId = Math.max(...own.map(({ id }) => id));
+    return rest.get(lane)?.filter(({ id }) => id <= lastId) ?? [];
+  });
+  return [...rows.slice(0, oldestCount), ...lanes]
+    .slice(0, limit)
+    .sort((first, second) => first.id - second.id);
 }
 
 /** See `LaneStore.readEnvelopes`. */

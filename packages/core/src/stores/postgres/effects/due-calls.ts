@@ -1,14 +1,14 @@
+import { groupBy } from "../../../kernel/group-by.ts";
+import { RANK } from "../../../kernel/priority.ts";
+import { inOrderOfService } from "../../../kernel/priority-order.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
-import type { DueCalls } from "../../../ports/due-calls.ts";
+import { countByRank, type DueCalls } from "../../../ports/due-calls.ts";
+import type { WaitingPriorities } from "../../../ports/priority-admission.ts";
 import type { DueFloor } from "../growth/due-floor.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
-
-// `IS_UNLIMITED` and `KIND` repeat the definition of `effect_turn_idx`. The condition is written so that the planner uses
-// no other index for it, and this index for no other statement, whatever the statistics.
-const IS_UNLIMITED = `CASE WHEN status = 'pending' THEN queue END IN ('', '${LARGE_QUEUE}')`;
-const KIND = `(queue || CASE WHEN leased_by IS NULL AND accepted_at IS NULL
-  AND (attempts > 0 OR coalesce(brief_call, call::text) LIKE '%"earlierAttempts":%') THEN '/' || src ELSE '' END)`;
+import { callsOfRankSql, IS_UNLIMITED, KIND, waitingPrioritiesSql } from "./call-indexes.ts";
+import type { CallRanks } from "./call-ranks.ts";
 
 /** The value of `KIND` for these calls. */
 export function kindKeyOf({ isLarge, retryOf }: DueCalls): string {
@@ -29,8 +29,8 @@ export const headOfKindSql = (heads: string): string =>
  *
  * @param range - a condition on `due_at`
  */
-export const callsOfKindSql = (range: string): string => `
-  SELECT id, queue, due_at FROM sagascope.effect
+export const callsOfKindSql = (range: string, columns = "id, queue, due_at"): string => `
+  SELECT ${columns} FROM sagascope.effect
   WHERE ${IS_UNLIMITED} AND project = $3 AND machine_id = k.machine_id AND ${KIND} = k.kind AND ${range}
     AND due_at <= ${NOW} AND (leased_until IS NULL OR leased_until <= clock_timestamp()) AND shard = ANY ($4::smallint[])
   ORDER BY due_at`;
@@ -57,7 +57,7 @@ const LIST_DUE = `
     SELECT next.* FROM kinds k CROSS JOIN LATERAL (${nextKind(`(machine_id, ${KIND}) < (k.machine_id, k.kind)`)}) next
   )
   SELECT k.machine_id AS "machineId", CASE WHEN k.kind <> k.queue THEN k.src END AS "retryOf", k.queue <> '' AS "isLarge", own.count,
-         k.machine_id || ' ' || k.kind AS name, own.since::text AS head
+         k.machine_id || ' ' || k.kind AS name, own.since::text AS head, ${waitingPrioritiesSql("$3")}
   FROM kinds k CROSS JOIN LATERAL (
     SELECT count(*)::int, min(due_at) AS since FROM (
       (${callsOfKindSql(`due_at >= ${HEAD}`)} LIMIT $1)
@@ -66,10 +66,28 @@ const LIST_DUE = `
       LIMIT $1) due) own
   WHERE own.count > 0 ORDER BY own.since, k.machine_id, k.kind`;
 
+const IS_FROM_HEAD = "due_at >= k.head AND shard = ANY ($4::smallint[])";
+
+/** Up to $1 each of a kind's oldest, high and normal calls. They include the first $1 in the order of service; see `CallRanks`. */
+const LIST_CANDIDATES = `
+  SELECT k.name, c.id::text, coalesce(c.priority, ${RANK.normal})::int AS rank
+  FROM unnest($2::text[], $5::text[], $6::text[], $7::timestamptz[]) AS k (name, machine_id, kind, head) CROSS JOIN LATERAL (
+    (${callsOfKindSql("due_at >= k.head", "id, due_at, priority")} LIMIT $1)
+    UNION (${callsOfRankSql(RANK.high, "k.name", IS_FROM_HEAD)} LIMIT $1)
+    UNION (${callsOfRankSql(RANK.normal, "k.name", IS_FROM_HEAD)} LIMIT $1)) c
+  ORDER BY c.due_at, c.id`;
+
+interface Candidate extends Record<"name" | "id", string> {
+  readonly rank: number;
+}
+
 /** How long a backlog can overtake a call that becomes claimable before its head, such as one whose lease has expired. */
 const RESCAN_MS = 1_000;
 
-interface Row extends Omit<DueCalls, "retryOf">, Record<"name" | "head", string> {
+interface Row
+  extends Omit<DueCalls, "retryOf">,
+    Record<"name" | "head", string>,
+    WaitingPriorities {
   readonly retryOf: string | null;
 }
 
@@ -82,14 +100,32 @@ export interface DueCallList {
   list(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
   /** The heads that the last list found, as JSON. */
   heads(): string;
+  /** The ids of these calls, in the order of service. Undefined unless the last list found that the project has priorities. */
+  choose(only: readonly DueCalls[]): readonly string[] | undefined;
 }
 
-export function createDueCallList(sql: Sql, project: string, floor: DueFloor): DueCallList {
+export function createDueCallList(
+  sql: Sql,
+  project: string,
+  floor: DueFloor,
+  ranks: CallRanks,
+): DueCallList {
   let heads: Readonly<Record<string, string>> = {};
   let rescanAtMs = 0;
+  let candidates: ReadonlyMap<string, readonly Candidate[]> | undefined;
+
+  const candidatesOf = (calls: DueCalls): readonly Candidate[] =>
+    candidates?.get(`${calls.machineId} ${kindKeyOf(calls)}`) ?? [];
 
   return {
     heads: () => JSON.stringify(heads),
+    choose: (only) =>
+      candidates &&
+      only.flatMap((one) =>
+        inOrderOfService(candidatesOf(one), one.oldestCount ?? 0, ({ rank }) => rank)
+          .slice(0, one.count)
+          .map(({ id }) => id),
+      ),
     async list(shards, countMax) {
       const wasDue = Object.keys(heads).length > 0;
       if (!wasDue || performance.now() >= rescanAtMs) {
@@ -99,10 +135,31 @@ export function createDueCallList(sql: Sql, project: string, floor: DueFloor): D
       const values = [countMax, floor.current(), project, shards, JSON.stringify(heads), wasDue];
       const rows = await sql.query<Row>("list due service calls", LIST_DUE, values);
       heads = Object.fromEntries(rows.map(({ name, head }) => [name, head]));
-      return rows.map(({ machineId, retryOf, isLarge, count }) => ({
+      const due = rows.map(({ machineId, retryOf, isLarge, count }) => ({
         ...{ machineId, isLarge, count },
         retryOf: retryOf ?? undefined,
       }));
+      candidates = undefined;
+      if (rows[0]?.hasLow) ranks.noteLowCall();
+      else if (!rows[0]?.hasHigh) return due;
+      const found = await sql.query<Candidate>("list service calls by priority", LIST_CANDIDATES, [
+        ...[countMax, rows.map(({ name }) => name), project, shards],
+        ...[
+          due.map(({ machineId }) => machineId),
+          due.map(kindKeyOf),
+          rows.map(({ head }) => head),
+        ],
+      ]);
+      candidates = groupBy(found, ({ name }) => name);
+      return due
+        .map((one) => ({
+          ...one,
+          ...countByRank(
+            candidatesOf(one).map(({ rank }) => rank),
+            countMax,
+          ),
+        }))
+        .filter(({ count }) => count > 0);
     },
   };
 }

@@ -1,12 +1,15 @@
 import { NOW } from "../now.ts";
 import { isReferringSql } from "../results/referring-text.ts";
 import { withDeath } from "../worker-died.ts";
+import type { CallRanks } from "./call-ranks.ts";
 
 /** The worker that claims calls. In a claim statement, $1 is its id, $2 its lease duration and $3 its project. */
 export interface EffectOwner {
   readonly project: string;
   readonly workerId: string;
   readonly effectLeaseMs: number;
+  /** Shared with the worker's commits. */
+  readonly ranks?: CallRanks;
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 import { postgresAbandonedCalls, withEndingSql } from "./abandoned-call-store.ts";
 import { postgresCallLookups } from "./call-lookups.ts";
 import { postgresCallProgress } from "./call-progress.ts";
+import { createCallRanks } from "./call-ranks.ts";
 import {
   callsOfKindSql,
   createDueCallList,
@@ -34,16 +35,17 @@ import { postgresLimitedCalls } from "./limited-calls.ts";
 import { findNextActions } from "./next-actions.ts";
 import { postgresItemStore } from "./postgres-item-store.ts";
 
-const IN_ORDER = `
+const inOrder = (order: string): string => `
   SELECT id FROM (TABLE unlimited UNION ALL TABLE large UNION ALL TABLE in_turn UNION ALL TABLE stranded) due
-  ORDER BY queue <> '${WITHDRAWN_QUEUE}', due_at LIMIT $5`;
+  ORDER BY queue <> '${WITHDRAWN_QUEUE}', ${order} LIMIT $5`;
 
 /**
  * Claims calls without a limit, up to $10 large ones, and those in the queue ranges $6 to $7: withdrawn calls, and calls
- * whose limit was removed or changed. $8 is the `DueFloor`. If $11 is not null, it and the next two arrays choose the calls
- * without a limit, from the heads $14 on.
+ * whose limit was removed or changed. $8 is the `DueFloor`. If $11 is not null, it chooses the calls without a limit.
+ *
+ * @param inTurn - selects and locks those calls
  */
-const CLAIM_EFFECTS = `
+const claimEffectsSql = (inTurn: string, order: string): string => `
   WITH unlimited AS MATERIALIZED (
     SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '' AND due_at >= $8::timestamptz
       AND shard = ANY ($4::smallint[]) AND $11::text[] IS NULL
@@ -52,22 +54,36 @@ const CLAIM_EFFECTS = `
     SELECT id, queue, due_at FROM sagascope.effect WHERE ${CLAIMABLE} AND queue = '${LARGE_QUEUE}' AND shard = ANY ($4::smallint[])
       AND $11::text[] IS NULL
     ORDER BY due_at LIMIT $10 FOR UPDATE SKIP LOCKED
-  ), in_turn AS MATERIALIZED (
-    SELECT c.* FROM unnest($11::text[], $12::text[], $13::int[]) AS k (machine_id, kind, count)
-    CROSS JOIN LATERAL (
-      ${callsOfKindSql(`due_at >= coalesce(${headOfKindSql("$14")}, ${floorOfKindSql("$8")})`)}
-      LIMIT k.count FOR UPDATE SKIP LOCKED) c
+  ), in_turn AS MATERIALIZED (${inTurn}
   ), stranded AS MATERIALIZED (
     SELECT c.* FROM unnest($6::text[], $7::text[]) AS gap (after, before) CROSS JOIN LATERAL (
       SELECT id, queue, due_at FROM sagascope.effect
       WHERE ${CLAIMABLE} AND queue > gap.after AND queue < gap.before AND shard = ANY ($4::smallint[])
       ORDER BY queue, due_at LIMIT $5 FOR UPDATE SKIP LOCKED) c
   ), chosen AS MATERIALIZED (
-    SELECT e.id, ${CALL_COLUMNS} FROM sagascope.effect e WHERE e.id = ANY (${callsWithin(IN_ORDER, "$9")})
+    SELECT e.id, ${CALL_COLUMNS} FROM sagascope.effect e WHERE e.id = ANY (${callsWithin(inOrder(order), "$9")})
   ), started AS (${startTimeouts("chosen")}
   ) ${LEASE}
   WHERE e.id = ANY (ARRAY(SELECT id FROM chosen))
   RETURNING ${CLAIMED_COLUMNS}`;
+
+/** $11 to $13 are the machines, kinds and counts of the calls without a limit, which are read from the heads $14 on. */
+const CLAIM_EFFECTS = claimEffectsSql(
+  `
+    SELECT c.* FROM unnest($11::text[], $12::text[], $13::int[]) AS k (machine_id, kind, count)
+    CROSS JOIN LATERAL (
+      ${callsOfKindSql(`due_at >= coalesce(${headOfKindSql("$14")}, ${floorOfKindSql("$8")})`)}
+      LIMIT k.count FOR UPDATE SKIP LOCKED) c`,
+  "due_at",
+);
+
+/** The variant for a project with priorities, in which $11 holds the ids of the calls without a limit, in order. */
+const CLAIM_CHOSEN = claimEffectsSql(
+  `
+    SELECT id, queue, due_at FROM sagascope.effect
+    WHERE id = ANY ($11::text[]::bigint[]) AND (${CLAIMABLE} AND queue IN ('', '${LARGE_QUEUE}')) IS TRUE FOR UPDATE SKIP LOCKED`,
+  "array_position($11, id::text) NULLS FIRST, due_at",
+);
 
 const DEFER_CALLS = `
   WITH deferred AS (
@@ -164,7 +180,7 @@ export function postgresEffectStore(
   owner: EffectOwner,
   floor = createDueFloor(sql, "effect", owner.project),
 ): EffectStore {
-  const due = createDueCallList(sql, owner.project, floor);
+  const due = createDueCallList(sql, owner.project, floor, owner.ranks ?? createCallRanks());
   return {
     ...postgresItemStore(sql),
 
@@ -182,7 +198,17 @@ export function postgresEffectStore(
       only,
     ) => {
       const ranges = [...except.map(queueRangeOf), { first: LARGE_QUEUE, end: LARGE_QUEUE }];
-      const rows = await sql.query<EffectRow>("claim service calls", CLAIM_EFFECTS, [
+      const ids = only && due.choose(only);
+      const choice = ids
+        ? [ids]
+        : [
+            only?.map(({ machineId }) => machineId) ?? null,
+            only?.map(kindKeyOf) ?? null,
+            only?.map(({ count }) => count) ?? null,
+            due.heads(),
+          ];
+      const text = ids ? CLAIM_CHOSEN : CLAIM_EFFECTS;
+      const rows = await sql.query<EffectRow>("claim service calls", text, [
         owner.workerId,
         owner.effectLeaseMs,
         owner.project,
@@ -193,10 +219,7 @@ export function postgresEffectStore(
         floor.current(),
         bytesMax,
         largeLimit,
-        only?.map(({ machineId }) => machineId) ?? null,
-        only?.map(kindKeyOf) ?? null,
-        only?.map(({ count }) => count) ?? null,
-        due.heads(),
+        ...choice,
       ]);
       return rows.map(toEffect);
     },

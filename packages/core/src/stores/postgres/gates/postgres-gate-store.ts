@@ -1,5 +1,7 @@
+import { RANK } from "../../../kernel/priority.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
 import type { GateStore, StoredGate } from "../../../ports/gates.ts";
+import { waitingPrioritiesSql } from "../effects/call-indexes.ts";
 import { REVERT_LEASE_SQL } from "../effects/lease-effects.ts";
 import type { Sql } from "../sql.ts";
 import { CALL_COLUMNS, pauseTimeouts } from "../timers/step-timeouts.ts";
@@ -32,14 +34,22 @@ const READ = `
 
 const IS_GATE = "project = $1 AND target = $2 AND part = $3";
 
+const parkedCalls = (condition: string, order: string): string => `
+  SELECT id FROM sagascope.effect WHERE ${IS_WAITING} AND gate = $2 AND gate_part = $3 AND parked_at IS NOT NULL AND ${condition}
+  ORDER BY ${order} LIMIT $6 FOR NO KEY UPDATE SKIP LOCKED`;
+
 /**
  * Replaces the state $4 with $5, and releases $6 calls if that succeeded. It compares instead of locking, so that a worker that
  * freezes blocks no other.
+ *
+ * An open gate releases higher priorities first. Probes ignore priority, or a broken urgent order would keep the gate closed.
  */
 const REPLACE = `
-  WITH chosen AS MATERIALIZED (
-    SELECT id FROM sagascope.effect WHERE ${IS_WAITING} AND gate = $2 AND gate_part = $3 AND parked_at IS NOT NULL
-    ORDER BY parked_at LIMIT $6 FOR NO KEY UPDATE SKIP LOCKED
+  WITH ordering AS MATERIALIZED (
+    SELECT NOT $5::jsonb ? 'closedAtMs' AND ("hasHigh" OR "hasLow") AS is_by_priority FROM (SELECT ${waitingPrioritiesSql("$1")}) w
+  ), oldest AS MATERIALIZED (${parkedCalls("NOT (TABLE ordering)", "parked_at")}
+  ), highest AS MATERIALIZED (${parkedCalls("(TABLE ordering)", `coalesce(priority, ${RANK.normal}) DESC, parked_at`)}
+  ), chosen AS MATERIALIZED (TABLE oldest UNION ALL TABLE highest
   ), replaced AS (
     INSERT INTO sagascope.service_gate AS g VALUES ($1, $2, $3, $5::jsonb, (SELECT min(id) FROM chosen WHERE $5::jsonb ? 'closedAtMs'))
     ON CONFLICT (project, target, part) DO UPDATE

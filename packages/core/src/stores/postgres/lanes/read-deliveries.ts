@@ -1,3 +1,4 @@
+import { OLDEST_EVERY } from "../../../kernel/priority-order.ts";
 import type { DeliveryRequest } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord } from "../../../ports/records.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
@@ -10,6 +11,7 @@ import { holdDeliveries } from "./hold-deliveries.ts";
 import {
   READ_AND_CLAIM,
   READ_AND_CLAIM_ANY,
+  READ_BY_PRIORITY,
   READ_HEAD,
   READ_LANES,
   READ_SHARDS,
@@ -59,7 +61,23 @@ export async function readDeliveries(
     reader.floor.reset();
   }
   reader.floor.learn(view);
-  return view.hasMoreBehind ? readBeyond(reader, request, readShards) : recordsOf(rows, request);
+  const page = view.hasMoreBehind
+    ? await readBeyond(reader, request, readShards)
+    : recordsOf(rows, request);
+  return view.hasPriorities && page.length >= limit ? reorderPage(reader, request, page) : page;
+}
+
+/** Replace all but the oldest tenth of a full page with the lanes of the highest priorities. */
+async function reorderPage(
+  reader: Reader,
+  request: DeliveryRequest,
+  page: readonly DeliveryRecord[],
+): Promise<readonly DeliveryRecord[]> {
+  const oldest = page.slice(0, Math.ceil(request.limit / OLDEST_EVERY));
+  const limit = request.limit - oldest.length;
+  const exceptIds = [...request.exceptIds, ...oldest.map(({ id }) => id)];
+  const rest = await readBeyond(reader, { ...request, limit, exceptIds }, readByPriority);
+  return [...oldest, ...rest].sort((first, second) => Number(BigInt(first.id) - BigInt(second.id)));
 }
 
 function readFromStart(
@@ -91,6 +109,13 @@ async function readBeyond(
 
 function readLanes(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
   return send(reader.sql, READ_LANES, request, [...valuesOf(reader, request), reader.floor.id]);
+}
+
+function readByPriority(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
+  return send(reader.sql, READ_BY_PRIORITY, request, [
+    ...valuesOf(reader, request),
+    reader.floor.id,
+  ]);
 }
 
 async function readShards(reader: Reader, request: DeliveryRequest): Promise<readonly TextRow[]> {
@@ -158,7 +183,14 @@ function recordsOf(
   return rows.filter(isDeliveryRow).map((row) => toDeliveryRecord(row, byShard));
 }
 
-function viewOf(text: string): QueueView & { readonly hasMoreBehind: boolean } {
-  const [behind, lowestId, xmin = "0", nextXid = "0", lastId = "0"] = text.split(",");
-  return { hasMoreBehind: behind === "t", xmin, nextXid, lastId, lowestId: lowestId || undefined };
+function viewOf(text: string): QueueView & Record<"hasMoreBehind" | "hasPriorities", boolean> {
+  const [behind, lowestId, xmin = "0", nextXid = "0", lastId = "0", priorities] = text.split(",");
+  return {
+    hasMoreBehind: behind === "t",
+    hasPriorities: priorities === "t",
+    xmin,
+    nextXid,
+    lastId,
+    lowestId: lowestId || undefined,
+  };
 }
