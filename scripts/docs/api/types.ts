@@ -17,6 +17,7 @@ export type {
   InstanceState,
   ResultOptions,
   SendOptions,
+  StartOptions,
   WriteOptions,
 } from "../../../packages/core/src/client/client.ts";
 export type { NoResultReason } from "../../../packages/core/src/client/errors.ts";

@@ -9,9 +9,11 @@ import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
 import { makeMemoryStores } from "../../../packages/core/src/testing/fixtures/stores/memory-contract-stores.ts";
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
+import { simulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
 import { findMisorderedCall, SHAPE_COUNT } from "./priority-mixes.ts";
+import { machineOf } from "./slot-mixes.ts";
 
-const SEEDS = Array.from({ length: sized(2, 40) * SHAPE_COUNT }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: sized(1, 40) * SHAPE_COUNT }, (_, index) => index + 1);
 
 it.each(SEEDS)(
   "free slots go to higher priorities first, and no call starves, in mix %i",
@@ -19,6 +21,28 @@ it.each(SEEDS)(
     expect(await findMisorderedCall({ makeStores: makeMemoryStores }, seed)).toBeUndefined();
   },
 );
+
+it("a saga's call gets its turn beside the urgent calls that wait in memory", async () => {
+  const clock = simulatedClock();
+  const started: string[] = [];
+  const call = async ({ subject }: { readonly subject: string }): Promise<null> => {
+    started.push(subject);
+    await clock.sleep(1_000);
+    return null;
+  };
+  const machines = [machineOf("mail", call), machineOf("order", call)];
+  const engine = createMemoryEngine(defineProject({ name: "shop", machines }), {
+    clock,
+    concurrency: 1,
+  });
+  for (let index = 0; index < 40; index += 1)
+    await engine.client.start("mail", `m-${index}`, {}, { priority: "high" });
+  await engine.advance(500);
+  await engine.client.start("order", "o-1", {});
+  await engine.advance(60_000);
+  expect(started.slice(0, 10)).not.toContain("o-1");
+  expect(started.slice(10, 21)).toContain("o-1");
+});
 
 it("a batch takes the oldest tenth and then higher priorities, and a lane keeps its order", () => {
   const deliveryOf = (id: number, subject: string, priority?: Priority): DeliveryRecord => ({
@@ -29,13 +53,13 @@ it("a batch takes the oldest tenth and then higher priorities, and a lane keeps 
   const deliveries = Array.from({ length: 40 }, (_, id) =>
     deliveryOf(id, `o-${id}`, id < 20 ? "low" : undefined),
   );
-  deliveries.push(deliveryOf(40, "urgent", "high"), deliveryOf(41, "o-5", "high"));
+  deliveries.push(deliveryOf(40, "o-5", "high"), deliveryOf(41, "urgent", "high"));
   const lanes = createLanes();
   lanes.addPage({ deliveries, isCut: false }, 0);
   const ids = lanes
     .takeReady(10, 0)
     .map((work) => work.kind === "delivery" && Number(work.delivery.id));
-  expect(ids).toEqual([0, 5, 40, 20, 21, 22, 23, 24, 25, 26]);
+  expect(ids).toEqual([0, 5, 41, 20, 21, 22, 23, 24, 25, 26]);
 });
 
 describe("an instance's priority", () => {

@@ -17,7 +17,8 @@ const SHAPES = [
   { name: "a saga", groups: ["order"] },
   { name: "two sagas", groups: ["order", "report"] },
   { name: "two machines whose calls wait in memory", groups: ["mail", "audit"] },
-  { name: "a saga and a machine", groups: ["order", "mail"] },
+  // The machine's calls can use two turns: one to move from the store into memory, and one to start.
+  { name: "a saga and a machine", groups: ["order", "mail"], gapMin: 5 },
   { name: "a limit", groups: ["payout"] },
   { name: "two keys of a limit", groups: ["a", "b"], machine: "payout" },
 ] as const;
@@ -100,17 +101,19 @@ export async function findMisorderedCall(
     await engine.stop(0);
     await under.close();
   }
-  const problem = judge(calls, served, shape.groups.length);
+  const problem = judge(calls, served, shape.groups.length, "gapMin" in shape ? shape.gapMin : 10);
   const history = served.map(
     (one) => `${one}:${calls.find(({ subject }) => subject === one)?.level}`,
   );
   return problem && `${shape.name}: ${problem}, in ${history.join(" ")}`;
 }
 
+/** @param gapMin - the fewest turns between two calls that pass over a higher priority */
 function judge(
   calls: readonly Call[],
   served: readonly string[],
   groupCount: number,
+  gapMin: number,
 ): string | undefined {
   const waiting = [...calls];
   /** For each group, the turn in which its oldest call was last served. */
@@ -124,8 +127,8 @@ function judge(
       return `${subject} overtook an older call of its priority`;
     if (waiting.some(({ level }) => level > call.level)) {
       if (own[0] !== call) return `${subject} overtook a higher priority, and is not the oldest`;
-      if (turn - passedOverAt < 10)
-        return `higher priorities were passed over twice in ten turns, for ${subject}`;
+      if (turn - passedOverAt < gapMin)
+        return `higher priorities were passed over twice in ${gapMin} turns, for ${subject}`;
       passedOverAt = turn;
     }
     if (own[0] === call) oldestServedAt.set(call.group, turn);

@@ -112,7 +112,7 @@ export function prioritiesContract(options: EngineContractOptions): void {
     const chart = { id: "routed", initial: "open", states: { open: { on: { GO: "open" } } } };
     const route = { type: "order.place", machine: "routed", event: "GO" };
     const project = defineProject({
-      name: "routed",
+      name: "shop",
       machines: [{ chart, logic: {} }],
       routes: [
         { ...route, topic: "batch", priority: "low" },

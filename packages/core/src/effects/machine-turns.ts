@@ -54,7 +54,7 @@ export interface MachineTurns {
    * @returns the calls to claim
    */
   divide(slots: number, due: readonly DueCalls[], inMemory: InMemory): readonly DueCalls[];
-  /** Record that the store has no more of these calls. */
+  /** Record that the claim has ended, and that the store has no more of these calls. */
   noteDrained(calls: readonly DueCalls[]): void;
   /** Forget the calls in the store, because no claim can start them now. */
   release(): void;
@@ -84,9 +84,13 @@ export function createMachineTurns(deps: {
   /** When each machine last had an oldest turn. They rotate separately, or a machine with urgent calls would never get one. */
   const lastOldestTurns = new Map<string, number>();
 
-  const isOldestTurn = (): boolean =>
-    countOldestTurns(turnCount, 1) > 0 &&
-    (deps.inMemory.hasPriorities() || stored.some(({ ranks }) => ranks !== undefined));
+  /** Set while a claim has slots that an urgent call in memory would otherwise take, even those of oldest turns. */
+  let isClaiming = false;
+
+  const hasPriorities = (): boolean =>
+    deps.inMemory.hasPriorities() || stored.some(({ ranks }) => ranks !== undefined);
+
+  const isOldestTurn = (): boolean => countOldestTurns(turnCount, 1) > 0 && hasPriorities();
 
   const noteTurn = (machineId: string): void => {
     if (isOldestTurn()) note(lastOldestTurns, machineId);
@@ -184,16 +188,20 @@ export function createMachineTurns(deps: {
         room.all -= 1;
         if (next.isLarge) room.large -= 1;
       }
+      isClaiming = taken.size > 0 && hasPriorities();
       return [...taken].map(([one, count]) => ({ ...one, count, oldestCount: oldest.get(one) }));
     },
     noteDrained(calls) {
+      isClaiming = false;
       stored = stored.filter((one) => !calls.some((drained) => isSameKind(one, drained)));
     },
     release() {
+      isClaiming = false;
       stored = [];
     },
     shouldClaim: () => claimable().length > 0,
     inTurn(machineIds) {
+      if (isClaiming) return [];
       const others = claimable().map((one) => ({ ...one, rank: rankAt(one, 0) }));
       return [...machineIds]
         .map((machineId) => ({ machineId, rank: deps.inMemory.rankOf(machineId) }))

@@ -37,10 +37,10 @@ describe("the queue of ready lanes", () => {
     ] as const) {
       ready.put(laneDue(subject, dueMs));
     }
-    expect(subjectsOf(ready.due(0))).toEqual(["now"]);
+    expect(subjectsOf(ready.due(0, 10))).toEqual(["now"]);
     expect(ready.nextDueMs(0)).toBe(10);
     expect(ready.dueCount(9)).toBe(1);
-    expect(subjectsOf(ready.due(10))).toEqual(["now", "soon"]);
+    expect(subjectsOf(ready.due(10, 10))).toEqual(["now", "soon"]);
     expect(ready.nextDueMs(10)).toBe(30);
   });
 
@@ -51,8 +51,8 @@ describe("the queue of ready lanes", () => {
     ready.put(laneDue("late", 30));
     ready.remove(soon);
     expect(ready.nextDueMs(0)).toBe(30);
-    expect(subjectsOf(ready.due(29))).toEqual([]);
-    expect(subjectsOf(ready.due(30))).toEqual(["late"]);
+    expect(subjectsOf(ready.due(29, 10))).toEqual([]);
+    expect(subjectsOf(ready.due(30, 10))).toEqual(["late"]);
     expect(ready.nextDueMs(30)).toBeUndefined();
   });
 
@@ -60,10 +60,10 @@ describe("the queue of ready lanes", () => {
     const ready = createReadyLanes();
     const lane = laneDue("a", 0);
     ready.put(lane);
-    expect(subjectsOf(ready.due(5))).toEqual(["a"]);
+    expect(subjectsOf(ready.due(5, 10))).toEqual(["a"]);
     lane.urgent.splice(0, 1, { work: timer("a"), notBeforeMs: 20 });
     ready.put(lane);
-    expect(subjectsOf(ready.due(5))).toEqual([]);
+    expect(subjectsOf(ready.due(5, 10))).toEqual([]);
     expect(ready.nextDueMs(5)).toBe(20);
   });
 });
