@@ -36,7 +36,7 @@ it("a saga's call gets its turn beside the urgent calls that wait in memory", as
     concurrency: 1,
   });
   for (let index = 0; index < 40; index += 1)
-    await engine.client.start("mail", `m-${index}`, {}, { priority: "high" });
+    await engine.client.start("mail", `m-${index}`, undefined, { priority: "high" });
   await engine.advance(500);
   await engine.client.start("order", "o-1", {});
   await engine.advance(60_000);
