@@ -183,6 +183,7 @@ describe("committing the steps of many subjects together", () => {
 const TIMING_DEPENDENT = ["announce changes", "DISCARD PLANS", "find what holds back vacuum"];
 /** Statements that every round sends, to balance shards and poll for work. */
 const POLLS = [
+  "read gates",
   ...["BEGIN", "record heartbeat", "renew shards", "find dead workers", "count workers", "COMMIT"],
   ...["find next scheduled event", "read deliveries", "read due timers", "find due replay jobs"],
   ...["claim commands", "list due service calls", "claim service calls", "claim abandoned calls"],
