@@ -1,15 +1,25 @@
 import type { ShownStatus } from "../kernel/display-status.ts";
 import type { JsonValue } from "../kernel/json.ts";
+import type { ServiceWait } from "../kernel/service-wait.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { MachineRef, TypesOf } from "../projects/machine-types.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { StepStatus } from "./step-status.ts";
+
+/** A step, or a machine's service, whose call waits for an unavailable or paused service. */
+interface WaitingRetry {
+  readonly step: string;
+  readonly isCompensation: boolean;
+  readonly waitingFor: ServiceWait;
+}
 
 /** The current state of an instance. */
 export interface InstanceState<Ref = string> {
   readonly status: "active" | "done" | "cancelled";
   /** The status that the console shows, such as `paused` or `compensated`. */
   readonly shownStatus?: ShownStatus;
+  /** The calls that wait for an unavailable or paused service. Absent if there are none. */
+  readonly retries?: readonly WaitingRetry[];
   /**
    * The step that a saga is at, also between its rounds. In a `parallel` group, the first that has not ended. Absent
    * while the saga compensates, and after its end.
@@ -24,12 +34,14 @@ export interface InstanceState<Ref = string> {
   readonly ledger?: readonly LedgerEntry[];
 }
 
-/** What `watch` reports. It holds only declared names and statuses, so an application can pass it on to a browser. */
+/** What `watch` reports. It holds only declared names, statuses and times, so an application can pass it on to a browser. */
 export interface InstanceProgress<Ref = string> {
   /** The watch ends with the first value whose status is not `active`. */
   readonly status: InstanceState["status"];
   /** The status that the console shows, such as `retrying`, `paused` or `compensated`. */
   readonly shownStatus: NonNullable<InstanceState["shownStatus"]>;
+  /** The calls that wait for their service, as in `get`. */
+  readonly retries?: readonly WaitingRetry[];
   /** The step that a saga is at, as in `get`. */
   readonly step?: StepNameOf<Ref>;
   /** A saga's steps, in the order of their declaration. Empty for any other machine. */

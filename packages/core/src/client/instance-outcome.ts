@@ -2,6 +2,7 @@ import { LATE_COMPENSATION } from "../dead-letters/saga-errors.ts";
 import { asTreeSnapshot, type StoredActor, valuesOf } from "../instances/actors/tree-snapshot.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import { copyResults } from "../kernel/own-copy.ts";
+import { serviceWaitOf } from "../kernel/service-wait.ts";
 import { progressOf } from "../ledger/entries/saga-progress.ts";
 import {
   awaitsOperator,
@@ -14,7 +15,7 @@ import type { InstanceKey } from "../ports/engine-store.ts";
 import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
-import { serviceOfGroup } from "../sagas/saga-names.ts";
+import { serviceOfGroup, stepOfCompensation } from "../sagas/saga-names.ts";
 import { hasRolledBack, isTerminated } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
@@ -30,11 +31,26 @@ import { NoResultError } from "./errors.ts";
 type Instance = NonNullable<InstanceReading["instance"]>;
 
 /** What `get` returns. */
-export function reportOf({ instance, shownStatus, saga, ledger }: StateReading): InstanceState {
-  const state = { ...stateOf(instance), ...(shownStatus && { shownStatus }) };
+export function reportOf(reading: StateReading): InstanceState {
+  const { instance, shownStatus, saga, ledger } = reading;
+  const state = {
+    ...stateOf(instance),
+    ...(shownStatus && { shownStatus }),
+    ...retriesOf(reading),
+  };
   if (!saga || !ledger || !isSaga(instance.snapshot)) return state;
   const step = currentStepOf(saga, instance);
   return { ...state, ...(step && { step }), ledger: withLettersOfCauses(ledger) };
+}
+
+/** See {@link InstanceState.retries}. It leaves out who paused a service and why, which only operators may see. */
+export function retriesOf({ waits }: Pick<StateReading, "waits">): Pick<InstanceState, "retries"> {
+  const retries = waits?.map(({ name, wait }) => {
+    const undone = stepOfCompensation(name);
+    const isCompensation = undone !== undefined;
+    return { step: undone ?? name, isCompensation, waitingFor: serviceWaitOf(wait) };
+  });
+  return retries?.length ? { retries } : {};
 }
 
 /** See {@link InstanceState.step}. A terminated saga keeps its states. */

@@ -1,4 +1,4 @@
-// What `client.watch` reports, given what has been read of an instance. It must hold nothing but declared names and statuses.
+// What `client.watch` reports, given what has been read of an instance. It must hold nothing but declared names, statuses and times.
 
 import type { StoredActor } from "../instances/actors/tree-snapshot.ts";
 import { remainsInEffect } from "../ledger/ledger-standing.ts";
@@ -8,7 +8,7 @@ import type { ModelStep, SagaModel } from "../sagas/saga-model.ts";
 import { hasPausedRequest } from "../sagas/saga-state.ts";
 import type { InstanceProgress } from "./client.ts";
 import type { OpenCalls, ProgressFacts } from "./client-store.ts";
-import { currentStepOf, isSaga } from "./instance-outcome.ts";
+import { currentStepOf, isSaga, retriesOf } from "./instance-outcome.ts";
 import type { StepStatus } from "./step-status.ts";
 
 const STATUSES: Record<Exclude<StepVerdict, "open">, StepStatus> = {
@@ -24,13 +24,13 @@ const STATUSES: Record<Exclude<StepVerdict, "open">, StepStatus> = {
 
 export function instanceProgressOf(facts: ProgressFacts): InstanceProgress {
   const { instance, shownStatus, saga } = facts;
-  const { status } = instance;
+  const statuses = { status: instance.status, shownStatus, ...retriesOf(facts) };
   if (saga === undefined || !isSaga(instance.snapshot)) {
     const { value = null } = instance.snapshot as unknown as StoredActor;
-    return { status, shownStatus, steps: [], value };
+    return { ...statuses, steps: [], value };
   }
   const step = currentStepOf(saga, instance);
-  return { status, shownStatus, ...(step && { step }), steps: stepsOf(saga, facts) };
+  return { ...statuses, ...(step && { step }), steps: stepsOf(saga, facts) };
 }
 
 function stepsOf(saga: SagaModel, facts: ProgressFacts): InstanceProgress["steps"] {

@@ -190,9 +190,24 @@ const sagaFailure = stepFailure.extend({
     .describe("If the step ran a child saga: the deepest failure."),
 });
 
+const serviceWait = z.object({
+  kind: z.enum(["outage", "pause", "recovery"]),
+  service: z
+    .string()
+    .describe("The machine and step, such as `booking/hotel`, or the name of a limit."),
+  until: z
+    .string()
+    .optional()
+    .describe("When the pause ends, or the unavailable service is next called, in ISO 8601."),
+});
+
 export const instanceState = z.object({
   status: z.enum(["active", "done", "cancelled"]),
   shownStatus: z.enum(SHOWN_STATUSES).optional().describe("The status that the console shows."),
+  retries: z
+    .array(z.object({ step: z.string(), isCompensation: z.boolean(), waitingFor: serviceWait }))
+    .optional()
+    .describe("The calls that wait for an unavailable or paused service."),
   step: z
     .string()
     .optional()
@@ -208,6 +223,7 @@ export const instanceState = z.object({
 export const instanceProgress = z.object({
   status: instanceState.shape.status,
   shownStatus: instanceState.shape.shownStatus.nonoptional(),
+  retries: instanceState.shape.retries,
   step: instanceState.shape.step,
   steps: z
     .array(z.object({ name: z.string(), status: z.enum(STEP_STATUSES) }))

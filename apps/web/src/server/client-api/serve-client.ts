@@ -102,10 +102,11 @@ export const answerGet: Answer = operation("", async ({ token, machine, subject 
   const state = await client.get(machine, subject);
   if (state === undefined)
     return refuse(404, "UNKNOWN_INSTANCE", `${machine} has no instance for this subject`);
-  const { status, shownStatus, step, value, context, output } = state;
+  const { status, shownStatus, retries, step, value, context, output } = state;
   return ok({
     status,
     shownStatus,
+    retries,
     step,
     value,
     ...(await data({ context, output })),
