@@ -45,7 +45,7 @@ export interface Mortality {
 
 type StoreCall = (...args: never[]) => Promise<unknown>;
 
-const WRAPPED = ["lanes", "effects", "commands", "workers", "charts"] as const;
+const WRAPPED = ["lanes", "effects", "gates", "commands", "workers", "charts"] as const;
 
 export function createMortalEngine(project: Project, options: MemoryEngineOptions): MortalEngine {
   const { wrapStores, live, dieAt } = createMortality();

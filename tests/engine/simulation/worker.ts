@@ -39,6 +39,13 @@ import { CLAIM, CLAIM_ROUTES } from "./stray-events.ts";
 import type { Access, World } from "./world.ts";
 
 const LEASES = { leaseMs: 1.5 * TICK_MS, effectLeaseMs: 1.5 * TICK_MS };
+/** The owner of the stores through which an operator pauses a service. It holds no lease. */
+export const CONSOLE: MemoryWorker = {
+  project: PROJECT,
+  workerId: "console",
+  leaseMs: 0,
+  effectLeaseMs: 0,
+};
 const KEYS = parseSealKeys(`k1:${generateSealKey()}`);
 
 /** An empty database that uses `clock` as its time source. */
