@@ -110,7 +110,7 @@ export function buildMachine(
   if (saga.isXState) return buildInvokingMachine(saga, `${own}.0.0`, childOf, tickMs);
   const timeoutOf = ({ timeoutMs }: Step) => timeoutMs && (timeoutMs / TICK_MS) * tickMs;
   const retryOf = (maxAttempts: number, forMs?: number) =>
-    maxAttempts === 1 && !saga.isDefined
+    saga.hasDefaultRetries || (maxAttempts === 1 && !saga.isDefined)
       ? undefined
       : new RetryPolicy({
           ...(forMs ? { maxElapsedMs: (forMs / TICK_MS) * tickMs } : { maxAttempts }),

@@ -204,7 +204,9 @@ export function createProviders(seed: number, timers: Timers, tickNow: () => num
     if (scripted === "succeedsLate") return LATE_SUCCESS;
     if (scripted === "declinesLate") return LATE_REFUSAL;
     const isRefused = refusesForGood(order, step, isCompensation);
-    const forced = hanging.delete(order) ? "hangs" : isRefused ? "declines" : scripted;
+    const { fromTick = 0, untilTick = 0, behaviour: ofOutage } = step.downtime ?? {};
+    const planned = tickNow() >= fromTick && tickNow() < untilTick ? ofOutage : scripted;
+    const forced = hanging.delete(order) ? "hangs" : isRefused ? "declines" : planned;
     const behaviour = forced ?? (fails ? dice.pick(FAULTS) : "succeeds");
     const delayTicks = timing === "prompt" ? 0 : dice.int(isSlow ? 4 : 1, DELAY_TICKS_MAX);
     const obeysSignal = dice.chance(0.25);

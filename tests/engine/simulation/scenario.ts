@@ -81,6 +81,14 @@ export interface Step {
   readonly fallbackOf?: string;
   /** For a sleep: replaces the function that computes its end. */
   readonly until?: () => number;
+  /** The ticks in which every request for this step or its compensation meets the same fault. */
+  readonly downtime?: Ticks & { readonly behaviour: Behaviour };
+}
+
+/** From `fromTick`, and until before `untilTick`. */
+interface Ticks {
+  readonly fromTick: number;
+  readonly untilTick: number;
 }
 
 export interface Stage {
@@ -104,6 +112,8 @@ export interface Saga {
   readonly isDefined?: boolean;
   /** Its `cancelAfterMs` passes during the tick before this many have passed since its start. */
   readonly cancelAfterTicks?: number;
+  /** Whether its calls keep the retries of `defineSaga`, so that they wait out an outage. */
+  readonly hasDefaultRetries?: boolean;
   /** Whether it is an XState machine that invokes the children of its steps. */
   readonly isXState?: boolean;
 }
@@ -167,12 +177,21 @@ export interface Outage {
   readonly cutsReports?: boolean;
 }
 
+/** An operator's pause of a step and its compensation. */
+export interface Pause extends Ticks {
+  readonly saga: string;
+  readonly step: string;
+  /** Whether the pause is stored with its end. Otherwise the operator resumes the step. */
+  readonly hasEnd: boolean;
+}
+
 export interface Scenario {
   readonly seed: number;
   readonly sagas: readonly Saga[];
   readonly orders: readonly Order[];
   readonly outages: readonly Outage[];
-  /** No order, message or outage is scheduled after this tick. */
+  readonly pauses?: readonly Pause[];
+  /** No order, message, pause or outage is scheduled after this tick. */
   readonly lastTick: number;
 }
 

@@ -1,4 +1,5 @@
 import type { EngineStores } from "../../../packages/core/src/ports/engine-stores.ts";
+import { serviceTarget } from "../../../packages/core/src/ports/gates.ts";
 import type { HandedStart, TakeStart } from "../../../packages/core/src/ports/hand-over.ts";
 import { withCutReports } from "../../../packages/core/src/testing/fixtures/faults/cut-reports.ts";
 import { withSomeHandOvers } from "./hand-over.ts";
@@ -10,6 +11,7 @@ import { findClaimViolations, sendClaim } from "./stray-events.ts";
 import {
   type Backend,
   type Capacity,
+  CONSOLE,
   createWorld,
   type LogLine,
   startWorker,
@@ -83,6 +85,7 @@ export async function simulate(
     if (tick % 2 === 0 && tick <= scenario.lastTick) await playOperator(world, watched);
     if (tick % 2 === 1 && tick <= scenario.lastTick)
       retryIds.push(...(await retryNow(world, watched)));
+    await playPauses(scenario, backend, tick);
     if (tick === restartTick) worker = await startWorker(world, scenario.sagas, release, options);
     const outage = scenario.outages.find((one) => one.tick === tick);
     const wasBusy = (await worker?.run(outage)) ?? false;
@@ -133,4 +136,24 @@ export async function simulate(
       (command) => Object(command?.result).outcome,
     ),
   };
+}
+
+async function playPauses(
+  { pauses = [] }: Scenario,
+  backend: Backend,
+  tick: number,
+): Promise<void> {
+  for (const { saga, step, fromTick, untilTick, hasEnd } of pauses) {
+    if (tick !== fromTick && (tick !== untilTick || hasEnd)) continue;
+    const { gates } = backend.storesOf(CONSOLE);
+    const target = serviceTarget(saga, step);
+    const endsAtMs = backend.clock.now().getTime() + (untilTick - tick) * TICK_MS;
+    const pause = {
+      target,
+      reason: "maintenance",
+      pausedBy: "operator",
+      ...(hasEnd && { endsAtMs }),
+    };
+    await (tick === fromTick ? gates.pause(pause) : gates.resume(target));
+  }
 }

@@ -5,7 +5,8 @@ import { DRAWN_BEHAVIOURS } from "./behaviours.ts";
 import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { findViolations } from "./oracle.ts";
-import { buildScenario } from "./scenario.ts";
+import { listOutageSituations, withProviderOutages } from "./provider-outages.ts";
+import { buildScenario, times } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import { listSituations } from "./situations.ts";
 import { findTimingViolations } from "./timing-rules.ts";
@@ -53,6 +54,7 @@ const SITUATIONS = [
 ];
 /** A smaller sample is judged too, but is not expected to meet every situation. */
 const ORDERS_FOR_ALL_SITUATIONS = 90;
+const HELD_CALLS = ["call held by a gate", "call held by a pause"];
 const HAND_OVERS = ["started", "declined", "unknown"].map((outcome) => `hand-over ${outcome}`);
 
 /**
@@ -92,5 +94,20 @@ export function simulationContract(
       expect(required.filter((situation) => !occurred.has(situation))).toEqual([]);
     },
     sized(600_000, 3_600_000),
+  );
+
+  it.for(times(sized(1, 3 * scenarios), (at) => at + 1))(
+    "orders that wait at a closed gate or in a pause keep every guarantee (seed %i)",
+    { timeout: 600_000 },
+    async (seed) => {
+      const drawn = buildScenario(seed, 30);
+      const others = drawn.orders.slice(0, sized(6, Infinity));
+      const sagas = drawn.sagas.filter((saga) => others.some((order) => order.saga === saga));
+      const base = withDefinedSagas({ ...drawn, sagas, orders: others });
+      const scenario = withProviderOutages(sized(base, withForwardSagas(base, 1)), sized(8, 20));
+      const run = await simulate(scenario, await openBackend());
+      expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
+      if (seed === 1) expect(new Set(listOutageSituations(run))).toEqual(new Set(HELD_CALLS));
+    },
   );
 }

@@ -1,6 +1,7 @@
 import { applyRules, type Case, caseOf, isReceived, isSaga, itemsOf, type Rule } from "./case.ts";
 import { hasPassedPivot } from "./forward-rules.ts";
 import { stepNameOf } from "./project.ts";
+import { outagesHealByThemselves, pauseOf, pausesHoldCalls } from "./provider-outages.ts";
 import type { Request } from "./providers.ts";
 import { roundsWaitForTheirTimer } from "./round-rules.ts";
 import {
@@ -19,7 +20,9 @@ import type { Report } from "./world.ts";
 /** The minimum interval between log lines for the same failure: one minute, in ticks. */
 const LOG_THROTTLE_TICKS = 60_000 / TICK_MS;
 
-export interface TimedCase extends Case, Pick<Run, "published" | "log" | "healthyTicks"> {}
+export interface TimedCase
+  extends Case,
+    Pick<Run, "published" | "log" | "healthyTicks" | "scenario"> {}
 
 const AFTER_OPERATOR: readonly Rule<TimedCase>[] = [
   stepsRunInOrder,
@@ -41,6 +44,8 @@ export function findTimingViolations(run: Run): readonly string[] {
       .filter(({ level }) => level === "error")
       .map((line) => `log: ${JSON.stringify(line)}`),
     ...sharedLimitHolds(run),
+    ...pausesHoldCalls(run),
+    ...outagesHealByThemselves(run),
     ...applyRules(
       [noFalseAlarm, onlySentCallsTimeOut(run)],
       casesOf(run.beforeOperator),
@@ -50,9 +55,10 @@ export function findTimingViolations(run: Run): readonly string[] {
   ];
 }
 
-export function timedCaseOf({ published, log, healthyTicks }: Run, report: Report): TimedCase {
+export function timedCaseOf(run: Run, report: Report): TimedCase {
+  const { published, log, healthyTicks, scenario } = run;
   const own = published.filter(({ subject }) => subject === report.order.subject);
-  return { ...caseOf(report), published: own, log, healthyTicks };
+  return { ...caseOf(report), published: own, log, healthyTicks, scenario };
 }
 
 function* sharedLimitHolds({ requests }: Run): Iterable<string> {
@@ -62,15 +68,20 @@ function* sharedLimitHolds({ requests }: Run): Iterable<string> {
       yield `sharedLimitHolds: too many calls in tick ${tick}`;
 }
 
-/** Require an attempt that begins after the step's time for retries to be its last. That time starts before attempt 2. */
-function* retriesEndInTime({ order, requests }: TimedCase): Iterable<string> {
-  for (const { name, retryForMs = Infinity } of stepsOf(order.saga)) {
+/** Require an attempt that begins after the step's time for retries to be its last. That time starts before attempt 2, and stops during a pause. */
+function* retriesEndInTime({ order, requests, scenario }: TimedCase): Iterable<string> {
+  for (const step of stepsOf(order.saga)) {
+    const { name, retryForMs = Infinity } = step;
+    const { fromTick = 0, untilTick = 0 } = pauseOf(scenario, order, step) ?? {};
     const calls = requests.filter(
-      ({ step, isCompensation }) => step.name === name && !isCompensation,
+      (request) => request.step.name === name && !request.isCompensation,
     );
     let endTick = Infinity;
     for (const [at, { attempt, tick }] of calls.entries()) {
-      if (attempt <= 2) endTick = tick + retryForMs / TICK_MS;
+      if (attempt <= 2) {
+        endTick = tick + retryForMs / TICK_MS;
+        if (endTick >= fromTick && tick < untilTick) endTick += untilTick - fromTick;
+      }
       if (tick > endTick && Number(calls[at + 1]?.attempt) > attempt)
         yield `${name} was retried after tick ${tick}`;
     }
