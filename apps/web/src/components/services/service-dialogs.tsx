@@ -66,7 +66,7 @@ export function PauseDialog({ service, onClose }: ServiceDialogProps) {
 }
 
 export function ResumeDialog({ service, onClose }: ServiceDialogProps) {
-  const { project, target, name, waiting } = service;
+  const { project, target, name } = service;
   const onSuccess = useFinish(onClose);
   const resume = useMutation(useTRPC().services.resume.mutationOptions({ onSuccess }));
   return (
@@ -79,13 +79,15 @@ export function ResumeDialog({ service, onClose }: ServiceDialogProps) {
       onSubmit={() => resume.mutate({ project, name: target })}
     >
       <CurrentStatus service={service} />
-      <p>
-        {service.pause === null
-          ? "The pause has already ended."
-          : `New calls start at once, and waiting calls gradually. It has ${formatPlural(waiting, "waiting call")}.`}
-      </p>
+      <p>{service.pause === null ? "The pause has already ended." : resumeText(service)}</p>
     </FormDialog>
   );
+}
+
+function resumeText({ kind, waiting }: Service): string {
+  if (kind === "relay")
+    return `The relay continues in order, with ${formatPlural(waiting, "pending event")}.`;
+  return `New calls start at once, and waiting calls gradually. It has ${formatPlural(waiting, "waiting call")}.`;
 }
 
 function CurrentStatus({ service }: { readonly service: Service }) {

@@ -5,6 +5,7 @@ import type { Service } from "./use-services.ts";
 /** Whether a service is available; otherwise since when it has been failing, or who paused it and until when. */
 export function ServiceStatus({ service }: { readonly service: Service }) {
   if (service.status === "available") return <span className="text-ink-2">Available</span>;
+  if (service.status === "not-paused") return <span className="text-ink-2">Not paused</span>;
   const isPaused = service.status === "paused";
   return (
     <span className="flex flex-wrap items-center gap-x-2 gap-y-0.5">

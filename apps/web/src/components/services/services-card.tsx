@@ -29,25 +29,28 @@ export function ServicesCard({ machineId }: { readonly machineId?: string }) {
 
 function ServiceList({ services }: { readonly services: readonly Service[] }) {
   const [showsAll, setShowsAll] = useState(false);
-  const held = services.filter(({ status, waiting }) => status !== "available" || waiting > 0);
+  const count = (wanted: Service["status"]): string =>
+    formatCount(services.filter(({ status }) => status === wanted).length);
+  const held = services.filter(
+    ({ status, waiting }) => status === "paused" || status === "unavailable" || waiting > 0,
+  );
   // A row stays once it has been shown, because it may have the focus or an open dialog when its service recovers.
   const [shownKeys, setShownKeys] = useState<readonly string[]>([]);
   const newKeys = held.map(keyOf).filter((key) => !shownKeys.includes(key));
   if (newKeys.length > 0) setShownKeys([...shownKeys, ...newKeys]);
   const isLong = services.length > SHORT_LIST_MAX;
   const shown = services.filter((one) => showsAll || !isLong || shownKeys.includes(keyOf(one)));
-  const available = services.filter(({ status }) => status === "available").length;
   const hasProjects = new Set(services.map(({ project }) => project)).size > 1;
   const mayOperate = useHasPermission("operate");
   return (
     <Card label="Outages and pauses" className="flex flex-none flex-col overflow-hidden">
       <CardHeader
         title="Outages and pauses"
-        sub={`${formatCount(available)} of ${formatCount(services.length)} available`}
+        sub={`${count("unavailable")} unavailable, ${count("paused")} paused`}
       >
         {isLong && (
           <Button size="sm" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
-            {showsAll ? "Hide available services" : "Show all services"}
+            {showsAll ? "Show fewer services" : "Show all services"}
           </Button>
         )}
       </CardHeader>

@@ -57,7 +57,8 @@ export const servicesResume = defineCommand({
     const action = { name: args.NAME, project: options.project, reason: options.reason };
     const service = await withClient(invocation, (client) => client.resumeService(action));
     const { name, status, waiting } = service;
-    const still = status === "available" ? "" : `, but is still ${statusText(service)}`;
+    const isHeld = status === "paused" || status === "unavailable";
+    const still = isHeld ? `, but is still ${statusText(service)}` : "";
     const calls = waiting === 0 ? "" : `; it has ${plural(waiting, "waiting call")}`;
     output.result(service, `'${name}' was resumed${still}${calls}`);
   },
@@ -87,7 +88,7 @@ function statusText({ status, pause, outage, heldByLimit }: ServiceView): string
   if (heldByLimit !== null) return `${status} with its limit '${heldByLimit}'`;
   if (pause !== null)
     return `paused by ${pause.pausedBy} until ${pause.endsAt ? timeText(pause.endsAt) : "it is resumed"}`;
-  if (outage === null) return status;
+  if (outage === null) return status === "available" ? status : "not paused";
   const next = outage.nextAttemptAt ? `, next attempt at ${timeText(outage.nextAttemptAt)}` : "";
   return `unavailable since ${timeText(outage.since)}${next}`;
 }

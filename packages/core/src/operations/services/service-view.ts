@@ -8,8 +8,11 @@ export interface ServiceView {
   readonly name: string;
   /** Null for a limit or relay, which belongs to no single machine. */
   readonly machineId: string | null;
-  /** A step has the status of its named limit, unless it is paused itself. */
-  readonly status: "available" | "unavailable" | "paused";
+  /**
+   * A step has the status of its named limit, unless it is paused itself. A relay is `paused` or `not-paused`, because only
+   * the workers know whether its destination answers.
+   */
+  readonly status: "available" | "unavailable" | "paused" | "not-paused";
   /** The name of the limit that `status` comes from, if any. */
   readonly heldByLimit: string | null;
   readonly pause: {
@@ -20,7 +23,7 @@ export interface ServiceView {
   } | null;
   /** Set while a gate is closed. With several closed gates, such as one per key, it has the earliest times. */
   readonly outage: { readonly since: Date; readonly nextAttemptAt: Date | null } | null;
-  /** The calls, or a relay's deliveries, that wait for the end of a pause or outage. */
+  /** The calls that wait because of a pause or outage, or all pending deliveries of a relay. */
   readonly waiting: number;
 }
 

@@ -30,7 +30,7 @@ beforeAll(async () => {
   database = await openTestDatabase();
 });
 beforeEach(async () => {
-  for (const table of ["service_pause", "service_gate", "effect", "instance"])
+  for (const table of ["service_pause", "service_gate", "effect", "instance", "delivery"])
     await database.pool.query(`DELETE FROM sagascope.${table}`);
   await register(shop());
 });
@@ -85,7 +85,7 @@ describe("the list of services", () => {
   it("shows a closed gate with its waiting calls, also on the steps of a limit", async () => {
     const state = { closedAtMs: 60_000, nextProbeAtMs: 120_000 };
     await database.pool.query(
-      "INSERT INTO sagascope.service_gate (project, target, part, state) VALUES ('shop', 'limit:stripe', '', $1), ('shop', 'relay:orders', '', '{}')",
+      "INSERT INTO sagascope.service_gate (project, target, part, state) VALUES ('shop', 'limit:stripe', '', $1), ('shop', 'service:booking/hotel', '', '{}')",
       [state],
     );
     const call = { project: "shop", machineId: "booking", src: "pay" };
@@ -96,7 +96,7 @@ describe("the list of services", () => {
       /stripe +limit +2 +unavailable since 1970-01-01T00:01:00Z, next attempt at 1970-01-01T00:02:00Z/,
     );
     expect(stdout).toMatch(/booking\/pay +service +0 +unavailable with its limit 'stripe'/);
-    expect(stdout).toMatch(/orders +relay +0 +available/);
+    expect(stdout).toMatch(/booking\/hotel +service +0 +available/);
     expect((await cli("resume stripe")).stderr).toContain("continue by themselves");
   });
 });
@@ -128,7 +128,8 @@ describe("a pause", () => {
     await cli("pause orders --reason upgrade --until 2099-02-01T05:00+01:00");
     expect((await view("orders"))?.pause?.endsAt).toEqual(new Date(END));
     await database.pool.query("UPDATE sagascope.service_pause SET ends_at = now()");
-    expect(await view("orders")).toMatchObject({ status: "available", pause: null });
+    await publish(database.pool, "events", "sold", "o-1", {});
+    expect(await view("orders")).toMatchObject({ status: "not-paused", pause: null, waiting: 1 });
     expect((await cli("resume orders")).stderr).toContain("'orders' is not paused");
   });
 

@@ -1,7 +1,7 @@
 import type { ServiceView } from "../../../operations/services/service-view.ts";
 import type { Sql } from "../sql.ts";
 
-/** A relay's backlog is counted up to this number. */
+/** Relays' backlogs are counted among this many of the oldest deliveries, which bounds the cost. */
 const DELIVERIES_MAX = 100_000;
 
 /** SQL that is true if the row `p` of `service_pause` has not ended. */
@@ -25,6 +25,10 @@ const LIST_SERVICES = `
   calls AS (
     SELECT project, gate AS target, count(*)::int AS waiting FROM sagascope.effect
     WHERE gate IS NOT NULL AND status = 'pending' GROUP BY 1, 2),
+  deliveries AS MATERIALIZED (
+    SELECT project, 'relay:' || sink AS target, count(*)::int AS waiting
+    FROM (SELECT project, sink, kind FROM sagascope.delivery ORDER BY id LIMIT ${DELIVERIES_MAX}) oldest
+    WHERE kind = 'relay' GROUP BY 1, 2),
   targets AS (
     SELECT project, target FROM registered
     UNION SELECT project, limit_target FROM registered WHERE limit_target IS NOT NULL
@@ -34,11 +38,9 @@ const LIST_SERVICES = `
   SELECT project, target, p.reason, p.paused_by AS "pausedBy", p.paused_at AS "pausedAt", p.ends_at AS "endsAt",
          o.since_ms AS "sinceMs", o.next_ms AS "nextMs",
          ARRAY(SELECT limit_target FROM registered r WHERE (r.project, r.target) = (t.project, t.target)) AS limits,
-         CASE WHEN starts_with(target, 'relay:') AND (p.paused_at IS NOT NULL OR o.since_ms IS NOT NULL) THEN (
-           SELECT count(*)::int FROM (
-             SELECT FROM sagascope.delivery d
-             WHERE d.project = t.project AND d.sink = substring(t.target FROM ':(.*)') LIMIT ${DELIVERIES_MAX}) backlog
-         ) ELSE coalesce(c.waiting, 0) END AS waiting
+         coalesce(CASE WHEN starts_with(target, 'relay:') THEN (
+           SELECT d.waiting FROM deliveries d WHERE (d.project, d.target) = (t.project, t.target)
+         ) ELSE c.waiting END, 0) AS waiting
   FROM targets t LEFT JOIN pauses p USING (project, target) LEFT JOIN outages o USING (project, target)
   LEFT JOIN calls c USING (project, target)
   ORDER BY project, substring(target FROM ':(.*)') COLLATE "C", target`;
@@ -83,8 +85,10 @@ function viewOf(row: Row): ServiceView {
     sinceMs === null
       ? null
       : { since: new Date(sinceMs), nextAttemptAt: nextMs === null ? null : new Date(nextMs) };
-  const status = pause ? "paused" : outage ? "unavailable" : "available";
-  return { project, target, ...partsOf(target), status, heldByLimit: null, pause, outage, waiting };
+  const parts = partsOf(target);
+  const usual = parts.kind === "relay" ? "not-paused" : "available";
+  const status = pause ? "paused" : outage ? "unavailable" : usual;
+  return { project, target, ...parts, status, heldByLimit: null, pause, outage, waiting };
 }
 
 function partsOf(target: string): Pick<ServiceView, "kind" | "name" | "machineId"> {

@@ -98,5 +98,5 @@ async function finish(
   );
   await appendAudit(sql, [entry]);
   // A service that a deploy has removed is listed only while it is paused.
-  return after ?? { ...before, status: "available", pause: null };
+  return after ?? { ...before, status: "not-paused", pause: null };
 }
