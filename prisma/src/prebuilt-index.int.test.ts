@@ -20,6 +20,21 @@ const MIGRATIONS = [
     index: "effect_action_idx",
     undo: "DROP INDEX sagascope.effect_action_idx",
   },
+  {
+    migration: "gate_index",
+    index: "effect_gate_idx",
+    undo: "DROP INDEX sagascope.effect_gate_idx",
+  },
+  {
+    migration: "priority_indexes",
+    index: "effect_priority_idx",
+    undo: "DROP INDEX sagascope.effect_priority_idx",
+  },
+  {
+    migration: "parked_index",
+    index: "effect_parked_idx",
+    undo: "DROP INDEX sagascope.effect_parked_idx",
+  },
 ];
 
 it.each(
