@@ -132,13 +132,17 @@ describe("Retry-After", () => {
     expect((await run("a saga step", asking(options))).times).toEqual([0, waitMs]);
   });
 
-  it("never shortens the backoff of a retry in a chart", async () => {
+  it.each([
+    ["a header does not shorten", { retryAfter: "0" }, 100],
+    ["the step's own delay replaces", { retryAfterMs: 30 }, 30],
+  ])("%s the backoff of a retry in a chart", async (_what, options, waitMs) => {
     const place = "a step whose retries are in its chart";
-    const { times } = await run(
+    const { bench, times } = await run(
       place,
-      asking(() => ({ retryAfter: "0" })),
+      asking(() => options),
     );
-    expect(times).toEqual([0, 100]);
+    expect(times).toEqual([0, waitMs]);
+    await assertReplayConsistent(bench, "order", "o-1");
   });
 
   it("does not delay the failure of a step that has no attempt left", async () => {

@@ -1,6 +1,10 @@
 import { expect, it, onTestFinished } from "vitest";
+import { preparePreview } from "../../../packages/core/src/operations/preview/prepare-preview.ts";
+import { previewHistory } from "../../../packages/core/src/operations/preview/preview-history.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
+import { postgresPreviewSource } from "../../../packages/core/src/stores/postgres/preview/postgres-preview-source.ts";
+import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
 import { createTestDatabase } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import {
   eventually,
@@ -43,8 +47,15 @@ it("on PostgreSQL, cancelAfterMs counts the time that a start waited for a worke
       "SELECT subject, ceil(extract(epoch FROM due_at - now()) / 300)::int * 5 AS minutes FROM sagascope.timer",
     ),
   ).toEqual([{ subject: "waited", minutes: 20 }]);
+  const preview = async () => {
+    const source = postgresPreviewSource(fromPgPool(pool), "shop");
+    return (await previewHistory(await preparePreview(project, source), { periodMs: HOUR_MS }))
+      .report;
+  };
+  expect((await preview()).groups).toEqual([]);
   await pool.query("UPDATE sagascope.timer SET due_at = now()");
   await eventually("the other order", async () => (await cancelled()) === 2);
+  expect(await preview()).toMatchObject({ groups: [], steps: { notEvaluated: 0 } });
   expect({ calls, books: books() }).toEqual({ calls: ["reserve"], books: [] });
   expect(
     await rows("SELECT FROM sagascope.dead_letter UNION ALL SELECT FROM sagascope.timer"),

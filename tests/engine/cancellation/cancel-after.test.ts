@@ -7,7 +7,8 @@ import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/sag
 import { createMemoryEngine } from "../../../packages/core/src/testing/kit/memory-engine.ts";
 import { assertReplayConsistent } from "../../../packages/core/src/testing/kit/replay-instance.ts";
 import type { SimulatedClock } from "../../../packages/core/src/testing/kit/simulated-clock.ts";
-import { createProviders, HOUR_MS, refusal } from "../sagas/forward-shop.ts";
+import { verifyProject } from "../../../packages/core/src/verify/verify-project.ts";
+import { createProviders, HOUR_MS, outage, refusal } from "../sagas/forward-shop.ts";
 
 const MINUTE_MS = 60_000;
 const OPTIONS = { cancelAfterMs: HOUR_MS };
@@ -252,6 +253,34 @@ describe("a saga with cancelAfterMs", () => {
     );
     expect(await order.statusAfter(HOUR_MS + MINUTE_MS)).toBe("compensated");
     expect(order.books()).toEqual([]);
+  });
+
+  it("is cancelled while its call waits out an outage, and sends nothing further", async () => {
+    const order = await startOrder(awaitingPayment());
+    order.errors.set("charge", outage);
+    await order.pay();
+    expect(await order.statusAfter(HOUR_MS)).toBe("cancelled");
+    const attempts = order.calls.filter((name) => name === "charge").length;
+    order.errors.clear();
+    await order.advance(HOUR_MS);
+    expect(order.books()).toEqual([]);
+    expect(await order.reported()).toEqual([]);
+    expect((await order.client.get("order", "o-1"))?.ledger?.at(-1)).toMatchObject({ attempts });
+  });
+
+  it("gets no finding from verify that it would not get without the option", () => {
+    const findingsOf = (options: object) => {
+      const { undoable, final } = createProviders();
+      const order = defineSaga("order", options)
+        .step("reserve", undoable("reserve"))
+        .step("charge", { ...final("charge"), pivot: true })
+        .step("ship", final("ship"));
+      const [verified] = verifyProject(
+        defineProject({ name: "shop", machines: [order.machine()] }),
+      );
+      return verified?.findings.map(({ message }) => message);
+    };
+    expect(findingsOf(OPTIONS)).toEqual(findingsOf({}));
   });
 
   it("has the same chart as without the option", () => {

@@ -117,6 +117,27 @@ it("an order that could not connect all weekend survives a lost response after i
   expect((await engine.client.get("order", "o-1"))?.shownStatus).toBe("completed");
 });
 
+it("a call that cannot connect for longer than its key's lifetime waits at its gate, and survives a lost response", async () => {
+  const errors = [lostAnswer];
+  let isDown = true;
+  const order = defineSaga("order")
+    .step("charge", {
+      async invoke() {
+        const error = isDown ? outage : errors.shift();
+        if (error) throw error;
+      },
+      keyLifetimeMs: 10 * MINUTE_MS,
+    })
+    .machine();
+  const engine = createMemoryEngine(defineProject({ name: "shop", machines: [order] }));
+  await engine.client.start("order", "o-1", {});
+  await engine.advance(HOUR_MS / 2);
+  isDown = false;
+  await engine.advance(HOUR_MS);
+  expect((await engine.client.get("order", "o-1"))?.shownStatus).toBe("completed");
+  expect(await engine.inspect.letters()).toEqual([]);
+});
+
 it("the ledger does not count the attempt that a cancellation ends during its backoff", async () => {
   const order = defineSaga("order")
     .step("charge", { invoke: () => Promise.reject(lostAnswer), retry: retryEvery(MINUTE_MS, 5) })

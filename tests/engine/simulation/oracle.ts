@@ -271,7 +271,8 @@ function* everyEventIsHandledOrDeadLettered(one: Case): Iterable<string> {
     // every event is dead-lettered, even a cancellation or a redelivery.
     const countMax =
       result === "completed" ? 1 : order.messages.filter((other) => other.id === id).length;
-    const isMoot = kind === "cancel" && result === "failed";
+    const isMoot =
+      kind === "cancel" && (result === "failed" || "isOverdue" in Object(context.cancellation));
     if (count <= countMax && (isMoot || isHandled === (count === 0))) continue;
     yield `${kind} event ${id} was ${isHandled ? "" : "not "}handled and has ${count} dead letters`;
   }

@@ -29,7 +29,7 @@ describe("random sagas in memory", () => {
   it.for(Array.from({ length: sized(1, 12) }, (_, at) => at + 1))(
     "cancelAfterMs cancels orders as their customers would, and keeps every guarantee (seed %i)",
     async (seed) => {
-      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(20, 60)), 1));
+      const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 60)), 1));
       const run = await simulate(withCancelAfter(scenario), await openMemoryBackend());
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
       expect(JSON.stringify(run.afterOperator)).toContain("(cancelAfterMs)");

@@ -62,6 +62,8 @@ export interface ErrorFacts {
   readonly nonRetryable?: true;
   /** The delay that the service asked for before its next attempt. */
   readonly retryAfterMs?: number;
+  /** Set if the error shows an outage, as a `Retry-After` header does. A chart receives it only with `retryAfterMs`. */
+  readonly isOutage?: true | undefined;
   /** Whether the call was stopped because another step of its `parallel` group had failed. */
   readonly isStopped?: boolean;
   /** Whether the call's key is proven to have had no effect. */
@@ -94,6 +96,7 @@ export function serviceFailed(ref: string, error: ErrorFacts): EngineEvent {
     ...(code === undefined ? {} : { code }),
     ...(nonRetryable ? { nonRetryable } : {}),
     ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
+    ...(retryAfterMs !== undefined && error.isOutage && { isOutage: true as const }),
     ...(error.isStopped && { isStopped: true }),
     ...(error.isKeyRefused && { isKeyRefused: true }),
     ...(child?.failure && { child: child.failure }),

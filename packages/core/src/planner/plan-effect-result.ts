@@ -102,7 +102,7 @@ function failedPlan(
   if (runtime.saga === undefined && error instanceof KeyExpiredError)
     return deadLetterCallPlan(env, work, runtime, instance, error);
   const { earlier, record } = errorsOf(env, work, declared, error);
-  const { name, message, code, retryAfterMs, child, isKeyRefused } = record;
+  const { name, message, code, retryAfterMs, isOutage, child, isKeyRefused } = record;
   const goesOn = declared && survivesFailure(runtime, declared, instance, { error, isKeyRefused });
   if (!goesOn && (declared?.isAfterPivot || !handlesError(runtime, effect)))
     return deadLetterCallPlan(
@@ -119,6 +119,7 @@ function failedPlan(
     message,
     code,
     retryAfterMs,
+    isOutage,
     child,
     isKeyRefused,
     ...(endsAttempts(error) ? { nonRetryable: true } : {}),

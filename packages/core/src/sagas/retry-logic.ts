@@ -16,8 +16,8 @@ export interface RetryNames {
  * Express a retry policy as chart logic. `<prefix>Bump` counts a failure, `<prefix>CanRetry` checks whether an attempt
  * is left, `<prefix>Delay` is the backoff before it, or 0 if there is none, and `<prefix>Reset` clears the count and the error after a
  * success. With `decorrelated` jitter, the previous delay is kept in the context field `<counter>_delay_ms`. A
- * non-retryable error sets `<counter>_final`, which ends the retries without a delay. An error with `retryAfterMs` can only
- * lengthen the delay before the next attempt. With `maxElapsedMs`, `<counter>_since` holds the time of the first failure.
+ * non-retryable error sets `<counter>_final`, which ends the retries without a delay. An error with `retryAfterMs` sets
+ * the delay before the next attempt, but only lengthens it if the error shows an outage. With `maxElapsedMs`, `<counter>_since` holds the time of the first failure.
  *
  * Unless the policy has its own `rng`, the jitter is derived from the context. This keeps the step pure and lets a dry
  * run show the real delay, while still spreading out instances.
@@ -73,12 +73,12 @@ export function retryLogic(policy: RetryPolicy, { prefix, counter }: RetryNames)
     delays: {
       [`${prefix}Delay`]: (args) => {
         if (!canRetry(args)) return 0;
-        const askedMs: unknown = args.event?.error?.retryAfterMs;
+        const { retryAfterMs: askedMs, isOutage } = args.event?.error ?? {};
+        if (typeof askedMs === "number" && !isOutage) return askedMs;
         const backoffMs = isDecorrelated
           ? (args.context[delayField] ?? policy.baseMs)
           : delayMs(args);
-        const ownMs = Math.min(backoffMs, leftMs(args));
-        return typeof askedMs === "number" ? Math.max(askedMs, ownMs) : ownMs;
+        return Math.max(askedMs ?? 0, Math.min(backoffMs, leftMs(args)));
       },
     },
     waits: {

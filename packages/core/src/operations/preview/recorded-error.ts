@@ -1,4 +1,5 @@
 import type { ErrorRecord } from "../../dead-letters/letter.ts";
+import { RetryAfterError } from "../../kernel/retry-errors.ts";
 
 const RECORDED_FIELDS: readonly PropertyKey[] = [
   "name",
@@ -15,10 +16,16 @@ export function errorFrom({
   message,
   code,
   retryAfterMs,
+  isOutage,
   causes = [],
-}: Pick<ErrorRecord, "name" | "message" | "code" | "retryAfterMs" | "causes">): Error {
+}: Pick<ErrorRecord, "name" | "message" | "code" | "retryAfterMs" | "isOutage" | "causes">): Error {
   const [cause, ...rest] = causes;
-  const error = new Error(message, cause && { cause: errorFrom({ ...cause, causes: rest }) });
+  const options = cause && { cause: errorFrom({ ...cause, causes: rest }) };
+  // The delay of an outage must again count as a header's, which cannot shorten a backoff.
+  const error: Error =
+    isOutage && retryAfterMs !== undefined
+      ? new RetryAfterError(message, { ...options, retryAfter: retryAfterMs / 1_000 })
+      : new Error(message, options);
   if (name !== error.name) error.name = name;
   if (retryAfterMs !== undefined) Object.assign(error, { retryAfterMs });
   // Codes are recorded as text, so convert a numeric code back to a number.
