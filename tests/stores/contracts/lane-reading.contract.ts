@@ -93,7 +93,9 @@ export function laneReadingContract(options: EngineContractOptions): void {
         limit: 100,
       });
 
-      expect(some).toEqual(all.filter((delivery) => delivery.fence.shard === fence.shard));
+      const own = all.filter((delivery) => delivery.fence.shard === fence.shard);
+      // The wait grows between the two reads.
+      expect(some).toEqual(own.map((delivery) => ({ ...delivery, waitedMs: expect.any(Number) })));
       expect(bench().fences).toContainEqual(fence);
       expect(await read({ limit: 0 })).toEqual([]);
     });
