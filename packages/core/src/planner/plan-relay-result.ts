@@ -32,16 +32,23 @@ export function planRelayResult(
     return { outcome: "held", why: error.message, isElsewhere: true };
   }
   const settled = settleFailure(error, delivery.attempts, env.relayAttemptsMax(delivery.sink));
-  if (settled.action === "hold")
+  const failure = classifySendFailure(error, env.clock.now());
+  if (settled.action === "hold" && requestedWaitMs(failure) === 0)
     return { outcome: "held", why: `the destination of relay '${delivery.sink}' is unavailable` };
   const record = toErrorRecord(error, {
-    attempt: settled.attempts,
+    attempt: delivery.attempts + 1,
     at: env.clock.now(),
     source: delivery.sink,
     scrub: (text) => env.capture.scrub(text, delivery.sink, wireOf(delivery.envelope)),
   });
+  if (settled.action === "hold") {
+    // A delay that the destination has requested is stored, so that the next worker obeys it too.
+    const { attempts, errors } = delivery;
+    const delayMs = requestedWaitMs(failure);
+    const retry = { ...done, kind: "delivery-retry" as const, attempts, delayMs, errors };
+    return { outcome: "retry", error: record, commit: settleOnly(lane, [retry]) };
+  }
   const errors = [...delivery.errors, record];
-  const failure = classifySendFailure(error, env.clock.now());
   if (settled.action === "retry" && failure.kind !== "rejected") {
     const delayMs = Math.max(
       env.retryDelayMs(settled.attempts),

@@ -65,10 +65,18 @@ export interface EngineParts {
  */
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { project, stores, keys, logger } = options;
-  const canKeepEvents = (): boolean => stores.canKeepEvents();
-  const env = { ...createPlanEnvironment(options, stores.charts), canKeepEvents };
+  const isReleaseRequired = (): boolean => stores.isReleaseRequired();
+  const env = {
+    ...createPlanEnvironment(options, stores.charts),
+    canKeepEvents: isReleaseRequired,
+  };
   const nowMs = (): number => env.clock.now().getTime();
-  const gates = createGateKeeper({ store: stores.gates, isEnabled: canKeepEvents, nowMs, logger });
+  const gates = createGateKeeper({
+    store: stores.gates,
+    isEnabled: isReleaseRequired,
+    nowMs,
+    logger,
+  });
   const isRelayPaused = (name: string): boolean => gates.isPaused(relayTarget(name));
   const relays = new Map(
     project.relays?.map((relay) => [
