@@ -666,7 +666,7 @@ export { listSubjectsOfId } from "./stores/postgres/subjects/list-subjects-of-id
 export { readRepairWithAftermath } from "./stores/postgres/subjects/read-aftermath.ts";
 export { readRepairResult } from "./stores/postgres/subjects/read-repair-result.ts";
 export { countDueTimers, type DueTimers } from "./stores/postgres/timers/count-due-timers.ts";
-export { HOLD_KEY_PREFIX } from "./stores/postgres/timers/timer-holds.ts";
+export { HOLD_KEY_PREFIX, hasHeldTimerSql } from "./stores/postgres/timers/timer-holds.ts";
 export { indexOrders } from "./stores/postgres/traffic/index-orders.ts";
 export { hasOpenOrders, listOrdersInProgress } from "./stores/postgres/traffic/list-open-orders.ts";
 export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";

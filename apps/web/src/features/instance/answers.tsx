@@ -278,6 +278,12 @@ function blockingCall(call: Call, now: Date): Omit<Answer, "question"> {
 
 /** The "Waiting for" answer when no call is open: the instance waits for an external event or a timer. */
 function awaitedEventOrTimer({ instance, reachability, chart }: Moment): Omit<Answer, "question"> {
+  if (instance.hasHeldTimer)
+    return {
+      answer: "an intake that is behind",
+      detail: "Its timer is due, but the intake may still deliver an event that prevents it.",
+      tone: "amber",
+    };
   const events = reachability.possibleNext.filter(({ kind }) => kind === "event");
   const names = joinOr([...new Set(events.map(({ event }) => event))]);
   const [timer] = instance.timers;

@@ -38,6 +38,19 @@ describe("TimersCard", () => {
     expect(words).not.toContain("No timers");
   });
 
+  it("says that due timers wait for an intake", () => {
+    const chart = parseChart({ id: "fulfil", initial: "reserve", states: { reserve: {} } });
+    const instance = makeInstance({ revision: 1, hasHeldTimer: true });
+    const history = { steps: [makeStep(1)] };
+    render(
+      <TimersCard moment={buildMoment(instance, makeDrawnChart({ chart }), history, undefined)} />,
+    );
+
+    expect(screen.getByRole("region", { name: "Timers" }).textContent).toContain(
+      "wait for an intake that is behind",
+    );
+  });
+
   it("shows the recorded due time of a named delay at a past step", () => {
     const timer = { ref: "t", label: "after.patience", state: "reserve", revision: 1 };
     const words = cardTextAtPastStep([{ ...timer, scheduledAt: at(10), dueAt: at(47) }]);

@@ -14,7 +14,7 @@ type Timer = Instance["timers"][number];
 /** The running timers with their remaining time or, for a past step, the timers that were running then. */
 export function TimersCard({ moment }: { readonly moment: Moment }) {
   if (!moment.isLive) return <PastTimersCard moment={moment} />;
-  const { timers, moreTimers, pausedTimers, status } = moment.instance;
+  const { timers, moreTimers, pausedTimers, hasHeldTimer, status } = moment.instance;
   const counts = [
     ...(timers.length > 0 ? [`${timers.length}${moreTimers ? "+" : ""} running`] : []),
     ...(pausedTimers.length > 0 ? [`${pausedTimers.length} paused`] : []),
@@ -23,6 +23,11 @@ export function TimersCard({ moment }: { readonly moment: Moment }) {
     <Card label="Timers" className="flex min-h-0 flex-col overflow-hidden">
       <CardHeader title="Timers" sub={counts.join(", ") || undefined} />
       <ScrollArea className="min-h-0 flex-1 overflow-y-auto">
+        {hasHeldTimer && (
+          <p className="border-line border-b px-3.5 py-2.5 text-12 text-ink-3">
+            Timers that are due wait for an intake that is behind. A cancellation does not wait.
+          </p>
+        )}
         {timers.map((timer) => (
           <TimerRow key={timer.ref} timer={timer} />
         ))}

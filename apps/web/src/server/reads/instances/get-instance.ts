@@ -3,6 +3,7 @@ import {
   CANCEL_AFTER_TIMER,
   deferredEventsOf,
   findInstance,
+  hasHeldTimerSql,
   heldBecause,
   KEPT_TIMER_EVENT,
   PAUSED_DUE_AT,
@@ -82,6 +83,8 @@ export interface InstanceView {
   /** The timers that are due first; `moreTimers` if there are more. */
   readonly timers: readonly TimerView[];
   readonly moreTimers: boolean;
+  /** Set if the timers that are due wait for an intake. */
+  readonly hasHeldTimer?: true;
   /** The timeouts of steps whose calls wait in the queue of a limited service. */
   readonly pausedTimers: readonly Pick<TimerView, "ref" | "label" | "state">[];
   /** The first dead letters of this instance and its conversation; `moreLetters` if there are more. */
@@ -182,7 +185,7 @@ export async function getInstance(
     phaseDetail: phaseDetailOf(row, saga && hasAcceptedCancellation(snapshot)),
     stepRemainders: saga && (await readStepRemainders(prisma, saga, row)),
     attention: attentionOf(facts, readAt),
-    heldBecause: await findHeldBecause(prisma, row),
+    ...(await readHolds(prisma, row)),
     ...waitingEventsOf(snapshot as JsonValue),
     parent: related(parent),
     children: listChildMachines(snapshot, redaction.of(machineId)),
@@ -215,15 +218,19 @@ async function countEnvelopes(prisma: PrismaClient, scope: ConversationScope): P
   return count;
 }
 
-const HELD = `SELECT ${heldBecause("i")} AS why FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
+const HELD = `SELECT ${heldBecause("i")} AS why, ${hasHeldTimerSql("i")} AS "hasHeldTimer" FROM sagascope.instance i WHERE i.machine_id = $1 AND i.subject = $2`;
 
-async function findHeldBecause(
+async function readHolds(
   prisma: PrismaClient,
   { machineId, subject, status }: Pick<InstanceView, "machineId" | "subject" | "status">,
-): Promise<string | undefined> {
-  if (status !== "active") return undefined;
-  const [row] = await prisma.$queryRawUnsafe<{ why: string | null }[]>(HELD, machineId, subject);
-  return row?.why ?? undefined;
+): Promise<Pick<InstanceView, "heldBecause" | "hasHeldTimer">> {
+  if (status !== "active") return { heldBecause: undefined };
+  const [row] = await prisma.$queryRawUnsafe<{ why: string | null; hasHeldTimer: boolean }[]>(
+    HELD,
+    machineId,
+    subject,
+  );
+  return { heldBecause: row?.why ?? undefined, ...(row?.hasHeldTimer && { hasHeldTimer: true }) };
 }
 
 function newerVersion(
