@@ -7,6 +7,7 @@ import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { findShownLetter } from "../../../packages/core/src/stores/postgres/dead-letters/show-letter.ts";
 import { readIncidents } from "../../../packages/core/src/stores/postgres/incidents/read-incidents.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
+import { createProvider, orderOf, startOrder, WAIT_MS } from "../missed-events/payment-shop.ts";
 import { openShop } from "../pending/shop.ts";
 import { openPostgresBackend } from "../simulation/postgres-backend.ts";
 import { openPayouts } from "./second-starts.contract.ts";
@@ -179,6 +180,69 @@ it.each([
     });
   },
 );
+
+it.each([
+  ["with a compensation", "p-1", true],
+  ["without a compensation", "p-1", true],
+  ["with a compensation", "p-2", false],
+])(
+  "connects a payment without an id before the start with a late one, for a wait %s: %s",
+  async (wait, late, isEqual) => {
+    const { backend } = await open();
+    const options = wait.startsWith("without") ? { wait: { compensate: undefined } } : {};
+    const shop = await openShop(backend, orderOf(createProvider(), options));
+    const pay = async (payment: string) => {
+      await shop.client.send("order", "o-1", { type: "PAID", payment }).catch(() => undefined);
+      await shop.pass();
+    };
+    await pay("p-1");
+    await shop.start();
+    await shop.pass(2 * HOUR_MS);
+    await pay(late);
+
+    const letters = await backend.openLetters();
+    expect(letters).toHaveLength(2);
+    for (const { id } of letters) {
+      const letter = await findShownLetter(fromPgPool(backend.pool), id);
+      const text = letter ? adviceText(adviseOn(letter, letter.standing)) : "";
+      expect(text.includes("Another dead letter"), text).toBe(isEqual);
+      if (isEqual) expect(text).not.toContain("not a repeat");
+    }
+    const { summary = "" } = (await backend.diagnose("o-1")).diagnosis ?? {};
+    expect(summary.includes("Another dead letter"), summary).toBe(isEqual && !options.wait);
+  },
+);
+
+it.each([
+  ["missed by the restarted saga", false],
+  ["unused, before the saga was restarted", true],
+])(
+  "offers no replay of a copy of a refunded payment that was %s",
+  async (_how, isBeforeRestart) => {
+    const { backend } = await open();
+    const provider = createProvider();
+    provider.faults.set("ship", "refused");
+    const shop = await startOrder(backend, orderOf(provider));
+    await shop.pay("p-1");
+    if (isBeforeRestart) await shop.pay("p-1", "sent again");
+    await shop.operate({ kind: "restart" });
+    if (!isBeforeRestart) await shop.pass(WAIT_MS).then(() => shop.pay("p-1", "sent again"));
+
+    const { summary, causes = [] } = (await backend.diagnose("o-1")).diagnosis ?? {};
+    expect(causes.flatMap(({ actions }) => actions.map(({ kind }) => kind))).toEqual(["resolve"]);
+    expect(summary).toContain("may be a repeat");
+    expect((await shop.onLetter("replay")).refusals).toHaveLength(1);
+  },
+);
+
+it("offers to refund an early payment that its failed saga never took", async () => {
+  const { backend } = await open();
+  const shop = await startOrder(backend, orderOf(createProvider(), { hasApproval: true }));
+  await shop.pay("p-1");
+  await shop.send({ type: "DENIED" });
+  const { summary, causes = [] } = (await backend.diagnose("o-1")).diagnosis ?? {};
+  expect([causes[0]?.actions[0]?.kind, summary?.includes("repeat")]).toEqual(["replay", false]);
+});
 
 it("warns everywhere that cancelling a paused order leaves its doubtful charge", async () => {
   const { backend, read } = await open();

@@ -1,4 +1,5 @@
 import { expect, it, vi } from "vitest";
+import { assign } from "xstate";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
 import { createProvider, orderOf, startOrder, WAIT_MS } from "./payment-shop.ts";
@@ -115,6 +116,32 @@ export function missedEventsContract(open: () => Promise<Backend>): void {
     ).toContainEqual(expect.stringContaining("does not deliver again"));
     await shop.send({ type: "APPROVED" });
     expect([provider.refunded(), await shop.state()]).toEqual([["p-1"], { steps: "payment" }]);
+  });
+
+  it.for([
+    ["was never used", "DENIED"],
+    ["made its transition throw", "APPROVED"],
+  ] as const)("a rewound chart does not use a deferred payment that %s", async ([, type]) => {
+    let isFixed = false;
+    const book = assign(() => {
+      if (!isFixed) throw new Error("a bug");
+      return {};
+    });
+    const states = {
+      review: { meta: { defer: ["PAID"] }, on: { APPROVED: "open", DENIED: "closed" } },
+      open: { on: { PAID: { target: "closed", actions: "book" } } },
+      closed: { type: "final" },
+    };
+    const chart = { id: "order", context: { input: null }, initial: "review", states };
+    const shop = await startOrder(await open(), { chart, logic: { actions: { book } } });
+    await shop.pay("p-1");
+    await shop.send({ type });
+    expect(await shop.letters()).toHaveLength(1);
+    await shop.onLetter("resolve");
+    isFixed = true;
+    expect(await shop.operate({ kind: "rewind", revision: 2 })).toMatchObject({ refusals: [] });
+    await shop.send({ type: "APPROVED" });
+    expect(await shop.state()).toBe("open");
   });
 
   it("a saga that continued after the timeout reports the payment while it runs", async () => {

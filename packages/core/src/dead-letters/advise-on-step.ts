@@ -3,6 +3,9 @@
 import { ANSWERS, type Answer } from "./answer.ts";
 import type { StepProblem } from "./step-problem.ts";
 
+export const EQUAL_LETTER_NOTE =
+  "Another dead letter of this instance has an equal event, and no id tells the two apart. Unless the sender intended two events, refund or otherwise handle only one of them.";
+
 /** A step's problem, with the facts of its saga that the advice depends on. A fact that the caller does not know is left out. */
 export type AdvisedStep<Kind = StepProblem["kind"], Problem = StepProblem> = Problem extends {
   readonly kind: Kind;
@@ -250,6 +253,7 @@ function onUnknownOutcome(step: AdvisedStep<"unknown-outcome">): StepAdvice {
       ? "An event with equal data has been taken or undone, so this one may be a repeat. If it is not, force a replay to undo it."
       : step.isDuplicate &&
           `The step has also ${step.isMissed ? "taken another event" : "run under another key"}, so this effect would be a duplicate.`,
+    step.hasEqualLetter && EQUAL_LETTER_NOTE,
     compensation === "sent" && "Its compensation was sent, so wait for the reply.",
   );
   const advise = (...actions: AdvisedAction[]): StepAdvice => ({ situation, notes, actions });

@@ -4,6 +4,7 @@ import {
   type AdvisedAction,
   type AdvisedStep,
   adviseOnStep,
+  EQUAL_LETTER_NOTE,
   type StepAdvice,
 } from "./advise-on-step.ts";
 import type { DeadLetterReason } from "./letter.ts";
@@ -16,10 +17,11 @@ export interface LetterStanding {
   /** The states that take the event. For `later`, only those that the instance can still reach. */
   readonly takenIn?: readonly string[];
   /**
-   * For an event that is `past`: the events of its type that the instance has taken, compared by their data. `mixed` is for a
-   * group whose members differ or were not all compared. Absent if the stored events do not decide it.
+   * For an event that is `past`, or that a wait would compensate: the events of its type that the instance has taken, compared by
+   * their data. `reported` if none is equal, but another dead letter may hold the same event. `mixed` is for a group whose members
+   * differ or were not all compared. Absent if the stored events do not decide it.
    */
-  readonly earlierEvents?: "equal" | "different" | "none" | "mixed" | undefined;
+  readonly earlierEvents?: "equal" | "reported" | "different" | "none" | "mixed" | undefined;
 }
 
 /** A paused step that may have taken effect, with the idempotency key or request id that its service knows it by. */
@@ -85,6 +87,7 @@ const BY_HAND = "first handle it by hand, for example by refunding a payment";
 const BEFORE_DISCARDING = {
   equal:
     "The instance has already taken an event of this type with equal data. So this is a repeat and needs no handling, unless the producer intended two events.",
+  reported: EQUAL_LETTER_NOTE,
   different: `The instance has taken an event of this type, but with other data. So this is not a repeat: ${BY_HAND}.`,
   none: `The instance has taken no event of this type. So this is not a repeat: ${BY_HAND}.`,
   mixed: `The page of each dead letter says whether it repeats an event that its instance has taken. If it does not, ${BY_HAND}.`,
@@ -131,6 +134,11 @@ function mistimed(
   const { kind, hasEnded, takenIn = [] } = standing;
   const [head, states] = [`${eventName} ${arrival}`, takenIn.join(" or ")];
   const actions = { replay: "Replay to deliver it.", resolve: "" };
+  if (kind === "ready" && standing.earlierEvents === "equal")
+    return {
+      situation: `${head}, and may be a repeat of an event that the saga has taken or compensated`,
+      actions: { resolve: "Force a replay only if its sender intended two events." },
+    };
   if (kind === "ready") return { situation: `${head}, and can be replayed now`, actions };
   if (kind === "missing") {
     const situation = `${eventName} has no instance, and cannot start one`;
@@ -281,7 +289,7 @@ export const REASON_TEXTS = {
     replay: "a replay runs the step's compensation, if it has one, and does not retry the call",
     resolving:
       "does not run the step's compensation, if it has one, but the instance stops showing an unknown outcome: resolve only if the call had no effect, or you have dealt with its effect",
-    advise({ errors, hasSucceeded, step, isMachineCall }) {
+    advise({ errors, hasSucceeded, step, isMachineCall }, { earlierEvents }) {
       const name = errors?.at(-1)?.name;
       const undo = isMachineCall || step?.hasCompensation === false ? "none" : "available";
       return adviseOnStep({
@@ -290,6 +298,7 @@ export const REASON_TEXTS = {
         hasSucceeded: hasSucceeded || name === "LateSuccess" || undefined,
         isCompensation: step?.isCompensation,
         isWanted: true,
+        hasEqualLetter: earlierEvents === "reported" || undefined,
       });
     },
   },

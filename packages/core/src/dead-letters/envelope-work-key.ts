@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Envelope } from "../envelope/envelope.ts";
+import { UNUSED_EVENT_SOURCE } from "../envelope/event-names.ts";
 
 /** Enough hex digits to distinguish the sources of one id, while keeping the key short enough for an index. */
 const SOURCE_DIGITS = 16;
@@ -9,9 +10,15 @@ const SOURCE_DIGITS = 16;
  * (CloudEvents 1.0, 3.1.1).
  */
 export function envelopeWorkKey({ id, source }: Pick<Envelope, "id" | "source">): string {
-  const digest = createHash("sha256").update(source).digest("hex");
-  return `envelope:${id}@${digest.slice(0, SOURCE_DIGITS)}`;
+  return `envelope:${id}${sourceSuffixOf(source)}`;
 }
+
+function sourceSuffixOf(source: string): string {
+  return `@${createHash("sha256").update(source).digest("hex").slice(0, SOURCE_DIGITS)}`;
+}
+
+/** The end of the work key of every deferred or kept event that its instance has reported, whatever the reason. */
+export const WAITING_EVENT_SUFFIX: string = sourceSuffixOf(UNUSED_EVENT_SOURCE);
 
 /**
  * A work key that also includes the subject, because clients may reuse one event id for several instances. The first

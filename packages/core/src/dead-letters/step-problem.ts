@@ -59,6 +59,8 @@ interface UnknownOutcome {
   readonly isMissed?: true | undefined;
   /** With `isMissed`: an event with equal data has been taken or undone, so that only a forced replay compensates this one. */
   readonly mayBeRepeat?: true | undefined;
+  /** With `isMissed`: another dead letter may hold the same event. */
+  readonly hasEqualLetter?: true | undefined;
   /** Set if a restart kept the step, and the new run went on without it. */
   readonly isUnused?: true | undefined;
   /** Set while its provider may still finish the step or its compensation. */

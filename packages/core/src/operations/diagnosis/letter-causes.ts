@@ -118,7 +118,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const repeated = isRepeat ? entry.compensation?.error?.message : undefined;
   const replayError = isReport ? repeated : letter.error;
   const letters = found ? [...requestLettersOf(found), found.letter] : [];
-  const compensation = replayOf(letter, found);
+  const isCopy = letter.earlierEvents === "equal";
+  const compensation = isCopy ? "none" : replayOf(letter, found);
   const isContradicted = entry?.isContradicted && isHeldBack(found);
   return {
     kind: "unknown-outcome",
@@ -144,7 +145,8 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
     ...(reports(found?.letter, "result-lost") && { isResultLost: true }),
     ...(reports(found?.letter, "unused") && { isUnused: true }),
     ...(entry?.isMissed && { isMissed: true }),
-    ...(found && describeEqualEvent(found) !== undefined && { mayBeRepeat: true }),
+    ...((isCopy || (found && describeEqualEvent(found))) && { mayBeRepeat: true }),
+    ...(letter.earlierEvents === "reported" && { hasEqualLetter: true }),
     ...(entry?.followed && { isFollowed: true }),
     ...(isContradicted && { isContradicted }),
     ...(letters.flatMap(answersOf).at(-1) === "kept" && { wasKept: true }),

@@ -65,10 +65,13 @@ export function standingIn(
   letter: LetterFacts,
   instance: InstanceFacts | undefined,
 ): LetterStanding {
-  return standingOf(letter, instance, chartEventOf(letter, routes));
+  const { earlierEvents } = letter;
+  const standing = standingOf(letter, instance, chartEventOf(letter, routes));
+  return { ...standing, ...(earlierEvents && { earlierEvents }) };
 }
 
-function chartEventOf(
+/** The chart's name for a dead letter's event. */
+export function chartEventOf(
   { machineId, eventType }: LetterFacts,
   routes: readonly RouteFacts[],
 ): string {

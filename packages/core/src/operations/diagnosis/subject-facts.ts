@@ -1,5 +1,6 @@
 import type { MatchedService } from "../../asyncapi/match-documents.ts";
 import type { Chart } from "../../charts/chart.ts";
+import type { LetterStanding } from "../../dead-letters/advise.ts";
 import type { RejectedBy } from "../../dead-letters/failed-consumer.ts";
 import type { Retry, Stop } from "../../kernel/display-status.ts";
 import type { LedgerSummary } from "../../ledger/entries/ledger-summary.ts";
@@ -203,6 +204,8 @@ export interface LetterFacts {
   readonly differingFields?: readonly string[] | undefined;
   /** Set if it has failed again, and its service has definitely refused the latest attempt. */
   readonly isRetryRefused?: boolean | undefined;
+  /** Read only for an event that a wait would compensate. */
+  readonly earlierEvents?: LetterStanding["earlierEvents"];
   readonly lastSeenAt: Date;
 }
 

@@ -126,14 +126,14 @@ export function planRestoration(
 
 /**
  * Remove from a restoration the deferred and kept events that may have become dead letters since the restored revision.
- * An operator may refund or replay those at any time, so the instance must not use them too. Dead letters are loaded
- * only for sagas, so a kept event is restored only if the instance still holds it.
+ * An operator may refund or replay those at any time, so the instance must not use them too. A kept event is restored
+ * only if the instance still holds it.
  */
 function withoutReportedEvents(
-  { instance, read }: ActionContext,
+  { instance, past }: ActionContext,
   restoration: Restoration,
 ): Restoration {
-  const letters = read?.records.letters ?? [];
+  const letters = past?.letters ?? [];
   const held = instance.status === "active" ? deferredEventsOf(instance.snapshot) : [];
   const isReported = (event: MachineEvent): boolean =>
     letters.some(

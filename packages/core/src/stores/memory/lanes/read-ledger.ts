@@ -1,5 +1,6 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
+import { WAITING_EVENT_SUFFIX } from "../../../dead-letters/envelope-work-key.ts";
 import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
 import { readJson } from "../../../kernel/read-json.ts";
 import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
@@ -138,7 +139,8 @@ export function findPastLetters(
     .rows()
     .filter((row) => row.consumer === machineId && row.subject === subject)
     .filter(
-      ({ reason, source, revision, resolvedAtMs }) =>
+      ({ reason, source, revision, resolvedAtMs, workKey }) =>
+        workKey.endsWith(WAITING_EVENT_SUFFIX) ||
         reason === "unknown_outcome" ||
         reason === "unused_event" ||
         (source === "state" && revision === current) ||

@@ -3,31 +3,42 @@ import { deferralsOf, isDeferred } from "../../../charts/deferrals.ts";
 import { indexStates } from "../../../charts/state-index.ts";
 import type { LetterStanding } from "../../../dead-letters/advise.ts";
 import type { Envelope } from "../../../envelope/envelope.ts";
+import { hasSenderId } from "../../../envelope/generated-id.ts";
 import { looksMasked } from "../../../envelope/looks-masked.ts";
 import { readEnvelope } from "../../../envelope/read-envelope.ts";
 import { isReceiptOf } from "../../../inbox/fingerprint.ts";
 import type { Receipt } from "../../../inbox/receipt.ts";
 import { inboxScope } from "../../../inbox/scope.ts";
 import { isSameInput } from "../../../ports/first-start.ts";
-import { isOwnStep } from "../instances/life-sql.ts";
+import { isOwnLetter, isOwnStep } from "../instances/life-sql.ts";
 import { isCauseOfStep, isEventOfLetter } from "../outbox/event-identity.ts";
 import type { Sql } from "../sql.ts";
 
 const STEPS_MAX = 20;
 
+/** Whether a dead letter of instance `i` reports an event that it has not used. One that a wait has missed has the name $2. */
+const reportsEvent = (letter: string): string => `
+  ${letter}.machine_id = i.machine_id AND ${letter}.subject = i.subject
+  AND (${letter}.reason IN ('unused_event', 'no_instance') OR (${letter}.reason = 'unknown_outcome' AND ${letter}.event_type = $2))`;
+
+const eventOf = (letter: string): string =>
+  `(SELECT e.envelope::text FROM sagascope.event e WHERE ${isEventOfLetter("e", letter)} ORDER BY e.seq DESC LIMIT 1)`;
+
 /**
- * Reads the event of dead letter $1, and its instance's latest steps for the chart event $2. Steps whose event was dead-lettered
- * as `unused_event` are excluded.
+ * Reads the event of dead letter $1, those of its instance's other dead letters, and the instance's latest steps for the chart
+ * event $2. Steps whose event was reported as unused are excluded.
  */
 const READ = `
-  SELECT (SELECT e.envelope::text FROM sagascope.event e WHERE ${isEventOfLetter("e", "d")} ORDER BY e.seq DESC LIMIT 1) AS own,
+  SELECT ${eventOf("d")} AS own,
+         ARRAY(SELECT ${eventOf("other")} FROM sagascope.dead_letter other
+               WHERE ${reportsEvent("other")} AND other.id <> d.id AND ${isOwnLetter("other", "i")} LIMIT ${STEPS_MAX}) AS reported,
          d.machine_id AS "machineId", d.subject,
          EXISTS (SELECT FROM sagascope.history h WHERE ${isOwnStep("h", "i")} AND h.revision = 1) AS "hasFirstStep",
          ARRAY(SELECT json_build_object('states', h.states, 'hasMoved', h.transitions::text <> '[]', 'envelope', (
                  SELECT e.envelope::text FROM sagascope.event e WHERE ${isCauseOfStep("e", "h")} ORDER BY e.seq LIMIT 1))
                FROM sagascope.history h WHERE ${isOwnStep("h", "i")} AND h.event = $2 AND NOT EXISTS (
-                 SELECT FROM sagascope.dead_letter unused WHERE unused.envelope_id = h.cause_id AND unused.reason = 'unused_event'
-                   AND unused.machine_id = i.machine_id AND unused.subject = i.subject)
+                 SELECT FROM sagascope.dead_letter unused WHERE unused.envelope_id = h.cause_id AND unused.reason <> 'no_instance'
+                   AND ${reportsEvent("unused")})
                ORDER BY h.revision DESC LIMIT ${STEPS_MAX}) AS steps
   FROM sagascope.dead_letter d JOIN sagascope.instance i USING (machine_id, subject) WHERE d.id = $1`;
 
@@ -41,6 +52,7 @@ interface Row {
   readonly machineId: string;
   readonly subject: string;
   readonly own: string | null;
+  readonly reported: readonly (string | null)[];
   readonly hasFirstStep: boolean;
   readonly steps: readonly {
     readonly states: readonly string[];
@@ -94,9 +106,16 @@ export async function compareEarlierEvents(
       ),
   ];
   if (matches.includes(true)) return "equal";
+  if (own && row.reported.some((text) => mayBeSame(own, readStored(text)))) return "reported";
   const isComplete = row.hasFirstStep && row.steps.length < STEPS_MAX;
   if (!isComplete || matches.includes(undefined)) return undefined;
   return matches.length > 0 ? "different" : "none";
+}
+
+/** Whether nothing tells two events apart: they have the same type and data, and at most one has an id from its sender. */
+function mayBeSame(one: Envelope, other: Envelope | undefined): boolean {
+  if (other?.type !== one.type || (hasSenderId(one) && hasSenderId(other))) return false;
+  return isSameInput(one.data, other.data);
 }
 
 /** Whether two events have equal data. Undefined if either is not stored, or if masking may hide their only difference. */

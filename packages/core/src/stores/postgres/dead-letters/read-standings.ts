@@ -5,6 +5,7 @@ import {
   type StandingLetter,
   standingOf,
 } from "../../../operations/diagnosis/letter-standing.ts";
+import { hasCompensatedWait, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { isOwnLetter } from "../instances/life-sql.ts";
 import { type ChartVersion, readCharts, VERSION_COLUMNS } from "../instances/read-charts.ts";
 import type { Sql } from "../sql.ts";
@@ -47,8 +48,14 @@ export async function readStandings(
     const event = routed ?? defaultEventName(letter.eventType);
     const standing = standingOf(letter, version ? { ...instance, ...version } : undefined, event);
     const isLate = letter.source === "envelope" && standing.kind === "past";
+    const saga = version && sagaModelOf(version.chart);
+    // A copy of such an event is replayed only by force, because the original may have been compensated.
+    const mayBeCopy =
+      saga &&
+      hasCompensatedWait(saga, event) &&
+      ["unused_event", "unknown_outcome"].includes(letter.reason ?? "");
     const earlierEvents =
-      version && isLate && comparedIds.includes(id)
+      version && (isLate || mayBeCopy) && comparedIds.includes(id)
         ? await compareEarlierEvents(sql, id, event, version.chart)
         : undefined;
     standings.set(id, { ...standing, ...(earlierEvents && { earlierEvents }) });

@@ -158,7 +158,10 @@ function findingOf(
         standing:
           standing?.kind === "past" && source === "envelope"
             ? { ...standing, earlierEvents }
-            : standing,
+            : standing && {
+                ...standing,
+                earlierEvents: isAlike ? standing.earlierEvents : undefined,
+              },
         mayDiffer: isUnchecked || standings.some(({ kind }) => kind !== standing?.kind),
         isInDoubt: samples.some(({ isInDoubt }) => isInDoubt),
         hasSucceeded: evidence === "applied" || undefined,

@@ -1,3 +1,4 @@
+import { WAITING_EVENT_SUFFIX } from "../../../dead-letters/envelope-work-key.ts";
 import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { readJson } from "../../../kernel/read-json.ts";
@@ -80,7 +81,7 @@ const LETTERS = `
   FROM sagascope.dead_letter l
   WHERE l.subject = i.subject AND l.consumer = i.machine_id AND ${isOwnLetter("l", "i")}
     AND (l.reason IN ('unknown_outcome', 'unused_event') OR (l.source = 'state' AND l.revision = i.revision)
-         OR (l.source = 'effect' AND l.resolved_at IS NULL))
+         OR (l.source = 'effect' AND l.resolved_at IS NULL) OR l.work_key LIKE '%${WAITING_EVENT_SUFFIX}')
   ORDER BY l.last_seen_at, l.id`;
 
 /** The follow-ups of a row `i` of `sagascope.instance`. An operator's lookup has a command. */

@@ -3,7 +3,7 @@ import { maskError } from "../../../dead-letters/letter-display.ts";
 import { defaultEventName } from "../../../envelope/event-names.ts";
 import type { Redactor } from "../../../kernel/redaction/redactor.ts";
 import { sendsKey } from "../../../ledger/key-facts.ts";
-import { roleOf } from "../../../operations/diagnosis/letter-role.ts";
+import { chartEventOf, roleOf } from "../../../operations/diagnosis/letter-role.ts";
 import { isInDoubt } from "../../../operations/diagnosis/letter-step.ts";
 import { isAt, type Position } from "../../../operations/diagnosis/place.ts";
 import {
@@ -40,8 +40,9 @@ import { type PendingState, pendingTimesOf } from "../../../ports/pending-calls.
 import type { PastCall } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
-import { sagaModelOf } from "../../../sagas/saga-model.ts";
+import { hasCompensatedWait, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
+import { readStandings } from "../dead-letters/read-standings.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
 import { type PastCallRow, toPastCall } from "../operations/find-past.ts";
@@ -100,7 +101,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     })[];
   })[];
   readonly letters: readonly (WithErrors<
-    Omit<LetterFacts, keyof LetterDetails | "rejectedBy" | "deadCall">
+    Omit<LetterFacts, keyof LetterDetails | "rejectedBy" | "deadCall" | "earlierEvents">
   > & {
     readonly dead: (PastCallRow & { readonly wholeCall: EffectCall }) | null;
     readonly failedConsumer: string | null;
@@ -175,7 +176,24 @@ export async function readSubjectFacts(
   // A shared instance's failed call stops every story, but an event that it could not handle may concern only one.
   const isRelevant = ({ id, source }: LetterFacts): boolean =>
     letterIds.has(id) || source !== "envelope";
-  const letters = allLetters.filter(isRelevant);
+  const routes = row.routes.map((one) => ({
+    ...one,
+    event: one.event ?? defaultEventName(one.type),
+  }));
+  const mayBeCompensated = (letter: LetterFacts): boolean => {
+    const chart = chartOf({ machineId: letter.machineId ?? null, subject: letter.subject });
+    const saga = chart && sagaModelOf(chart);
+    return saga !== undefined && hasCompensatedWait(saga, chartEventOf(letter, routes));
+  };
+  const relevant = allLetters.filter(isRelevant);
+  const standings = await readStandings(
+    sql,
+    relevant.filter(mayBeCompensated).map(({ id }) => id),
+  );
+  const letters = relevant.map((one) => ({
+    ...one,
+    earlierEvents: standings.get(one.id)?.earlierEvents,
+  }));
   const isSaga = (at: Position): boolean => {
     const chart = chartOf(at);
     return chart !== undefined && sagaModelOf(chart) !== undefined;
@@ -209,7 +227,7 @@ export async function readSubjectFacts(
     observers: row.observers,
     unnamedSenders: await listUnnamedSenders(sql, { observers: row.observers, services }),
     services,
-    routes: row.routes.map((one) => ({ ...one, event: one.event ?? defaultEventName(one.type) })),
+    routes,
     machines: row.machines.flatMap(({ chartId, topic, keys, ...machine }) => {
       const chart = versions.get(chartId)?.chart;
       return chart === undefined
