@@ -209,6 +209,14 @@ export function laneTimersContract(options: EngineContractOptions): void {
       expect(await waitingSinks()).toEqual(waiting);
     });
 
+    it("precede no event that an intake backdates, although that event has waited only since it was stored", async () => {
+      const { stores, read } = bench();
+      await set("r", 0);
+      await stores.intake.receive([{ topic: "events", envelope: placed() }], 0);
+      expect(await waitingSinks()).toEqual([]);
+      expect((await read())[0]?.waitedMs).toBeLessThan(3_600_000);
+    });
+
     it("are returned only for the requested shards", async () => {
       await set("r", 0);
       expect(await bench().stores.lanes.dueTimers([], 10)).toEqual({

@@ -54,7 +54,7 @@ export interface DeliveryRecord {
   readonly errors: readonly ErrorRecord[];
   /** The time until the delivery may be attempted, by the database's clock at the time of the read; 0 if it is due. */
   readonly dueInMs: number;
-  /** The time from when the event was stored, or became due if it was scheduled, to the read. */
+  /** The time from when the event was stored, or published if it was scheduled, to the read. An intake's backdating does not count. */
   readonly waitedMs?: number;
   /**
    * Whether a timer of the instance was already due when the delivery was stored, and so must fire first. Read the

@@ -94,7 +94,7 @@ function toRecord(db: MemoryDatabase, row: DeliveryRow, fence: ShardFence): Deli
     attempts,
     errors,
     dueInMs: Math.max(0, row.dueAtMs - db.nowMs()),
-    waitedMs: Math.max(0, db.nowMs() - row.storedAtMs),
+    waitedMs: Math.max(0, db.nowMs() - (db.events.get(keyOf(row.eventSeq))?.atMs ?? db.nowMs())),
   };
 }
 

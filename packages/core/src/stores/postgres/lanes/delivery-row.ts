@@ -22,7 +22,7 @@ export const deliveryColumns = (bytesMax: string): string => `
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq,
-  (date_part('epoch', statement_timestamp() - coalesce(d.scheduled_for, d.created_at)) * 1000)::bigint, d.priority`;
+  (date_part('epoch', statement_timestamp() - d.created_at) * 1000)::bigint, d.priority`;
 
 /**
  * Columns of a delivery's instance `i`, which follow {@link deliveryColumns}. A snapshot that is large or has references is left
