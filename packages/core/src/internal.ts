@@ -472,6 +472,7 @@ export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-
 export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
+  BUDGET_START,
   DEAD_INPUT_KEYS,
   isInDoubtSql,
   STORED_AS,
@@ -619,12 +620,13 @@ export { listPartitions, type PartitionView } from "./stores/postgres/retention/
 export { listRetention, noteRetention } from "./stores/postgres/retention/policy-notes.ts";
 export { postgresRetentionStore } from "./stores/postgres/retention/postgres-retention-store.ts";
 export { purgeByHand } from "./stores/postgres/retention/purge-by-hand.ts";
+export { listAwaitedServices } from "./stores/postgres/retries/list-awaited-services.ts";
 export {
   findRetryGroup,
   listRetryGroups,
   type RetryGroups,
 } from "./stores/postgres/retries/list-retry-groups.ts";
-export { RETRYING_KEYS } from "./stores/postgres/retries/retry-sql.ts";
+export { RETRYING_KEYS, WAITS_OF_INSTANCE } from "./stores/postgres/retries/retry-sql.ts";
 export {
   type FailureGroup,
   type FailureGroups,

@@ -1,4 +1,10 @@
-import { heldBecause, LATE_MS, workerIsAlive } from "@sagascope/core/internal";
+import {
+  BUDGET_START,
+  heldBecause,
+  LATE_MS,
+  WAITS_OF_INSTANCE,
+  workerIsAlive,
+} from "@sagascope/core/internal";
 import type pg from "pg";
 
 /**
@@ -45,10 +51,10 @@ const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagas
  * changes when something becomes overdue.
  */
 const INSTANCES = `
-  SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)},
+  SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)}, ${WAITS_OF_INSTANCE}::text AS waits,
     (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
-    (SELECT i.status = 'active' AND time_budget_ms < extract(epoch FROM ${LATE} - coalesce(i.resumed_at, i.started_at)) * 1000
-     FROM sagascope.machine_version WHERE id = i.chart_id)
+    (SELECT time_budget_ms < extract(epoch FROM ${LATE} - ${BUDGET_START}) * 1000
+     FROM sagascope.machine_version WHERE id = i.chart_id AND i.status = 'active')
   FROM sagascope.instance i WHERE i.subject = s.subject`;
 
 /**

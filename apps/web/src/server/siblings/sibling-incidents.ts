@@ -1,4 +1,9 @@
-import { listInputs, listStalledWork, listStalls } from "@sagascope/core/internal";
+import {
+  listAwaitedServices,
+  listInputs,
+  listStalledWork,
+  listStalls,
+} from "@sagascope/core/internal";
 import type { Sibling, SiblingFailure } from "@sagascope/core/internal/siblings";
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
@@ -34,8 +39,9 @@ export async function summarizeIncidents(
   const inputs = await listInputs(sql, { declaredOnly: machines !== undefined });
   const hidden = await listHiddenProblems(db.prisma, machines);
   const stalls = machines === undefined ? await listStalls(sql) : [];
+  const services = await listAwaitedServices(sql);
   return {
-    incidents: incidents.length + unlisted + hidden.length + stalls.length,
+    incidents: incidents.length + unlisted + hidden.length + stalls.length + services.length,
     failingInputs: inputs.filter(({ failingMs }) => failingMs !== null).length,
     isStalled: (await listStalledWork(sql)).length > 0,
     hasWorker: (await countWorkersAlive(db.prisma)) > 0,
