@@ -40,7 +40,7 @@ export function timeText(at: Date | null): string {
   return at === null ? "-" : `${at.toISOString().slice(0, 19)}Z`;
 }
 
-/** Users write some cells, and a terminal would interpret their control characters. */
+/** Some cells contain user input, so replace control characters, which a terminal would interpret. */
 function cellText(text: string): string {
   return shortened(text.replace(/[\s\p{Cc}]+/gu, " "));
 }

@@ -47,7 +47,7 @@ export type EngineProblem = Described &
         readonly project: string;
         readonly target: string;
         readonly wait: DetailedWait;
-        /** What an alert calls its machine and step. Unset for a limit or a relay. */
+        /** The machine and step names to use in an alert. Unset for a limit or a relay. */
         readonly names?: { readonly saga: string; readonly step: string } | undefined;
       }
     | { readonly kind: "late"; readonly work: DueWork }

@@ -49,7 +49,7 @@ export function serviceProblems(
   });
 }
 
-/** Parked calls are never due, but only a worker can release them. */
+/** Counts parked calls as work that needs a worker: they are not due, but only a worker can release them. */
 export function parkedWork({
   awaitedServices = [],
 }: EngineFacts): Pick<DueWork, "project" | "oldestSeconds">[] {

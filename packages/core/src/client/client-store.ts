@@ -39,7 +39,7 @@ export interface SagaReading {
   readonly ledger: readonly LedgerEntry[];
 }
 
-/** A saga's call without an item's index, or another machine's service, that waits at a closed gate or for a pause. */
+/** A call held by a closed gate or a pause. `name` is a saga's call without its item index, or another machine's service. */
 export interface WaitingCall {
   readonly name: string;
   readonly wait: StoredWait;

@@ -45,7 +45,7 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
   /** The waiting actions by instance, and then by id. No mailbox is empty. */
   const boxes = new Map<string, Map<string, EffectRecord>>();
   const unchecked = new Map<string, InstanceKey>();
-  /** The instances whose next action this worker has let start. Their mailboxes need no check until it ends. */
+  /** The instances whose next action this worker has allowed to start. Their mailboxes need no check until it ends. */
   const started = new Set<string>();
 
   const check = ({ machineId, subject }: InstanceKey): void => {

@@ -35,10 +35,10 @@ import type { CallRunDependencies } from "./runner-dependencies.ts";
 import { whenAvailable } from "./when-available.ts";
 
 /**
- * The part of its lifetime that a key may lose to attempts that failed to connect. A smaller part would make a long outage
- * write more notes.
+ * The fraction of its lifetime that a key may lose to attempts that failed to connect. A smaller value would cause more
+ * key notes to be written during a long outage.
  */
-const UNSENT_PART_MAX = 0.05;
+const UNSENT_FRACTION_MAX = 0.05;
 
 /** An attempt of a call whose key has expired, or whose step has a lookup or once did. */
 export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
@@ -69,7 +69,7 @@ export function needsHistory(effect: EffectRecord, facts: KeyFacts, nowMs: numbe
 
 /** @param lostMs - how much of its lifetime an unsent key would have used if the next attempt connected */
 function needsUnsentNote(lostMs: number, { lifetimeMs }: KeyFacts): boolean {
-  return lostMs > (lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS) * UNSENT_PART_MAX;
+  return lostMs > (lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS) * UNSENT_FRACTION_MAX;
 }
 
 /**

@@ -34,9 +34,9 @@ interface InMemory {
 }
 
 /**
- * Shares slots among the calls without a declared limit. The highest priority goes first, except in every tenth turn, and then
- * the machine that started a call least recently. Turns alone would not do, because a call that hangs keeps the slot that it
- * wins, so each service's retries are bounded too.
+ * Shares slots among the calls without a declared limit. The highest priority goes first, and ties go to the machine that
+ * started a call least recently. Every tenth turn ignores priority. Turns alone are not enough, because a call that hangs keeps
+ * its slot, so each service's retries are bounded too.
  */
 export interface MachineTurns {
   noteStart(effect: EffectRecord): void;
@@ -60,7 +60,7 @@ export interface MachineTurns {
   release(): void;
   /** Whether a call in the store could start now. */
   shouldClaim(): boolean;
-  /** These machines in the order of their turns, up to the first turn of calls that are in the store. */
+  /** Sort these machines by turn, omitting those whose turn comes after that of a call in the store. */
   inTurn(machineIds: Iterable<string>): readonly string[];
   /** Whether a call is a retry that would exceed its service's bound, or overtake its retries in the store. */
   holdsBack(effect: EffectRecord): boolean;
@@ -81,10 +81,10 @@ export function createMachineTurns(deps: {
   let startCount = 0;
   let stored: readonly DueCalls[] = [];
   let turnCount = 0;
-  /** When each machine last had an oldest turn. They rotate separately, or a machine with urgent calls would never get one. */
+  /** When each machine last had a turn for its oldest call. These turns rotate separately, or a machine with high-priority calls would never get one. */
   const lastOldestTurns = new Map<string, number>();
 
-  /** Set while a claim has slots that an urgent call in memory would otherwise take, even those of oldest turns. */
+  /** Set during a claim, so that high-priority calls in memory cannot take its slots, including those for the oldest calls. */
   let isClaiming = false;
 
   const hasPriorities = (): boolean =>

@@ -31,7 +31,7 @@ const NOTHING_EXEMPT = { ms: 0, attempts: 0 };
 
 /**
  * Add to a failure what its call's retry policy must not count: the time spent waiting, and the time and attempts of an outage.
- * Of the time before an outage error, only that counts during which the service answered others.
+ * The time before an outage error counts only while the service was answering other calls.
  *
  * @param health - undefined unless the call waits out outages
  */
@@ -147,7 +147,7 @@ function latestRunOf(errors: readonly ErrorRecord[]): readonly ErrorRecord[] {
   return first === undefined ? [] : errors.slice(errors.lastIndexOf(first));
 }
 
-/** The errors of a crash or a shutdown carry no exemption. */
+/** The latest exemption in a run. The last error may have none, as after a crash or a shutdown. */
 function exemptionOf(run: readonly ErrorRecord[]): NonNullable<ErrorRecord["exempt"]> {
   return run.findLast(({ exempt }) => exempt)?.exempt ?? NOTHING_EXEMPT;
 }

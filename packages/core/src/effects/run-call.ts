@@ -122,7 +122,7 @@ export async function runCall(
   const { asks, hasLookup } = ready.call;
   const decision = history ? decideKey(history, facts) : "send";
   const gate = gateOfCall(deps.env.machines, ready, policy);
-  // An operator's lookup and the poll of a pending call never wait, nor does an attempt that its key's history settles.
+  // An operator's lookup and the poll of a pending call never wait, nor does an attempt whose outcome its key's history decides.
   const mayWait = !ends && !asks && !ready.pending && (decision === "send" || decision === "ask");
   if (gate && mayWait && isHeldBack(deps.gates, ready, gate)) {
     const lifetimeMs = facts.lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS;

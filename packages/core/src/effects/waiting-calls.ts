@@ -11,7 +11,7 @@ interface Waiting {
 /** The calls that wait for a slot in a worker's memory, in order for each machine, and their size. */
 export interface WaitingCalls {
   push(effect: EffectRecord, bytes: number): void;
-  /** Take the machine's first call in the order of service that fits, and that follows no other call of its instance. */
+  /** Take the machine's first call that fits and is not behind another call of its instance; see `inOrderOfService`. */
   shift(
     machineId: string,
     fits: (effect: EffectRecord, bytes: number) => boolean,

@@ -50,7 +50,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
   const { partition, policy, cursors, sink, lease, letters, onSkipped, logger } = options;
 
   const destination = watchDestination(logger, "a feed's sink", { ...partition });
-  // A feed sends one batch at a time with its own backoff, so it needs the gate only to recognize an outage of HTTP 500.
+  // A feed sends one batch at a time with its own backoff, so it needs the gate only to decide whether HTTP 500s are an outage.
   const gate = createSendGate(options.nowMs);
   const sendOf = (record: FeedRecord | undefined) =>
     gate.start(record?.position ?? "", record?.subject ?? "");

@@ -27,7 +27,7 @@ export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boo
   return isJsonObject(context?.cancellation) && sagaOfMachine(machine) !== undefined;
 }
 
-/** Whether the cancellation that a saga has accepted is the one after its `cancelAfterMs`. */
+/** Whether a saga was cancelled because its `cancelAfterMs` elapsed. */
 export function isCancelledAsOverdue(snapshot: JsonValue): boolean {
   return valueAt(snapshot, "/context/cancellation/isOverdue") === true;
 }

@@ -19,7 +19,7 @@ import { SAGA_STATES } from "../sagas/saga-names.ts";
 
 const ROOT = "";
 
-/** The machines whose timers may wait for an intake. With `holdTimersMs`, those are all timers of the machines that it feeds. */
+/** The machines whose timers may wait for an intake. With `holdTimersMs`, every timer of the machines that it feeds waits. */
 export function heldMachinesOf(project: Project, intake: IntakeDefinition): readonly HeldMachine[] {
   if (intake.holdTimersMs === 0) return [];
   const routed = new Map<string, readonly string[]>();
@@ -86,8 +86,8 @@ function withEventsFromParents(
 }
 
 /**
- * A saga's chart has no transitions on its cancellation. That ends a wait or a sleep before the pivot, but leaves a call or
- * request to its timeout. A retry delay is no step, so it never waits.
+ * Cancellation is a special case, because a saga's chart has no transitions for it. It ends a wait or a sleep before the pivot,
+ * but not a call or a request, which runs until its timeout. A retry delay is not a step, so its timer is never held.
  */
 function statesAffectedBy(chart: Chart, event: string): readonly string[] {
   const saga = event === CANCEL_EVENT ? sagaModelOf(chart) : undefined;

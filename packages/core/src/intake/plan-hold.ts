@@ -5,8 +5,8 @@ export const BEHIND_MS = 5_000;
 /** By default, they stop waiting after this much running time without progress. */
 const HOLD_MAX_MS = 24 * 3_600_000;
 /**
- * By default, timers keep waiting for as long as the broker was unreachable, up to this long. Its producers must reconnect too,
- * and what the backlog causes in a child saga must reach its parent.
+ * By default, timers wait after a broker outage for as long again as it lasted, up to this limit. That gives producers time to
+ * reconnect, and child sagas time to process the backlog and report to their parents.
  */
 const GRACE_MAX_MS = 30_000;
 /** The most running time that one update adds. */

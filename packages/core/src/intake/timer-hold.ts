@@ -12,7 +12,7 @@ import { BEHIND_MS, heldAfter, isExceeded, planHold } from "./plan-hold.ts";
 
 /** An older state is updated before it is used, because an outage since then may have started the hold again. */
 const FRESH_MS = 5_000;
-/** An intake that has made no progress for this much running time needs a person. */
+/** An intake that has made no progress for this much running time is reported as stalled. */
 const STALLED_MS = 60_000;
 
 type HeldSubscription = Pick<IntakeSubscription, "markEnd" | "isStandby" | "problem">;

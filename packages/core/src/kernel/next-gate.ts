@@ -12,10 +12,10 @@ const RELEASE_INTERVAL_MS = 1_000;
 const FIRST_RELEASES = 2;
 const RELEASES_MAX = 4_096;
 const DOUBLING_MS = 5_000;
-/** One answer shows that the service works for at most this long. A gate without failures or waiting calls also expires after it. */
+/** For how long an answer counts as evidence that the service works. A gate without failures or waiting calls also expires after it. */
 const EVIDENCE_MS = 120_000;
 
-/** How long a call may get outage errors while its service answers others. The fault is then the call's own. */
+/** After this long of outage errors while its service answers other calls, the fault is attributed to the call itself. */
 export const SINGLED_OUT_MS = 600_000;
 
 /** What is known of a service that has failed recently. Times are milliseconds since the epoch. */

@@ -6,7 +6,7 @@ export function countOldestTurns(turnsBefore: number, count: number): number {
   return Math.floor(((turnsBefore % OLDEST_EVERY) + count) / OLDEST_EVERY);
 }
 
-/** Work in the order of service: the `oldestCount` oldest, and then the rest by rank, oldest first within each rank. */
+/** Sort work into the order in which it is served: the `oldestCount` oldest, and then the rest by rank, oldest first within each rank. */
 export function inOrderOfService<Work>(
   oldestFirst: readonly Work[],
   oldestCount: number,

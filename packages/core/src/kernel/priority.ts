@@ -16,7 +16,7 @@ export function asPriority(value: unknown): Priority | undefined {
   return value === "high" || value === "low" ? value : undefined;
 }
 
-/** Why a value cannot be given as a priority, to follow the name of its field. Undefined if it is valid or absent. */
+/** Why a value is not a valid priority, as text to append to the field's name. Undefined if it is valid or absent. */
 export function findPriorityProblem(value: unknown): string | undefined {
   return value === asPriority(value) ? undefined : 'must be "high" or "low", or be left out';
 }

@@ -42,11 +42,11 @@ export function classifySendFailure(
   try {
     if (isNonRetryable(error)) return { kind: "rejected", ...requested };
     const lookupError = error instanceof SagascopeError ? fieldAt(error, "lookupError") : undefined;
-    const chain = chainOf(lookupError ?? error, speaksForCauses);
+    const chain = chainOf(lookupError ?? error, isAlreadyClassified);
     if (chain.some((one) => one instanceof SagascopeError && isOwnOutage(one, options)))
       return { kind: "outage", ...requested };
     if (options.countsNetworkErrors) return { kind: "failed", ...requested };
-    const foreign = chain.filter((one) => !speaksForCauses(one));
+    const foreign = chain.filter((one) => !isAlreadyClassified(one));
     const isReply =
       foreign.some((one) => isUnavailableReply(one) || isThrottled(one)) ||
       (foreign.length === chain.length && requestedDelayOf(chain[0], now)?.isHeader === true);
@@ -54,7 +54,7 @@ export function classifySendFailure(
       const isServerError = chain.some((one) => httpStatusIn(one) === 500);
       return { kind: "failed", ...requested, ...(isServerError && { isServerError }) };
     }
-    // The outcome rules out an earlier request, such as one that was redirected, or one before a database write.
+    // The outcome check excludes errors that may follow a sent request, such as a failure to connect after a redirect, or to a database.
     const isUnsent =
       chain.some((one) => wasNotSent(one) || isUnsentGrpcCall(one)) &&
       chain.every((one) => httpStatusIn(one) === undefined) &&
@@ -66,7 +66,7 @@ export function classifySendFailure(
 }
 
 /** Whether the code that threw has already classified the failure. */
-function speaksForCauses(failure: Failure): boolean {
+function isAlreadyClassified(failure: Failure): boolean {
   return failure instanceof SagascopeError || isNonRetryable(failure);
 }
 
@@ -80,6 +80,6 @@ function isOwnOutage(error: SagascopeError, { isServiceCall }: SendOptions): boo
 }
 
 function showsConnectionFailure(failure: Failure): boolean {
-  // A failed reply proves that the connection worked, whatever the client calls its error.
+  // An HTTP error response proves that the connection worked, whatever the client calls its error.
   return (httpStatusIn(failure) ?? 0) < 300 && isConnectionFailure(failure);
 }

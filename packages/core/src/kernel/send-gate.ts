@@ -16,7 +16,7 @@ import type { SendFailure } from "./send-failure.ts";
 const SERVER_ERROR_SUBJECTS_MIN = 3;
 /** If a message is accepted after it has failed for this long, the destination was overloaded or down. */
 const RECOVERY_MS = 60_000;
-/** A gate that no message has reached for this long knows nothing current, and opens. */
+/** A gate that has been unused for this long discards its stale state, and opens. */
 const IDLE_MS = 120_000;
 /** The shortest wait at a closed gate. */
 const WAIT_MIN_MS = 1_000;
@@ -31,7 +31,7 @@ export interface SendGate {
   isClosed(): boolean;
   /** The time until the next probe; 0 while the gate is open. */
   probeInMs(): number;
-  /** How long a message must wait for the gate. After 0, the caller must send it, because it may be the probe. */
+  /** How long a message must wait for the gate. If 0, the caller must send it, because it may be the probe. */
   admit(messageId: string): number;
   /** What is left of the backoff or the requested delay after a failure that used no attempt. */
   backoffLeftMs(messageId: string): number;
@@ -45,7 +45,7 @@ export interface Send {
   failed(failure: SendFailure, error: unknown): boolean;
 }
 
-/** A message that has met an outage error or HTTP 500. */
+/** A message that has failed with an outage error or HTTP 500. */
 interface FailingMessage {
   readonly sinceMs: number;
   readonly failedAtMs: number;
@@ -115,7 +115,7 @@ export function createSendGate(nowMs: () => number, watch?: DestinationWatch): S
     const { sinceMs = atMs, failedAtMs = atMs, workingMs: before = 0 } = messages.get(id) ?? {};
     const workingMs =
       failedAtMs <= recoveredAtMs ? 0 : before + workingMsBetween(acceptedAtMs, failedAtMs, atMs);
-    // Only a reply can be about the message. A failed connection may be that of another address.
+    // Only a reply can count against the message. A connection may fail at one address while other messages reach another.
     const counts = isOutage
       ? failure.isReply === true && workingMs >= SINGLED_OUT_MS
       : !isClosed(state) || (state?.failing?.instanceIds.length ?? 0) < SERVER_ERROR_SUBJECTS_MIN;
@@ -140,7 +140,7 @@ export function createSendGate(nowMs: () => number, watch?: DestinationWatch): S
       const closed = isClosed(state) ? state : undefined;
       if (closed === undefined || takeProbe(closed, id, atMs)) return 0;
       if (messages.has(id) || atMs < nextNewAtMs) return Math.max(WAIT_MIN_MS, probeInMs());
-      // One message per interval that has never failed passes too, so that broken messages do not delay healthy ones.
+      // In each probe interval, one message that has never failed passes too, so that broken messages do not delay healthy ones.
       nextNewAtMs = atMs + probeIntervalMs(closed, atMs);
       return 0;
     },
@@ -169,7 +169,7 @@ export function createSendGate(nowMs: () => number, watch?: DestinationWatch): S
 /** The cap on a delay that a destination requests, so that a mistaken `Retry-After` cannot stop a sender for days. */
 const REQUESTED_MAX_MS = 3_600_000;
 
-/** How long a project relay or a feed waits at least after a failure, because its destination has asked for it. */
+/** The minimum delay after a failure of a project relay or a feed, as requested by its destination. */
 export function requestedWaitMs({ retryAfterMs = 0 }: SendFailure): number {
   return Math.min(retryAfterMs, REQUESTED_MAX_MS);
 }

@@ -1,4 +1,4 @@
-// Why a call waits for its service, and how every interface says so. Browser-safe.
+// Why a call waits for its service, and the text that every interface shows for it. Browser-safe.
 
 /** Why a call waits for its service. It holds only declared names and times, so it can be shown to a customer. */
 export interface ServiceWait {

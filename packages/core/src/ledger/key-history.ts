@@ -81,7 +81,7 @@ export function keyHistoryOf(
     !statements.some((one) => one.kind === "lookup" && one.found === "pending");
   const check = statements.findLast((one) => one.kind === "checked");
   const unsent = isKept ? undefined : statements.findLast((one) => one.kind === "unsent");
-  // A success may have come from any attempt, whatever was believed of it.
+  // A success may have come from any attempt, even one recorded as unsent.
   const lifeStartMs = hasSucceeded
     ? firstSentAtMs
     : Math.max(firstSentAtMs, check?.atMs ?? 0, unsent?.untilMs ?? 0);

@@ -18,7 +18,7 @@ export function relayTarget(name: string): string {
 /** Identifies a gate within its project. */
 export interface GateKey {
   readonly target: string;
-  /** Separates the gates of one target: that of a compensation, and that of each `perKey` key. Otherwise empty. */
+  /** Distinguishes the gates of one target: by service under a named limit, for a compensation, and by `perKey` key. Otherwise empty. */
   readonly part: string;
 }
 
@@ -67,7 +67,7 @@ export interface GateStore {
    */
   update(key: GateKey, decide: (state: GateState | undefined) => GateStep): Promise<GateStep>;
   /**
-   * Give up a call's lease and its attempt, if one of its targets is paused, or its gate is closed and it is not the probe.
+   * Release a call's lease without using an attempt, if one of its targets is paused, or its gate is closed and it is not the probe.
    * Its step's timeout is paused meanwhile. A probe passes once.
    *
    * @returns false if nothing holds the call back, so that it may be sent

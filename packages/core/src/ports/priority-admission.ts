@@ -9,7 +9,7 @@ export interface WaitingPriorities {
   readonly hasLow: boolean;
 }
 
-/** One round of a limit's keys, which admits the oldest calls of each. */
+/** One round-robin pass over a limit's keys, which admits the oldest calls of each. */
 export interface AdmissionPass {
   readonly slots: number;
   /** Set to admit only the calls of one rank, whose keys take turns of their own, after `lastQueue`. */
@@ -37,7 +37,7 @@ interface LimitTurns {
 }
 
 /**
- * The oldest calls get their tenth after the others have had theirs. A tenth of `room` would not do, because a key's own limit
+ * Admits one of the oldest calls after every nine admitted by priority. Reserving 10% of `room` would not work, because a key's limit
  * may admit far fewer calls than there is room for.
  */
 export function createPriorityAdmission(): PriorityAdmission {

@@ -31,7 +31,7 @@ export function PauseDialog({ service, onClose }: ServiceDialogProps) {
   const [isPartial, setPartial] = useState(false);
   const [showsError, setShowsError] = useState(false);
   const endsAt = instantOfField(end, zone);
-  // A browser reports a date without a time as an empty field, which would pause without an end.
+  // A browser reports a date without a time as an empty field, which would make the pause indefinite.
   const isInvalid = isPartial || (end !== "" && endsAt === undefined);
   const submit = (reason: string): void => {
     setShowsError(isInvalid);

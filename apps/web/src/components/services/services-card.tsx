@@ -11,7 +11,7 @@ import { ServiceButtons } from "./service-buttons.tsx";
 import { ServiceStatus } from "./service-status.tsx";
 import { type Service, useServices } from "./use-services.ts";
 
-/** A longer list starts with only the services that are paused, unavailable or have waiting calls. */
+/** A longer list initially shows only the services that are paused, are unavailable or have waiting calls. */
 const SHORT_LIST_MAX = 8;
 
 /** The services that can be paused, with their status; all of them, or those of one machine. */

@@ -11,7 +11,7 @@ export interface AttentionItem {
   readonly detail: string;
   /** All the instances that it is about, if they are few. They follow `detail`. */
   readonly orders?: readonly { readonly subject: string; readonly href: string }[] | undefined;
-  /** When what it waits for is next expected to change, after a label such as "next attempt". */
+  /** The time of the next expected change, with its label, such as "next attempt". */
   readonly next?: { readonly label: string; readonly at: Date } | undefined;
   readonly error?: string | undefined;
   /** The service that can be paused or resumed from this row. */

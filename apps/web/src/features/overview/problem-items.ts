@@ -74,7 +74,7 @@ function serviceItem(problem: Extract<Problem, { kind: "service" }>, at: Date): 
     isBlocking: wait.kind === "outage",
     what: `${label} ${name}`.trim(),
     detail,
-    // A probe that is overdue is in flight, or has no call that may be sent yet.
+    // Hide a time in the past: the probe is then in flight, or no call is ready to be the probe.
     next:
       until && until > at
         ? { label: wait.kind === "pause" ? "ends" : "next attempt", at: until }

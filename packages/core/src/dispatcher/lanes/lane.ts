@@ -129,7 +129,7 @@ export function dueAtMs({ urgent, queue, notBeforeMs }: Lane): number | undefine
 }
 
 /**
- * The highest rank of a lane's work, because that work must wait for all that precedes it. A result is never low: until it
+ * A lane has the highest rank of its work, because that work runs in order. A call's result never ranks low: until it
  * is committed, its call holds a lease and counts against its limit.
  */
 export function rankOfLane({ urgent, queue }: Lane): number {

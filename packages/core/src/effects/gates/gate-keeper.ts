@@ -19,13 +19,13 @@ export interface GateKeeper extends Pick<GateStore, "park"> {
   isClosed(gate: GateKey): boolean;
   /** When the service last answered any worker, as far as this one knows. */
   answeredAtMs(gate: GateKey): number | undefined;
-  /** Whether a new call may pass a closed gate, as one may in each interval between probes. */
+  /** Try to let a call that has not been attempted pass a closed gate. Succeeds once per probe interval. */
   takeNewCallTurn(gate: GateKey): boolean;
   /** Record an attempt's outcome. An answer is stored only if its service has failed recently. */
   note(gate: GateKey, outcome: GateOutcome): void;
   /** Whether an outcome that may change a gate has yet to be stored. */
   hasNews(): boolean;
-  /** Read the gates and pauses, report outcomes, and release the calls whose turn has come. @returns whether there were any */
+  /** Read the gates and pauses, report outcomes, and release parked calls that may start. @returns whether any were released */
   sync(): Promise<boolean>;
 }
 

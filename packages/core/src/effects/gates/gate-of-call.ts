@@ -58,7 +58,7 @@ export function gateOfCall(
   };
 }
 
-/** Whether an outage would make a dead letter of a saga's step, because the step declares no other way to go on. */
+/** Whether an outage would pause the saga and dead-letter this step, because the step declares no other way to continue. */
 function pausesOnFailure({ saga, definition }: MachineRuntime, name: string): boolean {
   const step = saga?.calls.get(name);
   if (step === undefined || step.tolerate !== undefined || step.continueOn === "any-error")

@@ -20,7 +20,7 @@ export function gateOutcomeOf(
     return mayBeUnsent && refusal !== "definite" ? undefined : ANSWER;
   }
   if (!waitsOutOutage) return undefined;
-  // Two bytes tell a few instances apart, and identify no customer.
+  // Two bytes are enough to distinguish a few instances, and too few to identify a customer.
   const instanceId = createHash("sha256")
     .update(`${machineId}/${subject}`)
     .digest("hex")

@@ -5,7 +5,7 @@ import { whenAvailable } from "../when-available.ts";
 import type { GateKeeper } from "./gate-keeper.ts";
 import type { CallGate } from "./gate-of-call.ts";
 
-/** A parked call is claimed again after this long, so that a deploy that changes its gate or its policy reaches it. */
+/** A parked call is claimed again after this long, so that it picks up a deploy that changes its gate or its policy. */
 const RECHECK_MS = 3_600_000;
 
 /** Whether, as far as this worker knows, a pause or a closed gate holds a call back. */
@@ -16,7 +16,7 @@ export function isHeldBack(gates: GateKeeper, effect: EffectRecord, gate: CallGa
 /**
  * Park a call for which {@link isHeldBack} is true, unless it may probe its service.
  *
- * @param keyExpiresInMs - when the call must be claimed to pause its saga; ignored unless it is positive
+ * @param keyExpiresInMs - time until the idempotency key expires, when the call is claimed again; ignored unless positive
  * @returns whether the call must not be sent now
  */
 export async function parkAtGate(
@@ -28,7 +28,7 @@ export async function parkAtGate(
 ): Promise<boolean> {
   const { id, token, errors, deaths } = effect;
   const isNew = errors.length + deaths === 0;
-  // The calls that wait may all be broken, so they must not be the only ones that probe.
+  // The parked calls may all fail for reasons of their own, so new calls probe too.
   if (isNew && !gate.targets.some(gates.isPaused) && gates.takeNewCallTurn(gate)) return false;
   const call = {
     id,

@@ -45,7 +45,7 @@ const CHAIN_MAX = 100;
 /**
  * An error and its causes, outermost first and each once.
  *
- * @param isFinal - whether an error speaks for its causes, which are then left out
+ * @param isFinal - whether to stop at an error and omit its causes
  */
 export function chainOf(error: unknown, isFinal?: (failure: Failure) => boolean): Failure[] {
   const chain = new Set<Failure>();

@@ -101,7 +101,7 @@ function mayHaveTakenEffect(call: PastCall): boolean {
   return !hasFailed || leavesDoubt(call);
 }
 
-/** A replay resets a call's counter, but keeps its errors. Both include the attempts that the engine ended without making them. */
+/** A replay resets a call's counter, but keeps its errors. Both include attempts that the engine never made, so subtract those. */
 function countAttempts(call: PastCall): number {
   const { attempts, errors, pending } = call;
   const recorded = errors.length + Number(hasServiceResult(call) || pending !== undefined);

@@ -55,7 +55,7 @@ export function nextAttemptText(retry: RetryInProgress, when?: (time: Date) => s
     : attemptText(retry, when);
 }
 
-/** Says that an operator can leave retries alone, if each of them ends its wait by itself. Otherwise empty. */
+/** A note that no action is needed, if every retry's wait ends without an operator. Otherwise empty. */
 export function noActionNote(retries: readonly RetryInProgress[]): string {
   const endByThemselves = retries.every(
     ({ waitingFor }) => waitingFor && (waitingFor.kind !== "pause" || waitingFor.until),

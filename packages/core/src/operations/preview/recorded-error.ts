@@ -21,7 +21,7 @@ export function errorFrom({
 }: Pick<ErrorRecord, "name" | "message" | "code" | "retryAfterMs" | "isOutage" | "causes">): Error {
   const [cause, ...rest] = causes;
   const options = cause && { cause: errorFrom({ ...cause, causes: rest }) };
-  // The delay of an outage must again count as a header's, which cannot shorten a backoff.
+  // Restore an outage's delay as a `Retry-After` header, so that it cannot shorten the backoff.
   const error: Error =
     isOutage && retryAfterMs !== undefined
       ? new RetryAfterError(message, { ...options, retryAfter: retryAfterMs / 1_000 })

@@ -59,7 +59,7 @@ export function trackCancelAfter(
   return { run: lapsed, timers: [], stoppedTimers: [CANCEL_AFTER_TIMER] };
 }
 
-/** The cancellation that a saga's due timer delivers; undefined if the timer lapses. */
+/** The cancellation that a saga's due timer delivers; undefined if it no longer applies. */
 export function findDueCancellation(
   runtime: MachineRuntime,
   instance: InstanceRecord,

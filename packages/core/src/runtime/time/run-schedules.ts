@@ -5,7 +5,7 @@ import type { PlanLetters, ScheduleStore } from "../../ports/schedule-store.ts";
 import type { Project } from "../../projects/define-project.ts";
 import { nextOccurrences } from "../../schedules/schedule-state.ts";
 
-/** A shorter gap, such as that of a deploy, needs no person: the next run follows within minutes of those that it replaces. */
+/** Runs missed in a shorter gap, such as a deploy, are not dead-lettered, because the run that replaces them is only minutes late. */
 const REPORTED_GAP_MS = 15 * 60_000;
 
 export function logSchedules({ schedules = [] }: Project, now: Date, logger: Logger): void {

@@ -97,7 +97,7 @@ export function defaultActionKind(moment: Moment): ActionKind | undefined {
   return (["retry", "send"] as const).find((kind) => kinds.includes(kind));
 }
 
-/** Whether a retry is in progress that an operator can start early. One that waits for a pause cannot be. */
+/** Whether an operator can start a pending retry early. That is not possible while its service is paused. */
 export function isRetrying({ retries }: Pick<Instance, "retries">): boolean {
   return (
     retries?.some(({ isExhausted, waitingFor }) => !isExhausted && waitingFor?.kind !== "pause") ===

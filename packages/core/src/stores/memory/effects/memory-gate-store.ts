@@ -57,7 +57,7 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
         const key = rowKeyOf({ target, part });
         const before = db.gates.get(key);
         const step = decide(before?.state);
-        // Probes ignore priority, or a broken urgent order would keep the gate closed.
+        // Probes ignore priority, or a high-priority call that always fails would keep the gate closed.
         const rankOf = isClosed(step.state) ? () => 0 : rankOfRow;
         const released = listWaiting()
           .filter(({ gate, parkedAtMs }) => parkedAtMs !== undefined && rowKeyOf(gate) === key)

@@ -60,7 +60,7 @@ const INPUT_MARK = 0x1f;
 /** A shorter input is sent again, so that many calls share one statement. */
 const SENT_ONCE_LENGTH_MIN = 32_000;
 
-/** A saga's first call holds the input in its context, its event and its brief form. Here it is sent only once, as `$18`. */
+/** A saga's first call holds the input in its context, its event and its brief form. This statement sends it only once, as `$18`. */
 const insertWithInput = overRows(WRITE_EFFECTS, { ...COLUMNS, call: "json text" }, (rows) => {
   const columns = Object.entries(COLUMNS).map(([name, type]) =>
     type.startsWith("json")

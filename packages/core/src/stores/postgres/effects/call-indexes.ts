@@ -9,7 +9,7 @@ export const IS_UNLIMITED = `CASE WHEN status = 'pending' THEN queue END IN ('',
 export const KIND = `(queue || CASE WHEN leased_by IS NULL AND accepted_at IS NULL
   AND (attempts > 0 OR coalesce(brief_call, call::text) LIKE '%"earlierAttempts":%') THEN '/' || src ELSE '' END)`;
 
-/** The calls among which priority decides: those of a limit's queue, or those of one machine and kind. */
+/** The group within which calls are ordered by priority: a limit's queue, or one machine and kind. */
 export const GROUP = `(CASE WHEN queue IN ('', '${LARGE_QUEUE}') THEN machine_id || ' ' || ${KIND} ELSE queue END)`;
 
 /** Whether a call of the project is pending, and has this rank stored. */

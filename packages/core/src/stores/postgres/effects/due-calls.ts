@@ -68,7 +68,7 @@ const LIST_DUE = `
 
 const IS_FROM_HEAD = "due_at >= k.head AND shard = ANY ($4::smallint[])";
 
-/** Up to $1 each of a kind's oldest, high and normal calls. They include the first $1 in the order of service; see `CallRanks`. */
+/** For each kind, up to $1 oldest, $1 high-priority and $1 normal calls. These include the next $1 to be served; see `CallRanks`. */
 const LIST_CANDIDATES = `
   SELECT k.name, c.id::text, coalesce(c.priority, ${RANK.normal})::int AS rank
   FROM unnest($2::text[], $5::text[], $6::text[], $7::timestamptz[]) AS k (name, machine_id, kind, head) CROSS JOIN LATERAL (
@@ -100,7 +100,7 @@ export interface DueCallList {
   list(shards: readonly number[], countMax: number): Promise<readonly DueCalls[]>;
   /** The heads that the last list found, as JSON. */
   heads(): string;
-  /** The ids of these calls, in the order of service. Undefined unless the last list found that the project has priorities. */
+  /** The ids of these calls, in the order in which they are served. Undefined unless the last list found that the project has priorities. */
   choose(only: readonly DueCalls[]): readonly string[] | undefined;
 }
 

@@ -39,10 +39,10 @@ const parkedCalls = (condition: string, order: string): string => `
   ORDER BY ${order} LIMIT $6 FOR NO KEY UPDATE SKIP LOCKED`;
 
 /**
- * Replaces the state $4 with $5, and releases $6 calls if that succeeded. It compares instead of locking, so that a worker that
- * freezes blocks no other.
+ * Replaces the state $4 with $5, and releases $6 calls if that succeeded. It uses compare-and-swap instead of a lock, so that
+ * a frozen worker blocks no other.
  *
- * An open gate releases higher priorities first. Probes ignore priority, or a broken urgent order would keep the gate closed.
+ * An open gate releases higher priorities first. Probes ignore priority, or a high-priority call that always fails would keep the gate closed.
  */
 const REPLACE = `
   WITH ordering AS MATERIALIZED (

@@ -51,7 +51,7 @@ export async function readIncidents(
   const awaited =
     retries.length > 0 ? await share("awaited services", () => listAwaitedServices(sql)) : [];
   const others = [
-    ...retryFindings(retries, now, lasting).filter((one) => !isAwaited(one, awaited)),
+    ...retryFindings(retries, now, lasting).filter((one) => !isReportedAsService(one, awaited)),
     ...failures.filter((one) => !isReported(one)),
   ];
   const findings = [
@@ -99,8 +99,8 @@ export function retryFindings(
   });
 }
 
-/** Whether the row of an unavailable or paused service already stands for these retries. */
-function isAwaited(finding: Finding, services: readonly AwaitedService[]): boolean {
+/** Whether these retries are already reported under an unavailable or paused service. */
+function isReportedAsService(finding: Finding, services: readonly AwaitedService[]): boolean {
   const { consumer, name, isCompensation } = finding;
   const call = (isCompensation ? COMPENSATION_PREFIX : "") + name;
   return services.some(

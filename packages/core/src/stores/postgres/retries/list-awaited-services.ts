@@ -17,8 +17,8 @@ const CALLS = `
     OR (project, gate) IN (SELECT project, target FROM paused))`;
 
 /**
- * An outage counts from the end of the last pause, because no call could have shown its end before then. A probe in flight
- * counts as waiting, so that the outage of a single call does not come and go.
+ * An outage counts from no earlier than the end of the last pause, because no call could detect a recovery during it. A probe
+ * in flight counts as waiting, so that an outage with only one call stays listed while that call probes.
  */
 const LIST = `
   WITH closed AS MATERIALIZED (SELECT * FROM sagascope.service_gate g WHERE ${IS_CLOSED_GATE}),

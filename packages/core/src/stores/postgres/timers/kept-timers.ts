@@ -1,7 +1,7 @@
 import { CANCEL_AFTER_TIMER } from "../../../ports/cancel-after.ts";
 import { KEPT_TIMER_EVENT } from "../../../ports/kept-events.ts";
 
-/** Whether the timer `t` can advance its instance. That of a kept event only dead-letters it, and that of `cancelAfterMs` only cancels. */
+/** Whether the timer `t` can advance its instance. A kept event's timer only dead-letters the event, and the `cancelAfterMs` timer only cancels. */
 export const IS_CHART_TIMER: string = `t.event <> '${KEPT_TIMER_EVENT}' AND t.ref <> '${CANCEL_AFTER_TIMER}'`;
 
 /**

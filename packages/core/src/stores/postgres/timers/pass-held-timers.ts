@@ -19,7 +19,7 @@ const FOLLOWS_OTHER_TIMER = `EXISTS (
   SELECT FROM sagascope.timer t
   WHERE t.machine_id = d.sink AND t.subject = d.subject AND (t.due_at <= ${storedAt("d")} AND NOT ${IS_KEPT_TIMER}) IS TRUE OFFSET 0)`;
 
-/** A locked delivery is left to the next call, so that this statement waits for no commit. */
+/** Skips locked deliveries until its next run, so that it never waits for a commit. */
 const PASS = `
   WITH passing AS (
     SELECT d.id, min(t.due_at) AS due_at FROM sagascope.timer t CROSS JOIN LATERAL (

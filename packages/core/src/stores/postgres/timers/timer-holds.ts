@@ -39,7 +39,7 @@ const HELD_NOW = `(
   SELECT jsonb_agg(one) FROM sagascope.setting s, json_array_elements(s.value -> 'held') one
   WHERE starts_with(s.key, '${HOLD_KEY_PREFIX}') AND ${excusedAt("untilMs")} > statement_timestamp())`;
 
-/** Whether an instance has a timer that is due and waits for an intake, by what the workers have last stored. */
+/** Whether an instance has a timer that is due and waits for an intake, according to the hold state that workers last stored. */
 export const hasHeldTimerSql = (instance: string): string => `EXISTS (
   SELECT FROM sagascope.timer t
   WHERE t.machine_id = ${instance}.machine_id AND t.subject = ${instance}.subject AND NOT ${IS_KEPT_TIMER}
