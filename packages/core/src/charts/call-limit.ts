@@ -12,7 +12,7 @@ export interface CallRate {
  * @typeParam Call - what the key function receives
  */
 export interface CallLimit<Call = { readonly subject: string }> {
-  /** Steps, compensations and machines of a project that use the same name share one limit, incident and pause. It may stand alone. Default: not shared. */
+  /** Steps, compensations and machines of a project that use the same name share one limit, incident and pause. A name needs none of the other fields. Default: not shared. */
   readonly name?: string;
   /** Maximum concurrent calls; further calls wait, oldest first. Default: no limit. */
   readonly concurrency?: number;

@@ -69,7 +69,7 @@ export interface WriteOptions {
 /** Options of `start`. */
 export interface StartOptions extends WriteOptions {
   /**
-   * While work waits for a worker or a limit, `high` goes before instances without a priority, and `low` after them. The
+   * While work waits for a worker or a limit, `high` instances are served first, and `low` ones last. The
    * instance keeps its priority, and its children and published events inherit it. Default: none.
    */
   readonly priority?: "high" | "low" | undefined;

@@ -85,7 +85,7 @@ export interface ErrorRecord {
   readonly isUnsent?: true;
   /** Set if the call was parked at a closed gate, or for a pause, after this error. */
   readonly precedesWait?: true;
-  /** The time and the attempts since the call's first failure that an outage or a pause exempts from its retry policy. */
+  /** The time and attempts so far that do not count towards the call's retry policy, because of an outage or a pause. */
   readonly exempt?: { readonly ms: number; readonly attempts: number };
   /** For a second start: the fields in which its input differs from the first. Never their values. */
   readonly differingFields?: readonly string[];

@@ -1,6 +1,6 @@
 import { provesSuccess } from "../dead-letters/error-fields.ts";
 import type { ErrorRecord } from "../dead-letters/letter.ts";
-import { SINGLED_OUT_MS, workingMsBetween } from "../kernel/next-gate.ts";
+import { OWN_FAULT_AFTER_MS, workingMsBetween } from "../kernel/next-gate.ts";
 import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
 import { type EffectPolicy, effectBackoffMs } from "../ports/effect-policy.ts";
 import { groupRefOf } from "../ports/item-groups.ts";
@@ -76,7 +76,7 @@ export function nextAttemptInMs(
   if (attempts - exempt.attempts >= policy.attemptsMax) return undefined;
   const since = firstOfLatestRun([...errors, failure]) ?? failure;
   const elapsedMs = Date.parse(failure.at) - Date.parse(since.at) - exempt.ms;
-  const limitMs = waitsOutOutage && isOutage ? SINGLED_OUT_MS : Infinity;
+  const limitMs = waitsOutOutage && isOutage ? OWN_FAULT_AFTER_MS : Infinity;
   const leftMs = (policy.retry?.maxElapsedMs ?? limitMs) - elapsedMs;
   if (leftMs <= (waitsOutOutage ? 0 : (retryAfterMs ?? 0))) return undefined;
   // A delay that the step's own code chose replaces the backoff, but one that a provider requests can only lengthen it.

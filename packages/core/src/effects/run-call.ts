@@ -126,8 +126,8 @@ export async function runCall(
   const mayWait = !ends && !asks && !ready.pending && (decision === "send" || decision === "ask");
   if (gate && mayWait && isHeldBack(deps.gates, ready, gate)) {
     const lifetimeMs = facts.lifetimeMs ?? DEFAULT_KEY_LIFETIME_MS;
-    const expiresInMs = firstSentAtMs + lifetimeMs - deps.env.clock.now().getTime();
-    if (await parkAtGate(deps.gates, ready, gate, expiresInMs, controller)) return;
+    const usedMs = history?.lifeMs ?? deps.env.clock.now().getTime() - firstSentAtMs;
+    if (await parkAtGate(deps.gates, ready, gate, lifetimeMs - usedMs, controller)) return;
     if (controller.reason !== undefined) return;
   }
   const isUndecided = history?.finding || decision !== "send";

@@ -1,5 +1,5 @@
 import { RANK, rankOf } from "../kernel/priority.ts";
-import { inOrderOfService } from "../kernel/priority-order.ts";
+import { inServingOrder } from "../kernel/priority-order.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import type { EffectRecord } from "../ports/records.ts";
 
@@ -11,7 +11,7 @@ interface Waiting {
 /** The calls that wait for a slot in a worker's memory, in order for each machine, and their size. */
 export interface WaitingCalls {
   push(effect: EffectRecord, bytes: number): void;
-  /** Take the machine's first call that fits and is not behind another call of its instance; see `inOrderOfService`. */
+  /** Take the machine's first call that fits and is not behind another call of its instance; see `inServingOrder`. */
   shift(
     machineId: string,
     fits: (effect: EffectRecord, bytes: number) => boolean,
@@ -49,7 +49,7 @@ export function createWaitingCalls(): WaitingCalls {
       const blocked = new Set<string>();
       // The calls of an instance have the same rank, and so keep their order.
       const inOrder =
-        prioritizedCount === 0 ? own : inOrderOfService(own, Number(isOldestTurn), rankOfCall);
+        prioritizedCount === 0 ? own : inServingOrder(own, Number(isOldestTurn), rankOfCall);
       const first = inOrder.find(({ effect, bytes }) => {
         if (!blocked.has(effect.subject) && fits(effect, bytes)) return true;
         blocked.add(effect.subject);

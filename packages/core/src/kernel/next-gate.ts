@@ -16,7 +16,7 @@ const DOUBLING_MS = 5_000;
 const EVIDENCE_MS = 120_000;
 
 /** After this long of outage errors while its service answers other calls, the fault is attributed to the call itself. */
-export const SINGLED_OUT_MS = 600_000;
+export const OWN_FAULT_AFTER_MS = 600_000;
 
 /** What is known of a service that has failed recently. Times are milliseconds since the epoch. */
 export interface GateState {

@@ -7,7 +7,7 @@ export function countOldestTurns(turnsBefore: number, count: number): number {
 }
 
 /** Sort work into the order in which it is served: the `oldestCount` oldest, and then the rest by rank, oldest first within each rank. */
-export function inOrderOfService<Work>(
+export function inServingOrder<Work>(
   oldestFirst: readonly Work[],
   oldestCount: number,
   rankOf: (work: Work) => number,

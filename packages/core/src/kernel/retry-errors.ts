@@ -39,7 +39,7 @@ interface RetryAfterOptions extends ErrorOptions {
 
 /**
  * Throw this from a service to choose the delay before its next attempt, up to 7 days.
- * Any error with a numeric `retryAfterMs` works as well. A `retryAfter` header reports an outage, and can only lengthen the backoff.
+ * Any error with a numeric `retryAfterMs` works as well. A `Retry-After` header, passed as `retryAfter`, reports an outage, and can only lengthen the backoff.
  */
 export class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";

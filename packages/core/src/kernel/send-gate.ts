@@ -5,8 +5,8 @@ import {
   type GateState,
   isClosed,
   nextGate,
+  OWN_FAULT_AFTER_MS,
   probeIntervalMs,
-  SINGLED_OUT_MS,
   withOutcome,
   workingMsBetween,
 } from "./next-gate.ts";
@@ -117,7 +117,7 @@ export function createSendGate(nowMs: () => number, watch?: DestinationWatch): S
       failedAtMs <= recoveredAtMs ? 0 : before + workingMsBetween(acceptedAtMs, failedAtMs, atMs);
     // Only a reply can count against the message. A connection may fail at one address while other messages reach another.
     const counts = isOutage
-      ? failure.isReply === true && workingMs >= SINGLED_OUT_MS
+      ? failure.isReply === true && workingMs >= OWN_FAULT_AFTER_MS
       : !isClosed(state) || (state?.failing?.instanceIds.length ?? 0) < SERVER_ERROR_SUBJECTS_MIN;
     const backoffMs = Math.min(BACKOFF_MAX_MS, (atMs - sinceMs) / 5);
     const retryAtMs = counts ? atMs : atMs + Math.max(backoffMs, requestedWaitMs(failure));

@@ -33,7 +33,7 @@ export interface PlanEnvironment {
   readonly ignoresEarly?: RouteTest;
   /** If absent, no route sets a priority. */
   readonly routePriority?: RoutePriority;
-  /** See `EngineStores.isReleaseRequired`. If absent, an early event becomes a dead letter at once. */
+  /** See `EngineStores.excludesOlderWorkers`. If absent, an early event becomes a dead letter at once. */
   readonly canKeepEvents?: () => boolean;
   /**
    * If set, an event that no state takes or defers is ignored. `verify` and the history preview set it, because they

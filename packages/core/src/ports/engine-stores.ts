@@ -28,8 +28,8 @@ export interface EngineStores {
   readonly intake: IntakeStore;
   readonly upkeep: UpkeepStore;
   readonly wakeUps: WakeUps;
-  /** False while the database allows workers of the previous release, which would ignore gates and kept events. */
-  isReleaseRequired(): boolean;
+  /** Whether the database refuses workers of the previous release, which would ignore gates and kept events. */
+  excludesOlderWorkers(): boolean;
   /** The shard for a subject's `StepCommit.start`; undefined if the start must be published instead. */
   predictShard(subject: string): number | undefined;
   /**

@@ -25,9 +25,9 @@ export interface IntakeDefinition {
   /** Maps messages that are not CloudEvents, on arrival and on replay. Derive the id from the message, so that redeliveries are recognised. */
   readonly decode?: DecodeMessage<"skip">;
   /**
-   * By default, while the intake is over five seconds behind, each timer that one of its events could prevent waits for the
-   * messages that the broker had when it became due, until a day passes without progress. With a value, every timer of the
-   * machines that consume `topic` waits, for at most that many milliseconds of running workers. With 0, none does.
+   * By default, while the intake is over five seconds behind, a timer waits if an event from the intake could still cancel it.
+   * It waits for the messages that the broker had when it became due, until a day passes without progress. With a value, every
+   * timer of the machines that consume `topic` waits up to that many milliseconds, counted while workers run. With 0, none does.
    */
   readonly holdTimersMs?: number;
 }

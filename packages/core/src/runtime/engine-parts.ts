@@ -65,15 +65,15 @@ export interface EngineParts {
  */
 export function createEngineParts(options: EnginePartsOptions): EngineParts {
   const { project, stores, keys, logger } = options;
-  const isReleaseRequired = (): boolean => stores.isReleaseRequired();
+  const excludesOlderWorkers = (): boolean => stores.excludesOlderWorkers();
   const env = {
     ...createPlanEnvironment(options, stores.charts),
-    canKeepEvents: isReleaseRequired,
+    canKeepEvents: excludesOlderWorkers,
   };
   const nowMs = (): number => env.clock.now().getTime();
   const gates = createGateKeeper({
     store: stores.gates,
-    isEnabled: isReleaseRequired,
+    isEnabled: excludesOlderWorkers,
     nowMs,
     logger,
   });

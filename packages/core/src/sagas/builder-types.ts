@@ -56,8 +56,8 @@ export interface SagaOptions<Input = never, KeyInput = unknown> {
    */
   readonly unrecognizedErrors?: "unknown" | "assume-no-effect";
   /**
-   * Cancel the saga, as `client.cancel` does, if it has not finished this many milliseconds after its start was accepted. Time
-   * in the queue, in an outage and in a pause counts. It has no effect after the pivot. Default: never.
+   * Cancel the saga, as `client.cancel` does, if it has not finished this many milliseconds after its start was accepted. That
+   * includes any time in the queue, in an outage or in a pause. It has no effect after the pivot. Default: never.
    */
   readonly cancelAfterMs?: number;
   /**

@@ -1,5 +1,5 @@
 import { RANK } from "../../kernel/priority.ts";
-import { countOldestTurns, inOrderOfService } from "../../kernel/priority-order.ts";
+import { countOldestTurns, inServingOrder } from "../../kernel/priority-order.ts";
 import { dueAtMs, type Lane, rankOfLane, suspectOf } from "./lane.ts";
 
 /** Idle lanes that have work, either due or delayed. */
@@ -84,7 +84,7 @@ export function createReadyLanes(): ReadyLanes {
       const count = Math.max(0, Math.min(limit, dueLanes.size));
       const oldestCount = countOldestTurns(turns, count);
       turns += count;
-      return inOrderOfService([...dueLanes], oldestCount, (lane) => ranks.get(lane) ?? RANK.normal);
+      return inServingOrder([...dueLanes], oldestCount, (lane) => ranks.get(lane) ?? RANK.normal);
     },
     dueCount(atMs) {
       wake(atMs);

@@ -24,7 +24,7 @@ export interface GateKeeper extends Pick<GateStore, "park"> {
   /** Record an attempt's outcome. An answer is stored only if its service has failed recently. */
   note(gate: GateKey, outcome: GateOutcome): void;
   /** Whether an outcome that may change a gate has yet to be stored. */
-  hasNews(): boolean;
+  hasUnreportedOutcomes(): boolean;
   /** Read the gates and pauses, report outcomes, and release parked calls that may start. @returns whether any were released */
   sync(): Promise<boolean>;
 }
@@ -95,7 +95,7 @@ export function createGateKeeper(deps: GateKeeperDependencies): GateKeeper {
       unreported.set(id, { target, part, report });
     },
 
-    hasNews: () =>
+    hasUnreportedOutcomes: () =>
       [...unreported].some(([id, { report }]) => report.failedAtMs !== undefined || states.has(id)),
 
     async sync() {

@@ -96,7 +96,7 @@ export async function runRound(
       !(await context.stock.refill()) &&
       !(await readWaitingTimers()) &&
       !(await context.claimCalls(shards)) &&
-      !(context.parts.gates.hasNews() && (await context.parts.gates.sync())) &&
+      !(context.parts.gates.hasUnreportedOutcomes() && (await context.parts.gates.sync())) &&
       !(await runSuspectCall(context))
     ) {
       return;

@@ -23,7 +23,7 @@ import { memoryWorkerStore } from "./workers/memory-worker-store.ts";
 export function memoryEngineStores(db: MemoryDatabase, worker: MemoryWorker): EngineStores {
   return {
     name: "memory",
-    isReleaseRequired: () => true,
+    excludesOlderWorkers: () => true,
     predictShard: () => undefined, // A commit here cannot store a start event.
     checkSealKeys: async (ring) => checkSealKeys(db, worker, ring),
     lanes: memoryLaneStore(db, worker),

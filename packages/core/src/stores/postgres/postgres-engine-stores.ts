@@ -76,7 +76,7 @@ export function postgresEngineStores(given: PostgresEngineSettings): EngineStore
   });
   return {
     name: "PostgreSQL",
-    isReleaseRequired: () =>
+    excludesOlderWorkers: () =>
       switches !== undefined && !isReleaseBefore(switches.oldestRelease, FORMAT_RELEASE),
     predictShard,
     lanes: postgresLaneStore(sql, relaxed, announcer, owner, () => {

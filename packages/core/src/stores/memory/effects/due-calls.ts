@@ -1,5 +1,5 @@
 import { rankOf } from "../../../kernel/priority.ts";
-import { inOrderOfService } from "../../../kernel/priority-order.ts";
+import { inServingOrder } from "../../../kernel/priority-order.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { countByRank, type DueCalls, isSameKind } from "../../../ports/due-calls.ts";
 import type { EffectRow } from "../rows.ts";
@@ -21,7 +21,7 @@ export function takeOnly(
   const chosen = new Set(
     groupByKind(rows).flatMap(({ kind, own }) => {
       const { count = 0, oldestCount = 0 } = only.find((one) => isSameKind(one, kind)) ?? {};
-      return inOrderOfService(own, oldestCount, rankOfRow).slice(0, count);
+      return inServingOrder(own, oldestCount, rankOfRow).slice(0, count);
     }),
   );
   return rows.filter((row) => chosen.has(row) || kindOf(row) === undefined);

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../kernel/group-by.ts";
 import { rankOf } from "../../../kernel/priority.ts";
-import { inOrderOfService, OLDEST_EVERY } from "../../../kernel/priority-order.ts";
+import { inServingOrder, OLDEST_EVERY } from "../../../kernel/priority-order.ts";
 import type { DeliveryRequest } from "../../../ports/engine-store.ts";
 import type { DeliveryRecord } from "../../../ports/records.ts";
 import type { ShardFence } from "../../../ports/step-commit.ts";
@@ -49,7 +49,7 @@ function pageByPriority(rows: readonly DeliveryRow[], limit: number): readonly D
   const oldestCount = Math.ceil(limit / OLDEST_EVERY);
   const laneOf = ({ sink, subject }: DeliveryRow): string => keyOf(sink, subject);
   const rest = groupBy(rows.slice(oldestCount), laneOf);
-  const chosen = inOrderOfService(rows, oldestCount, ({ priority }) => rankOf(priority));
+  const chosen = inServingOrder(rows, oldestCount, ({ priority }) => rankOf(priority));
   const lanes = [...groupBy(chosen.slice(oldestCount, limit), laneOf)].flatMap(([lane, own]) => {
     const lastId = Math.max(...own.map(({ id }) => id));
     return rest.get(lane)?.filter(({ id }) => id <= lastId) ?? [];

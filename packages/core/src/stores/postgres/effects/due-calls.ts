@@ -1,6 +1,6 @@
 import { groupBy } from "../../../kernel/group-by.ts";
 import { RANK } from "../../../kernel/priority.ts";
-import { inOrderOfService } from "../../../kernel/priority-order.ts";
+import { inServingOrder } from "../../../kernel/priority-order.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
 import { countByRank, type DueCalls } from "../../../ports/due-calls.ts";
 import type { WaitingPriorities } from "../../../ports/priority-admission.ts";
@@ -122,7 +122,7 @@ export function createDueCallList(
     choose: (only) =>
       candidates &&
       only.flatMap((one) =>
-        inOrderOfService(candidatesOf(one), one.oldestCount ?? 0, ({ rank }) => rank)
+        inServingOrder(candidatesOf(one), one.oldestCount ?? 0, ({ rank }) => rank)
           .slice(0, one.count)
           .map(({ id }) => id),
       ),
