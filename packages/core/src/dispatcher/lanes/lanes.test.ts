@@ -71,7 +71,7 @@ describe("timers in a lane", () => {
     kind: "timer" as const,
     timer: { ...timerOf("a"), ref, ...change },
   });
-  const effect = { id: "1", token: "1", kind: "invoke", machineId: "m", subject: "a" };
+  const effect = { id: "1", token: "1", kind: "invoke", machineId: "m", subject: "a", call: {} };
   const result = {
     kind: "effect-result",
     effect: effect as EffectRecord,
