@@ -47,6 +47,9 @@ describe("a saga with cancelAfterMs", () => {
     expect((await order.findInstance("order", "o-1"))?.context).toMatchObject({
       cancellation: { step: "payment", reason: REASON },
     });
+    await expect(order.client.result("order", "o-1")).rejects.toThrow(
+      `was cancelled with compensation (${REASON})`,
+    );
     expect(await order.reported()).toEqual([]);
     await assertReplayConsistent(order, "order", "o-1");
   });

@@ -16,7 +16,7 @@ import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 import { serviceOfGroup, stepOfCompensation } from "../sagas/saga-names.ts";
-import { hasRolledBack, isTerminated } from "../sagas/saga-state.ts";
+import { hasRolledBack, isTerminated, overdueReasonOf } from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
 import type {
@@ -116,9 +116,10 @@ export function failureOf(
     ...(failure && { failure }),
   };
   if (instance?.status === "cancelled") {
+    const overdue = overdueReasonOf(instance.snapshot);
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
-      : ` with compensation${skippedText(ledger) || leftText}`;
+      : ` with compensation${overdue ? ` (${overdue})` : ""}${skippedText(ledger) || leftText}`;
     const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}${childText}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }

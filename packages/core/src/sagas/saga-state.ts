@@ -55,6 +55,12 @@ export function hasAcceptedCancellation(snapshot: unknown): boolean {
   return typeof stored?.context?.cancellation?.step === "string";
 }
 
+/** The reason that the engine gave if it cancelled a saga after its `cancelAfterMs`. It quotes none of the saga's data. */
+export function overdueReasonOf(snapshot: unknown): string | undefined {
+  const { isOverdue, reason } = Object(Object(Object(snapshot).context).cancellation);
+  return isOverdue === true && typeof reason === "string" ? reason : undefined;
+}
+
 /** The name of the stage in a saga's state value, or `idle`; undefined once the saga has left its steps. */
 export function activeStageOf(value: unknown): string | undefined {
   if (value === SAGA_STATES.idle) return value;

@@ -38,7 +38,7 @@ export interface Ending {
   readonly endedBy?: EndedBy | undefined;
   /** An earlier transition after which it could no longer succeed, such as a cancellation that a refund then followed. */
   readonly turnedBy?: EndedBy | undefined;
-  /** The field `reason` in the data of the event of `turnedBy`, or else of `endedBy`. */
+  /** The field `reason` in the data of the event of `turnedBy`, or else of `endedBy`. For a saga: that of its `cancelAfterMs`. */
   readonly reason?: string | undefined;
   /** If `endedBy` was an event from a saga that has failed: the saga's failure. */
   readonly failedSender?: (Position & Pick<Ending, "failedAt" | "error">) | undefined;

@@ -32,7 +32,7 @@ export function endClause(
   if (failedCompensation !== undefined) {
     const first =
       kind === "cancelled"
-        ? "was cancelled"
+        ? `was cancelled${because(ending.reason)}`
         : endClause(at, { ...ending, failedCompensation: undefined });
     return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
   }
@@ -42,7 +42,7 @@ export function endClause(
     case "terminated":
       return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
     case "cancelled":
-      return isBrief ? "was cancelled" : "was cancelled with compensation";
+      return `was cancelled${isBrief ? "" : " with compensation"}${because(ending.reason)}`;
     case "dead-letter-state":
       return `ended in the dead-letter state ${states}${why}`;
     case "unsuccessful":

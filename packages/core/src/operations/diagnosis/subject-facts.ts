@@ -55,7 +55,7 @@ export interface InstanceFacts extends Position {
   readonly endedBy?: EndedBy | undefined;
   /** For such an instance, unless it is a saga: the transition that decided how it would end. */
   readonly turnedBy?: RecordedCause | undefined;
-  /** The field `reason` in the data of that transition's event. */
+  /** The field `reason` in the data of that transition's event. For a saga: that of its `cancelAfterMs`, if that cancelled it. */
   readonly endReason?: string | undefined;
   /** Why the worker that owns the instance has no code for the instance's version. */
   readonly heldBecause?: string | undefined;

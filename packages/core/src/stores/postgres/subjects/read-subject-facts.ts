@@ -41,7 +41,7 @@ import type { PastCall } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { hasCompensatedWait, sagaModelOf } from "../../../sagas/saga-model.ts";
-import { hasAcceptedCancellation } from "../../../sagas/saga-state.ts";
+import { hasAcceptedCancellation, overdueReasonOf } from "../../../sagas/saga-state.ts";
 import { readStandings } from "../dead-letters/read-standings.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
@@ -204,7 +204,9 @@ export async function readSubjectFacts(
   const plain = row.instances.flatMap(({ chartId, failed, isFollowing: _own, ...stored }) => {
     const version = versions.get(chartId);
     if (version === undefined) return [];
-    return { failed, instance: toInstanceFacts(stored, version, redaction.of(stored.machineId)) };
+    const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
+    const endReason = sagaModelOf(version.chart) && overdueReasonOf(failed?.snapshot);
+    return { failed, instance: { ...instance, endReason } };
   });
   const facts = {
     subject,
