@@ -55,8 +55,15 @@ export function nextAttemptText(retry: RetryInProgress, when?: (time: Date) => s
     : attemptText(retry, when);
 }
 
-/** A note that no action is needed, if every retry's wait ends without an operator. Otherwise empty. */
-export function noActionNote(retries: readonly RetryInProgress[]): string {
+/**
+ * What becomes of an instance whose calls wait for their service: it is cancelled at `cancelTime`, or needs no action if
+ * every wait ends without an operator. Otherwise empty.
+ *
+ * @param cancelTime - with its preposition
+ */
+export function waitNote(retries: readonly RetryInProgress[], cancelTime?: string): string {
+  if (cancelTime && retries.some(({ waitingFor }) => waitingFor))
+    return `Unless it has finished by then, it is cancelled ${cancelTime} (cancelAfterMs).`;
   const endByThemselves = retries.every(
     ({ waitingFor }) => waitingFor && (waitingFor.kind !== "pause" || waitingFor.until),
   );

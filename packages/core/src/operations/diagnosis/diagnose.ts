@@ -31,6 +31,7 @@ const UNSHOWN = [
   "calls",
   "timers",
   "timerDueAt",
+  "cancelAt",
   "hasHeldTimer",
   "wakeAt",
   "round",

@@ -8,7 +8,7 @@ import { TIME_UNITS } from "../../kernel/time-units.ts";
 import { progressText } from "../../ports/item-groups.ts";
 import { hasUsedRounds, nextRoundText, timerStartsRound } from "../../sagas/round-standing.ts";
 import { stepAdviceText } from "./advised-step.ts";
-import { noActionNote } from "./call-waits.ts";
+import { retryClause, waitNote } from "./call-waits.ts";
 import { comparisonSentences } from "./comparison-text.ts";
 import type {
   Exits,
@@ -332,7 +332,9 @@ export function problemSentences(cause: Worded, wording: Wording): readonly stri
     problem.progress && problem.kind !== "items" ? `${progressText(problem.progress)}, and ` : "";
   return [
     `${lead}: ${items}${clauseOf(problem, wording)}.`,
-    problem.kind === "retries" ? noActionNote(problem.retries) : "",
+    problem.kind === "retries"
+      ? waitNote(problem.retries, at.cancelAt && timeText(at.cancelAt, wording))
+      : "",
     problem.isUnmarkedRefusal ? UNMARKED_REFUSAL : "",
     isBrief ? "" : cancellationNote(at, last),
   ];

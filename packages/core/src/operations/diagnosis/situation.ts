@@ -51,6 +51,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     events: step.kind === "wait" ? step.events : undefined,
     ...progressOf(step, { status, states, snapshot: undefined }),
   }));
+  const canBeCancelled = instance.phase === "running" && !instance.isCancelling;
   const current = progress?.filter((one) => one.isAtStep || one.isAtCompensation);
   return {
     machineId,
@@ -63,6 +64,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     awaitedEvents: current?.[0]?.events,
     isCompensating: current?.some(({ isAtCompensation }) => isAtCompensation) || undefined,
     cancellation: cancellationOf(instance),
+    ...(instance.cancelAt && canBeCancelled && { cancelAt: instance.cancelAt.toISOString() }),
     ending: status === "active" ? undefined : endingOf(facts, instance),
   };
 }

@@ -37,6 +37,8 @@ export interface InstanceFacts extends Position {
   readonly timers: readonly string[];
   /** When the earliest timer is due. */
   readonly timerDueAt?: Date | undefined;
+  /** When the saga's `cancelAfterMs` elapses. */
+  readonly cancelAt?: Date | undefined;
   /** Set if a timer is due, and waits for an intake. */
   readonly hasHeldTimer?: boolean | undefined;
   /**

@@ -331,6 +331,7 @@ function toInstanceFacts(
     updatedAt: new Date(instance.updatedAt),
     hasHeldTimer: instance.hasHeldTimer || undefined,
     timerDueAt: instance.timerDueAt ? new Date(instance.timerDueAt) : undefined,
+    cancelAt: instance.cancelAt ? new Date(instance.cancelAt) : undefined,
     wakeAt: declaredWakeTime(version.chart, instance.states, snapshot),
     round: currentRoundOf({ ...instance, ...version }, snapshot, redactor),
     consumed: instance.consumed ?? undefined,

@@ -1,3 +1,4 @@
+import { CANCEL_AFTER_TIMER } from "../../../ports/cancel-after.ts";
 import { PENDING_STATE } from "../effects/effect-row.ts";
 import { CALL_IS_LIMITED, IN_SHARED_LIMIT } from "../effects/list-limits.ts";
 import { IS_OVERTAKEN_ACTION } from "../effects/next-actions.ts";
@@ -92,6 +93,7 @@ const INSTANCES = `
          ARRAY(SELECT t.label FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}
                ORDER BY t.due_at LIMIT ${ROWS_MAX}) AS timers,
          (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND ${IS_CHART_TIMER}) AS "timerDueAt",
+         (SELECT min(t.due_at) FROM sagascope.timer t WHERE t.machine_id = i.machine_id AND t.subject = i.subject AND t.ref = '${CANCEL_AFTER_TIMER}') AS "cancelAt",
          ${hasHeldTimerSql("i")} AS "hasHeldTimer",
          CASE WHEN i.status = 'active' AND i.revision <= ${EVENTS_MAX} AND EXISTS (SELECT ${STEPS} AND h.revision = 1)
            THEN ARRAY(SELECT coalesce(h.cause_seq || ' ', '') || h.cause_id ${STEPS}
