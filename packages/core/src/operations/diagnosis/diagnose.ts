@@ -408,19 +408,21 @@ function asides(
 
 /**
  * The late answers that have undone or doubled a step of a running saga, which need not have stopped yet, and the payments
- * that a saga has missed.
+ * that a saga has missed. While a saga waits for a service, which can take hours, all its unknown outcomes count.
  */
 function lateHarmOf(facts: Inquiry, instance: InstanceFacts): readonly FoundCause[] {
   if (instance.status !== "active")
     return facts.letters
       .filter((letter) => isAt(instance)(letter) && findUnpaidWait(letter, instance, facts.routes))
       .map((letter) => aside(facts, letter));
+  const waitsForService = instance.retries?.some(({ waitingFor }) => waitingFor);
   return leftOpen(facts, situationOf(facts, instance), instance)
     .filter(({ status, links }) => status === "blocked" && links.length === 0)
     .filter(
       ({ problem }) =>
         problem.kind === "unknown-outcome" &&
-        (problem.compensation === "confirmed" ||
+        (waitsForService ||
+          problem.compensation === "confirmed" ||
           problem.isDuplicate ||
           problem.isMissed ||
           problem.isContradicted),

@@ -128,6 +128,7 @@ export function waitSentence(cause: Explanation, link: EventLink, index: number)
 /** What follows the chain. */
 export function closingSentences(cause: Explanation, wording: Wording): readonly string[] {
   return [
+    ...(cause.waitingCalls ?? []).map((call) => `Meanwhile, ${retryClause(call, wording.when)}.`),
     exitsSentence(cause, wording),
     ...storySentences(cause),
     ...doubtSentences(cause),

@@ -6,7 +6,7 @@ import type { RemainingEffect } from "./in-effect.ts";
 import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
 import { offer } from "./offer.ts";
-import type { PathLevel } from "./place.ts";
+import { isAt, type PathLevel } from "./place.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
 
 /**
@@ -107,7 +107,7 @@ export function toDiagnosis(
     ...(leftWaiting.length > 0 && { leftWaiting }),
   };
   const causes = mostUrgent(found).map((cause, at, all) =>
-    at === all.length - 1 ? { ...cause, ...notes } : cause,
+    at === all.length - 1 ? { ...withWaitingCalls(facts, cause), ...notes } : cause,
   );
   const [first] = causes;
   const hidden = areChildrenIdle ? undefined : effects.hiddenMachines;
@@ -119,6 +119,13 @@ export function toDiagnosis(
     causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,
   };
+}
+
+/** A dead letter that blocks nothing does not say why its instance is not advancing. */
+function withWaitingCalls(facts: SubjectFacts, cause: FoundCause): FoundCause {
+  const instance = cause.isAside && facts.instances.find(isAt(cause.links[0]?.at ?? cause.at));
+  const waitingCalls = instance?.retries?.filter(({ waitingFor }) => waitingFor) ?? [];
+  return waitingCalls.length > 0 ? { ...cause, waitingCalls } : cause;
 }
 
 function toCause(facts: SubjectFacts, found: FoundCause): DiagnosedCause {

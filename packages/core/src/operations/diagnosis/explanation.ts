@@ -237,6 +237,8 @@ export interface Explanation {
   readonly problem: Problem;
   /** Set if the problem is a dead letter that does not block the instance. */
   readonly isAside?: true | undefined;
+  /** On the last cause, with `isAside`: the instance's calls that meanwhile wait for a paused or unavailable service. */
+  readonly waitingCalls?: readonly Retry[] | undefined;
   /** Set if the chain begins under another subject of the story. */
   readonly isElsewhere?: true | undefined;
   /** With `isElsewhere`, if all instances of the diagnosed subject have ended: the one that best says how. */
