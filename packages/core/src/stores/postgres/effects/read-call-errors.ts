@@ -17,10 +17,11 @@ export interface CallError {
 }
 
 const READ = `
-  SELECT (array_agg(x.error ORDER BY e.id DESC, x.n DESC) FILTER (WHERE NOT is_lookup))[1] AS error,
+  SELECT (array_agg(x.error ORDER BY is_cancellation, e.id DESC, x.n DESC) FILTER (WHERE NOT is_lookup))[1] AS error,
          (array_agg(is_lookup ORDER BY e.id DESC, x.n DESC))[1] AS "isBehindLookup"
   FROM sagascope.effect e, json_array_elements(e.errors) WITH ORDINALITY AS x (error, n),
-       coalesce(x.error ->> 'code' = 'LOOKUP_FAILED', false) AS is_lookup
+       coalesce(x.error ->> 'code' = 'LOOKUP_FAILED', false) AS is_lookup,
+       coalesce(x.error ->> 'code' = 'CALL_NOT_MADE' AND x.error -> 'child' IS NULL, false) AS is_cancellation
   WHERE e.machine_id = k.machine_id AND e.subject = k.subject AND k.ref IN (e.ref, split_part(e.ref, '[', 1))`;
 
 const READ_EACH = `
@@ -28,7 +29,7 @@ const READ_EACH = `
   FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS k (machine_id, subject, ref, n), LATERAL (${READ}) found
   ORDER BY k.n`;
 
-/** What each call itself last threw, whatever its lookups threw afterwards; undefined if neither has. */
+/** What each call itself last threw, whatever its lookups or its cancellation added; undefined if it has no error. */
 export async function readCallErrors(
   sql: Sql,
   calls: readonly CallKey[],
