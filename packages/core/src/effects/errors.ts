@@ -66,17 +66,17 @@ export class ProgressNotSavedError extends SagascopeError {
   }
 }
 
-/** A saga was cancelled while the call of its step waited for a worker, a limit or a retry. */
+/** A saga was cancelled while the call of its step waited for a worker, a limit, a retry or its service. */
 export class CallNotMadeError extends SagascopeError {
   readonly code = "CALL_NOT_MADE";
   readonly fault = "message";
   readonly nonRetryable = true;
   readonly outcomeUnknown = false;
 
-  constructor(service: string) {
-    super(
-      `the saga was cancelled while service '${callLabel(service)}' waited for a worker, a limit or its next attempt`,
-    );
+  /** @param status - of the service, if that held the call back */
+  constructor(service: string, status?: "paused" | "unavailable") {
+    const wait = status ? `was ${status}` : "waited for a worker, a limit or its next attempt";
+    super(`the saga was cancelled while service '${callLabel(service)}' ${wait}`);
   }
 }
 

@@ -41,7 +41,7 @@ import {
 import { startFollowUp } from "./follow-up.ts";
 import { type CallGate, gateOfCall } from "./gates/gate-of-call.ts";
 import { ANSWER, gateOutcomeOf } from "./gates/gate-outcome.ts";
-import { isHeldBack, parkAtGate } from "./gates/park-at-gate.ts";
+import { isHeldBack, parkAtGate, serviceStatusOf } from "./gates/park-at-gate.ts";
 import { attemptWithKey, type GuardedAttempt, loadKeyHistory, needsHistory } from "./guard-key.ts";
 import { guardStep, needsStepGuard, repeatsUndo } from "./guard-step.ts";
 import { withStoppedGroup } from "./item-calls.ts";
@@ -95,8 +95,11 @@ export async function runCall(
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
   if (controller.reason !== undefined) return; // the call was ended or released during one of the reads above
-  if (isCancelled)
-    return deps.onResult(effect, { kind: "failed", error: new CallNotMadeError(effect.src) });
+  if (isCancelled) {
+    const status = serviceStatusOf(deps.gates, gateOfCall(deps.env.machines, effect, policy));
+    const error = new CallNotMadeError(effect.src, status);
+    return deps.onResult(effect, { kind: "failed", error });
+  }
   if (!ends && lacksRoom(deps.env, effect)) {
     const error = new SagaTooLargeError(effect.ref, RESULTS_LENGTH_MAX);
     return deps.onResult(effect, { kind: "failed", error });

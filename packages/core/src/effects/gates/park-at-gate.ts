@@ -13,6 +13,15 @@ export function isHeldBack(gates: GateKeeper, effect: EffectRecord, gate: CallGa
   return gate.targets.some(gates.isPaused) || (waitsAtGate(effect, gate) && gates.isClosed(gate));
 }
 
+/** Why, as far as this worker knows, calls wait for their service. Undefined if they do not. */
+export function serviceStatusOf(
+  gates: GateKeeper,
+  gate: CallGate | undefined,
+): "paused" | "unavailable" | undefined {
+  if (gate?.targets.some(gates.isPaused)) return "paused";
+  return gate?.waitsOutOutage && gates.isClosed(gate) ? "unavailable" : undefined;
+}
+
 /**
  * Park a call for which {@link isHeldBack} is true, unless it may probe its service.
  *
