@@ -65,3 +65,22 @@ it("outlines a chain from the order down, and mentions a late event last", () =>
   expect(detail).toBe("The step may have taken effect.");
   expect(notes).toBe("order-4 has an open dead letter for CANCEL: the cancellation came too late.");
 });
+
+it.each([
+  ["maintenance", "maintenance", ""],
+  ["Bank & Co.", "Bank & Co", ""],
+  ["maintenance\nticket 7", "maintenance…", " Reason: maintenance\nticket 7."],
+])("states a pause once, with the reason %j", (reason, shown, rest) => {
+  const waitingFor = { kind: "pause", service: "payout/charge", pausedBy: "ada", reason } as const;
+  const retry = {
+    step: "charge",
+    isCompensation: false,
+    isExhausted: false,
+    error: "not sent yet",
+  };
+  const problem = { kind: "retries", retries: [{ ...retry, attempt: 1, waitingFor }] } as const;
+  expect(outlineOf({ status: "retrying", links: [], at: payout, problem })).toMatchObject({
+    lead: `Waiting for payout › charge, which ada has paused (${shown}).`,
+    notes: `The pause lasts until an operator resumes the service.${rest}`,
+  });
+});

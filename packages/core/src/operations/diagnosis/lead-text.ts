@@ -4,7 +4,11 @@ import { reasonTextsOf } from "../../dead-letters/reasons.ts";
 import { cutAtWord } from "../../kernel/cut-at-word.ts";
 import { retriedName } from "../../kernel/display-status.ts";
 import { plural } from "../../kernel/plural.ts";
-import { awaitedServiceText, waitOutlookText } from "../../kernel/service-wait.ts";
+import {
+  awaitedServiceText,
+  type DetailedWait,
+  waitOutlookText,
+} from "../../kernel/service-wait.ts";
 import { nextAttemptText } from "./call-waits.ts";
 import { comparisonSentences } from "./comparison-text.ts";
 import {
@@ -93,8 +97,11 @@ function additionTo(
   if (problem.kind === "ended") return lead === `${outcomeText(at)}.` ? "" : undefined;
   const [only, ...more] = problem.kind === "retries" ? problem.retries : [];
   const wait = more.length === 0 && only?.items === undefined && only?.waitingFor;
-  if (wait && lead.includes(awaitedServiceText(wait)))
-    return `${capitalised(waitOutlookText(wait, wording.when))}.`;
+  if (wait && lead.includes(shortServiceText(wait))) {
+    const reason = wait.reason?.trim().replace(/\.$/, "") ?? "";
+    const rest = lead.includes(reason) ? "" : ` Reason: ${reason}.`;
+    return `${capitalised(waitOutlookText(wait, wording.when))}.${rest}`;
+  }
   if (!error || !lead.includes(error.replace(/\.$/, "")) || thrownAt || progress || at.round)
     return undefined;
   switch (problem.kind) {
@@ -171,11 +178,8 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
       const [retry] = problem.retries;
       if (retry === undefined || cause.status !== "retrying") return "";
       if (retry.waitingFor) {
-        const { kind, reason } = retry.waitingFor;
-        const service = awaitedServiceText({
-          ...retry.waitingFor,
-          reason: shorten(reason, ERROR_LENGTH_MAX) ?? "",
-        });
+        const { kind } = retry.waitingFor;
+        const service = shortServiceText(retry.waitingFor);
         const waiting = `${isOwnSaga ? "Waiting" : `${name} is waiting`} for ${service}`;
         return failure(waiting, kind === "outage" ? problem.error : undefined);
       }
@@ -218,6 +222,10 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
     }
   }
   return problemSentences(cause, wording).find(Boolean) ?? "";
+}
+
+function shortServiceText(wait: DetailedWait): string {
+  return awaitedServiceText({ ...wait, reason: shorten(wait.reason, ERROR_LENGTH_MAX) ?? "" });
 }
 
 function letterSentence(cause: Worded, name: string, problem: ProblemOf<"dead-letter">): string {
