@@ -17,6 +17,8 @@ export interface IncidentReading {
   readonly facts: IncidentFacts;
   /** Set for a problem of the engine, whose `facts.impact` is a sentence that names its place. */
   readonly isOfEngine?: true;
+  /** Set for an unavailable service, whose warning soon becomes an error unless it recovers. */
+  readonly isOutage?: boolean;
   /** The sagas above its place, from the top down. Unset if its sagas were started in different ways. */
   readonly above?: readonly string[] | undefined;
   /** The failing schedule whose runs are among its sagas. */
@@ -95,7 +97,8 @@ export function problemReadings(problem: EngineProblem): IncidentReading[] {
     otherCount: 0,
   };
   const signals = SIGNALS[problem.kind];
-  return [{ place, counts: { [harm]: count }, facts, isOfEngine: true, owners, signals }];
+  const isOutage = problem.kind === "service";
+  return [{ place, counts: { [harm]: count }, facts, isOfEngine: true, isOutage, owners, signals }];
 }
 
 function namesOfStall({ receiver, after }: ListedStall): Pick<IncidentFacts, "saga" | "step"> {

@@ -1,8 +1,10 @@
 import { expect, it } from "vitest";
 import type { Incident } from "../operations/incidents/incident.ts";
 import type { AlertRule, OpenAlert } from "./alert-rule.ts";
+import type { EngineFacts } from "./engine-facts.ts";
 import { type IncidentReading, incidentReading, problemReadings } from "./incident-reading.ts";
 import { planIncidentAlerts } from "./plan-incident-alerts.ts";
+import { serviceProblems } from "./service-problems.ts";
 
 const MINUTE_MS = 60_000;
 const KINDS: Record<string, object> = {
@@ -282,4 +284,21 @@ it("does not cut a long cause inside an e-mail address, whose rest would not be 
   expect(row(`${"x ".repeat(143)}zelda.quorn@example.test`, { paused: 1 }).facts.cause).toMatch(
     /x …$/,
   );
+});
+
+it("stays open after a dead letter is resolved, while the step's service is still unavailable", () => {
+  const service = { project: "shop", target: "service:order/charge", count: 19, steps: [] };
+  const facts = { awaitedServices: [{ ...service, outage: {} }] } as unknown as EngineFacts;
+  const outage = (harm: "delayed" | "unavailable") =>
+    serviceProblems(facts, () => harm).flatMap(problemReadings);
+  const at = watch();
+  at(1, ...outage("delayed"));
+  expect(at(2, ...outage("delayed"), row("503", { unknown_outcome: 1 }))).toEqual([
+    expect.stringMatching(/^page /),
+  ]);
+  for (const minute of [2.5, 3, 4]) expect(at(minute, ...outage("delayed"))).toEqual([]);
+  expect(at(5, ...outage("unavailable"))).toEqual([
+    "again order › charge is unavailable · 19 waiting",
+  ]);
+  expect([at(6), at(20), at(21)]).toEqual([[], [], [expect.stringMatching(/^ended /)]]);
 });

@@ -58,7 +58,8 @@ export function planIncidentAlerts(
     if (places.some((place) => standsFor(cover, place) && isOpenAt(place))) return [];
     // Warnings that are left get an alert of their own afterwards, so that this one is resolved at the pager.
     const isFlapping = alert.isCrashLoop || known.rows.some(({ harms }) => harms.some(mayFlap));
-    return planRecovery(alert, rule, isFlapping ? OUTAGE_MS : undefined);
+    const hasOutage = cover.places.some(({ rows }) => rows.some(({ isOutage }) => isOutage));
+    return planRecovery(alert, rule, isFlapping || hasOutage ? OUTAGE_MS : undefined);
   });
   return [...raised, ...changed];
 }
