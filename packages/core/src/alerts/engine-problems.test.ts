@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import type { DueWork } from "./due-work.ts";
 import type { EngineFacts } from "./engine-facts.ts";
 import { listEngineProblems } from "./engine-problems.ts";
+import { problemReadings } from "./incident-reading.ts";
 
 const SERVED = { project: "shop", alive: 1, silentSeconds: 0, servedSeconds: 9_000 };
 const HEALTHY = {
@@ -245,4 +246,14 @@ it.each<[string, object[], string[]]>([
       [`${harm}:`, label, name, detail].filter(Boolean).join(" "),
     ),
   ).toEqual(expected);
+});
+
+it.each([
+  [90, "delayed"],
+  [3_600, "unavailable"],
+])("the alert of an outage of %i s names the provider, and links to Incidents", (seconds, harm) => {
+  const facts = { ...HEALTHY, ...hotel({ outage: {}, seconds }) } as unknown as EngineFacts;
+  expect(listEngineProblems(facts).flatMap(problemReadings)).toMatchObject([
+    { facts: { harm, action: expect.stringMatching(/^Check the provider/), path: "/" } },
+  ]);
 });

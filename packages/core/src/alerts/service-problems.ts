@@ -2,6 +2,7 @@ import { detailedWaitOf, serviceLabel } from "../kernel/service-wait.ts";
 import type { DueWork } from "./due-work.ts";
 import type { AwaitedService, EngineFacts } from "./engine-facts.ts";
 import type { EngineProblem } from "./engine-problem.ts";
+import { HARM_WORDS } from "./harm-words.ts";
 import type { Harm } from "./incident-facts.ts";
 
 const LABELS: Readonly<Record<string, string>> = { limit: "Limit", relay: "Relay" };
@@ -22,7 +23,6 @@ export function serviceProblems(
     const machines = [...new Set(steps.map(({ machineId }) => machineId))];
     const [saga = "", ...step] = wait.service.split("/");
     const name = kind === "service" ? serviceLabel(wait.service) : wait.service;
-    const filter = machines.length === 1 ? `&machine=${encodeURIComponent(machines[0] ?? "")}` : "";
     return {
       ...{
         kind: "service",
@@ -39,12 +39,17 @@ export function serviceProblems(
       names: kind === "service" ? { saga, step: step.join("/") } : undefined,
       detail: `${stateText(awaited)} · ${count.toLocaleString("en-US")} waiting`,
       ageMs: wait.kind === "recovery" ? undefined : seconds * 1_000,
+      // No filter lists exactly the waiting instances. The service's row on Incidents offers to pause it.
       link:
         kind === "relay"
           ? { label: "Status", path: "/pipes#outbox" }
-          : { label: "List", path: `/instances?is=retrying${filter}` },
+          : { label: "Incidents", path: "/" },
       owners: [project, wait.service, saga, ...machines],
-      ...(wait.kind === "outage" && { error, harm: harmOf(seconds) }),
+      ...(wait.kind === "outage" && {
+        error,
+        harm: harmOf(seconds),
+        action: HARM_WORDS.unavailable.action,
+      }),
     };
   });
 }

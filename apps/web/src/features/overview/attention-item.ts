@@ -17,5 +17,5 @@ export interface AttentionItem {
   /** The service that can be paused or resumed from this row. */
   readonly service?: { readonly project: string; readonly target: string };
   readonly since: Date | undefined;
-  readonly action: { readonly label: string; readonly href: string };
+  readonly action?: { readonly label: string; readonly href: string } | undefined;
 }

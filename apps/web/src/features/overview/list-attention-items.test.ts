@@ -58,7 +58,7 @@ describe("listAttentionItems", () => {
         ],
       }),
     );
-    expect(items.map(({ what, detail, action }) => [`${what} ${detail}`, action.href])).toEqual([
+    expect(items.map(({ what, detail, action }) => [`${what} ${detail}`, action?.href])).toEqual([
       [
         "At least 10,000 instances of rental are held because its logic is missing",
         "/instances/rental/r-3",

@@ -82,7 +82,8 @@ function serviceItem(problem: Extract<Problem, { kind: "service" }>, at: Date): 
     error,
     service: { project, target },
     since: ageMs === undefined ? undefined : new Date(at.getTime() - ageMs),
-    action: { label: link.label, href: link.path },
+    // An alert's link may lead to this page itself.
+    action: link.path === "/" ? undefined : { label: link.label, href: link.path },
   };
 }
 

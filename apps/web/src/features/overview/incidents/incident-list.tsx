@@ -104,10 +104,14 @@ function Item({
           {error && <span className="line-clamp-2 text-12 text-ink-2">{error}</span>}
         </p>
       </div>
-      {service && <TargetButtons {...service} />}
-      <ButtonLink href={action.href} className="max-narrow:ml-7">
-        {action.label}
-      </ButtonLink>
+      <div className="flex flex-wrap gap-1.5 empty:hidden max-narrow:ml-7">
+        {service && <TargetButtons {...service} />}
+        {action && (
+          <ButtonLink href={action.href} size={service ? "sm" : "md"}>
+            {action.label}
+          </ButtonLink>
+        )}
+      </div>
     </div>
   );
 }
