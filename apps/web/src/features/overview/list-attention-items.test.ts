@@ -118,6 +118,28 @@ describe("listAttentionItems", () => {
     ]);
   });
 
+  const HOTEL = { project: "shop", target: "service:booking/hotel", count: 20, seconds: 90 };
+  const awaitedServices = [{ ...HOTEL, steps: [], outage: {} }];
+
+  it("links an outage to no list, because none has exactly its orders", () => {
+    const items = listAttentionItems(overview({ awaitedServices }));
+    expect(items.map(({ what, action }) => [what, action])).toEqual([
+      ["booking › hotel", undefined],
+    ]);
+  });
+
+  it("lists an outage after unknown outcomes, and before other incidents", () => {
+    const incidents = [
+      { id: "unknown", isHarmful: true, parts: [] },
+      { id: "other", isHarmful: false, parts: [] },
+    ];
+    expect(listRows(overview({ awaitedServices, incidents })).map(({ id }) => id)).toEqual([
+      "unknown",
+      "service shop service:booking/hotel",
+      "other",
+    ]);
+  });
+
   it("lists late work by kind with its age, and active alerts", () => {
     const dueWork = [..."abcde"].map((name) => ({
       project: "shop",

@@ -36,8 +36,10 @@ export function listRows(situation: Situation): readonly Row[] {
       isPinned: incident.isHarmful || hasPaused(incident),
     }));
   return [
-    ...items.filter(isBlocking).map(ofItem),
+    ...items.filter((item) => isBlocking(item) && !item.service).map(ofItem),
     ...incidents.filter(({ incident }) => incident.isHarmful),
+    // An outage ends without an operator, unlike the harm above it.
+    ...items.filter((item) => isBlocking(item) && item.service).map(ofItem),
     ...paused
       .filter((job) => !shown.includes(job))
       .map((job) => ({ id: job.id, job, isPinned: true })),
