@@ -109,7 +109,12 @@ it("an outage is one row, which replaces that of the retries and includes unsent
 it("a call in its backoff waits only while its gate is closed, and a probe in flight still counts", async () => {
   await run("UPDATE sagascope.effect SET gate = $1, gate_part = '' WHERE attempts > 0", HOTEL);
   expect(await listRows()).toEqual(["hotel answered 503"]);
+  const readStep = async () =>
+    (await api().instances.saga({ machineId: "booking", subject: "b-2" }))?.steps[0];
+  expect(await readStep()).toHaveProperty("dueAt", expect.any(Date));
   await close(HOTEL, 0);
+  expect(await readStep()).toMatchObject({ awaitedService: "booking › hotel" });
+  expect(await readStep()).not.toHaveProperty("dueAt");
   await run(`
     UPDATE sagascope.effect SET gate = NULL WHERE subject = 'b-1';
     UPDATE sagascope.service_gate SET state = state || '{"probeExpiresAtMs": 1}'`);

@@ -7,7 +7,7 @@ import {
   withShownStatus,
 } from "@sagascope/core/internal";
 import type { SagaModel } from "@sagascope/core/internal/sagas";
-import { isStop } from "@sagascope/core/internal/status";
+import { isStop, serviceLabel } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
@@ -50,13 +50,22 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
   const restart = newestFirst.find(({ event }) => event === RESTART_EVENT);
   const isOfRun = ({ revision }: { readonly revision: number }): boolean =>
     revision >= (restart?.revision ?? 0);
+  // A call in its backoff is not sent at its due time either, if its service is then unavailable or paused.
+  const awaitedInBackoff = (row: (typeof rows)[number]): string | undefined => {
+    if (row.status !== "pending" || row.gate === null) return undefined;
+    const { step, isCompensation } = ownerOfCall(saga, row);
+    const { waitingFor } =
+      status?.retries?.find((one) => one.step === step && one.isCompensation === isCompensation) ??
+      {};
+    return waitingFor && serviceLabel(waitingFor.service);
+  };
   const calls = rows.filter(isOfRun).map(
     (row): CallRecord => ({
       ...row,
       ...ownerOfCall(saga, row),
       isInFlight: row.status === "pending" && row.leasedUntil !== null && row.leasedUntil > now,
       errors: row.errors as unknown as CallRecord["errors"],
-      awaitedService: awaitedServiceOf(row),
+      awaitedService: awaitedServiceOf(row) ?? awaitedInBackoff(row),
       items: itemCountsOf(row.items),
       pending: pendingOf(row, (text) => redactor.redactErrorText(text, instance.snapshot)),
       childStop: childStops?.get(row.id),
