@@ -1,6 +1,7 @@
 "use client";
 
 import { useState } from "react";
+import { cx } from "@/lib/cx.ts";
 import { useHasPermission, useIsLimitedRole } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { PauseDialog, ResumeDialog } from "./service-dialogs.tsx";
@@ -15,7 +16,13 @@ export function TargetButtons(props: { readonly project: string; readonly target
 }
 
 /** Pause and Resume with their dialogs. It is empty for a user who may not pause the service. */
-export function ServiceButtons({ service }: { readonly service: Service }) {
+export function ServiceButtons({
+  service,
+  className,
+}: {
+  readonly service: Service;
+  readonly className?: string;
+}) {
   const { name, machineId, pause } = service;
   const [dialog, setDialog] = useState<"pause" | "resume">();
   const mayOperate = useHasPermission("operate");
@@ -23,7 +30,7 @@ export function ServiceButtons({ service }: { readonly service: Service }) {
   if (!mayOperate || (isLimited && machineId === null)) return null;
   const close = (): void => setDialog(undefined);
   return (
-    <div className="flex justify-end gap-1.5 whitespace-normal text-left max-narrow:flex-col">
+    <div className={cx("flex justify-end gap-1.5 whitespace-normal text-left", className)}>
       <Button
         size="sm"
         aria-label={pause ? `Edit pause of ${name}` : `Pause ${name}`}

@@ -48,6 +48,24 @@ it("starts a long list with the paused services, and keeps a row that is resumed
   await screen.findByText("booking/s0");
 });
 
+it.each([undefined, "booking"])(
+  "counts a limit's pause once, for the machine %s",
+  async (machineId) => {
+    const mailer = step("", { target: "limit:mailer", name: "mailer", machineId: null });
+    renderWithMockServer(<ServicesCard {...(machineId && { machineId })} />, {
+      "session.me": () => OPERATOR,
+      "services.list": () => [
+        ...["email", "receipt"].map((name) =>
+          step(name, { status: "paused", heldByLimit: "mailer" }),
+        ),
+        step("charge", { status: "paused", pause }),
+        { ...mailer, status: "paused", pause },
+      ],
+    });
+    await screen.findByText("0 unavailable, 2 paused");
+  },
+);
+
 it("pauses with a reason, until an instant with its time zone", async () => {
   const save = vi.fn((_input: unknown) => step("hotel"));
   renderWithMockServer(<ServicesCard />, {

@@ -30,7 +30,7 @@ export function ServicesCard({ machineId }: { readonly machineId?: string }) {
 function ServiceList({ services }: { readonly services: readonly Service[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const count = (wanted: Service["status"]): string =>
-    formatCount(services.filter(({ status }) => status === wanted).length);
+    formatCount(new Set(services.filter(({ status }) => status === wanted).map(causeKeyOf)).size);
   const held = services.filter(
     ({ status, waiting }) => status === "paused" || status === "unavailable" || waiting > 0,
   );
@@ -67,8 +67,8 @@ function ServiceList({ services }: { readonly services: readonly Service[] }) {
               {shown.map((service) => (
                 <Tr key={keyOf(service)}>
                   <Td className="py-1.5">
-                    <div className="mono font-strong max-narrow:min-w-16 max-narrow:wrap-anywhere max-narrow:whitespace-normal">
-                      {service.name}
+                    <div className="mono font-strong max-narrow:whitespace-normal">
+                      <BreakableName name={service.name} />
                     </div>
                     <div className="text-ink-3">
                       {[hasProjects && service.project, service.kind !== "service" && service.kind]
@@ -84,7 +84,7 @@ function ServiceList({ services }: { readonly services: readonly Service[] }) {
                   <Td end>{formatCount(service.waiting)}</Td>
                   {mayOperate && (
                     <Td end className="py-1">
-                      <ServiceButtons service={service} />
+                      <ServiceButtons service={service} className="max-narrow:flex-col" />
                     </Td>
                   )}
                 </Tr>
@@ -95,6 +95,24 @@ function ServiceList({ services }: { readonly services: readonly Service[] }) {
       )}
     </Card>
   );
+}
+
+/** A name that may wrap after its machine. */
+function BreakableName({ name }: { readonly name: string }) {
+  const stepAt = name.indexOf("/") + 1;
+  return (
+    <>
+      {name.slice(0, stepAt)}
+      <wbr className="narrow:hidden" />
+      {name.slice(stepAt)}
+    </>
+  );
+}
+
+/** The steps that a limit holds share its pause or outage. */
+function causeKeyOf(service: Service): string {
+  const { heldByLimit } = service;
+  return keyOf(heldByLimit === null ? service : { ...service, target: `limit:${heldByLimit}` });
 }
 
 function keyOf({ project, target }: Service): string {
