@@ -7,6 +7,7 @@ import { ChartView } from "@/components/chart-view.tsx";
 import { NotFoundState } from "@/components/not-found-state.tsx";
 import { SagaDiagram } from "@/components/saga/saga-diagram.tsx";
 import { ViewSwitch } from "@/components/saga/view-switch.tsx";
+import { HeldServicesNote } from "@/components/services/held-services-note.tsx";
 import { ServicesCard } from "@/components/services/services-card.tsx";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -184,6 +185,7 @@ function Figures(props: {
     version === undefined && machine.versions.length > 1 ? ", with instances of all versions" : "";
   return (
     <>
+      <HeldServicesNote machineId={machineId} />
       {hidden.length > 0 && (
         <Note kind="info" title="Some instances are in states that this chart does not have.">
           The table lists them: {hidden.map(({ path }) => path).join(", ")}.
@@ -254,7 +256,9 @@ function Figures(props: {
         />
         <VersionsCard machine={machine} />
       </div>
-      <ServicesCard machineId={machineId} />
+      <div id="services" className="grid flex-none scroll-mt-24 empty:hidden">
+        <ServicesCard machineId={machineId} />
+      </div>
     </>
   );
 }
