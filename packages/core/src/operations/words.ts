@@ -115,7 +115,7 @@ const ACTIONS = {
   retry: {
     label: "Retry now",
     description:
-      "Makes the next attempt without waiting for its backoff. The attempt counts, so fix the cause first.",
+      "Makes the next attempt without waiting for its backoff. Unless the call is waiting out an outage, the attempt counts, so fix the cause first.",
     inBulk: ["Retry {instance} now", "retried"],
   },
   "ask-now": {

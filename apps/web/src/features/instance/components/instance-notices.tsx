@@ -12,7 +12,9 @@ export function InstanceNotices({ instance }: { readonly instance: Instance }) {
     <>
       {deferred.length > 0 && (
         <Note kind="info" title={`Deferred: ${deferred.join(", ")}.`}>
-          {hasEnded ? ended : "Each is kept until a transition handles it."}
+          {hasEnded
+            ? ended
+            : `${deferred.length > 1 ? "Each" : "It"} is kept until the instance is ready for it.`}
         </Note>
       )}
       {kept.length > 0 && (
