@@ -167,20 +167,18 @@ describe("the order recipe", () => {
     expect(await booksAfter(3 * DAY_MS)).toEqual(failed(["decline bad1"], [ASKED]));
   });
 
-  it("pauses while the bank's responses are lost, asks for no card, and charges once", async () => {
+  it("waits while the bank's responses are lost, asks for no card, and charges once", async () => {
     const faults = { charge: lost, lookup: lost };
-    const { booksAfter, engine } = await place({}, faults);
+    const { booksAfter } = await place({}, faults);
     expect(await booksAfter(11 * MINUTE_MS)).toEqual({
       state: "steps.charge",
       effects: ["reserve lamp", "charge visa 900"],
       mails: [],
-      letters: ["paused"],
+      letters: [],
     });
     delete faults.charge;
     delete faults.lookup;
-    const resume = { machineId: "order", subject: "o-1", action: { kind: "resume" } };
-    engine.request({ ...resume, dryRun: false, reason: "the bank is back" });
-    expect(await booksAfter()).toEqual(SHIPPED);
+    expect(await booksAfter(MINUTE_MS)).toEqual(SHIPPED);
   });
 
   it.each([unavailable, lost])("asks for another card if a decline follows %s", async (charge) => {

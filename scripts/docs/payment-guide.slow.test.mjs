@@ -30,6 +30,16 @@ it("the guide's sagas pass verification", () => {
   expect(() => assertVerified(openShop().project)).not.toThrow();
 });
 
+/** End an outage of Stripe after three days. The clock jumps over most of them, which would hold thousands of equal probes. */
+async function waitOutWeekend({ engine, stripe, books }) {
+  await engine.advance(15 * MINUTE_MS);
+  engine.clock.advance(3 * DAY_MS);
+  await engine.advance(5 * MINUTE_MS);
+  expect((await books()).letters).toEqual([]);
+  stripe.isDown = false;
+  await engine.advance(5 * MINUTE_MS);
+}
+
 describe("a card", () => {
   it.each([
     ["pm_card", undefined, "/paid", SHIPPED],
@@ -51,17 +61,20 @@ describe("a card", () => {
     expect(shop.stripe.books.payment_intents).toMatchObject([{ amount: 500 }]);
   });
 
-  it.each([
-    ["outage after", "resume"],
-    ["outage after", "lookup"],
-    ["outage before", "resume"],
-    ["500 before", "resume"],
-  ])("is charged once after '%s' and a %s with a forgotten key", async (fault, kind) => {
-    const shop = await placeOrder("pm_card", { faults: { payment_intents: fault } });
+  it.each(["outage after", "outage before"])(
+    "is charged once after '%s' and a weekend, with a forgotten key and without a person",
+    async (fault) => {
+      const shop = await placeOrder("pm_card", { faults: { payment_intents: fault } });
+      await waitOutWeekend(shop);
+      expect([shop.page, await shop.books()]).toEqual(["/processing", SHIPPED]);
+    },
+  );
+
+  it("is charged once after lasting errors and a resume with a forgotten key", async () => {
+    const shop = await placeOrder("pm_card", { faults: { payment_intents: "500 before" } });
     await shop.engine.advance(3 * DAY_MS);
     expect([shop.page, (await shop.books()).letters]).toEqual(["/processing", ["paused"]]);
-    shop.stripe.isDown = false;
-    await (kind === "resume" ? shop.operate({ kind }) : shop.onLetter(kind));
+    await shop.operate({ kind: "resume" });
     expect(await shop.books()).toEqual(SHIPPED);
   });
 
@@ -441,10 +454,7 @@ describe("a refund", () => {
     "is made once after '%s' and a weekend",
     async (fault) => {
       const shop = await refundOrder({ faults: { refunds: fault } });
-      await shop.engine.advance(3 * DAY_MS);
-      expect((await shop.books()).letters).toHaveLength(1);
-      shop.stripe.isDown = false;
-      await shop.operate({ kind: "resume" });
+      await waitOutWeekend(shop);
       expect(await shop.books()).toEqual(REFUNDED);
     },
   );
@@ -476,10 +486,8 @@ describe("a refund", () => {
       faults: { refunds: "outage before" },
       onShip: refuseParcel,
     });
-    await shop.engine.advance(3 * DAY_MS);
-    shop.stripe.isDown = false;
     shop.stripe.refundByHand(shop.stripe.books.payment_intents[0], 100);
-    await shop.operate({ kind: "resume" });
+    await waitOutWeekend(shop);
     expect(await shop.books()).toEqual({ ...REFUNDED, refunds: 2 });
   });
 

@@ -81,7 +81,8 @@ it("a step's key function receives the item", async () => {
 
 it.each([
   [{ ...bank, concurrency: 3 }, "declare the limit 'bank' differently"],
-  [{ name: "bank" }, "needs 'concurrency', 'rate' or 'perKey'"],
+  [{ name: "bank" }, "declare the limit 'bank' differently"],
+  [{}, "needs 'name', 'concurrency', 'rate' or 'perKey'"],
   [{ concurrency: 0 }, "at least 1"],
 ])("the limit %o is refused", (limit, message) => {
   const invoke = async () => null;
