@@ -15,7 +15,8 @@ const refusal = new sagascope.NonRetryableError("no such address");
 
 it.each([
   ["ships after a short outage", outage, 10_000, ["charge", "ship"]],
-  ["pauses after a long outage", outage, 660_000, ["charge", "paused"]],
+  ["waits out a long outage", outage, 660_000, ["charge", "ship"]],
+  ["pauses after a lasting error", new Error("unexpected reply"), 660_000, ["charge", "paused"]],
   ["is refunded after a refusal", refusal, 0, ["charge", "refund"]],
 ])("the README's order %s", async (_, error, failsForMs, expected) => {
   const calls = [];

@@ -72,7 +72,7 @@ describe("a relay to a broker", () => {
     await engine.publish("events", createEnvelope({ type: "t", subject: "o-1" }));
     for (let tries = 0; tries <= outages; tries += 1) {
       await engine.runOnce();
-      await engine.advance(1_000);
+      await engine.advance(60_000); // the longest interval between probes
     }
     expect(broker.publishedOn("shop.events")).toHaveLength(1);
     expect(await engine.openLetters()).toEqual([]);

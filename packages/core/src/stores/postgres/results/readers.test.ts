@@ -12,7 +12,7 @@ const STORED_READS: Record<string, readonly [count: number, why: string]> = {
   "client/read-progress.ts": [1, "searches the text for a field of the engine"],
   "dead-letters/describe-letters.ts": [1, "a dead letter has its own, whole snapshot"],
   "dead-letters/list-letters.ts": [1, "a dead letter has its own, whole snapshot"],
-  "effects/due-calls.ts": [1, "searches the text for a field of the engine"],
+  "effects/call-indexes.ts": [1, "searches the text for a field of the engine"],
   "effects/lease-effects.ts": [1, "measures a call that has no references"],
   "history/restore-snapshots.ts": [2, "parseWhole"],
   "history/write-large-steps.ts": [4, "writes the stored form"],
