@@ -74,8 +74,8 @@ export function verdictOf(evidence: Evidence): Verdict {
   if (step.outcome === "refused") return { state: "refused" };
   if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
   if (step.outcome === "assumed") return { state: "assumed" };
-  const mayBeUndone = compensation?.outcome === "unknown" && !compensation.isUnsent;
-  if (step.outcome === "unknown" || mayBeUndone) return { state: "unknown" };
+  if (step.outcome === "unknown" || compensation?.outcome === "unknown")
+    return { state: "unknown" };
   return step.outcome === "skipped"
     ? { state: "declared", declared: "applied" }
     : { state: "applied" };
