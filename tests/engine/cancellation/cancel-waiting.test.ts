@@ -47,14 +47,14 @@ it.each(["paused", "unavailable"])(
   },
 );
 
-it("a step is applied while its compensation waits for the end of a pause", async () => {
+it("a compensation that waits for the end of a pause is shown as unsent", async () => {
   const shop = openShop();
   await shop.pause("hotel");
   await shop.start();
   await shop.pause("charge");
   await shop.advance(HOUR_MS);
   expect((await shop.ledger())?.[0]).toMatchObject({
-    ...{ step: "charge", state: "applied", isPending: true, isUnsent: true },
+    ...{ step: "charge", state: "unknown", hasSucceeded: true, isPending: true, isUnsent: true },
     compensation: { attempts: 0 },
   });
 });
