@@ -114,6 +114,7 @@ export async function openStage(
     for (const { worker } of seats) await worker.idle();
   };
   const ordersOf = ({ root }: Family) => orders.filter((order) => rootOf(order) === root);
+  let runCount = 0;
   const stage: Stage = {
     backend,
     bank,
@@ -150,15 +151,20 @@ export async function openStage(
     },
     async run() {
       await idle();
+      const overlaps = ++runCount > 1;
       let replies = remote.takeReplies();
+      let writesBefore: number;
+      // An earlier call that is still running can take the due work, so a quiet round does not show that none is left.
       do {
+        writesBefore = gate.writeCount();
         if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);
         const [owner, other] = seats;
         // The other worker has no shards, but still commits the results of its own calls.
         await other?.worker.run();
         await owner?.worker.run();
         replies = remote.takeReplies();
-      } while (replies.length > 0);
+      } while (replies.length > 0 || (overlaps && gate.writeCount() > writesBefore));
+      runCount -= 1;
     },
     async delayReplies() {
       await setImmediate();
