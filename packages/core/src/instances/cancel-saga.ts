@@ -29,7 +29,8 @@ export function isCancelling(machine: CompiledMachine, snapshot: JsonValue): boo
 
 /** Whether a saga was cancelled because its `cancelAfterMs` elapsed. */
 export function isCancelledAsOverdue(snapshot: JsonValue): boolean {
-  return valueAt(snapshot, "/context/cancellation/isOverdue") === true;
+  const { context } = snapshot as { readonly context?: JsonObject };
+  return isJsonObject(context?.cancellation) && context.cancellation.isOverdue === true;
 }
 
 /** Whether a step ends a saga as cancelled: it was cancelled, and all its compensations have succeeded. */

@@ -87,8 +87,8 @@ function stateData(
   const data = internals.redact(context);
   if (data === context) return { data };
   const omitted = hasSagaLogic(logic) ? findMaskedParts(context, data) : [];
-  const masked = omitted.length === 0 ? { data } : { data: withoutParts(data, omitted), omitted };
-  return { ...masked, unmasked: context };
+  if (omitted.length === 0) return { data, unmasked: context };
+  return { data: withoutParts(data, omitted), omitted, unmasked: context };
 }
 
 /** The other results are left out before anything is copied or masked, because they may be large. */

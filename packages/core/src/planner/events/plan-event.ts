@@ -78,11 +78,10 @@ export function planEvent(
     : undefined;
   const parsed = parse ? { ...sent, payload: parse(sent.payload) } : sent;
   // A saga's early event only waits for its step, so what follows it stays with the step before.
-  const event = {
-    ...parsed,
-    envelopeId: envelope.id,
-    ...(runtime.saga === undefined && { correlationId: cause.correlationId }),
-  };
+  const ids = runtime.saga
+    ? { envelopeId: envelope.id }
+    : { envelopeId: envelope.id, correlationId: cause.correlationId };
+  const event = Object.assign({}, parsed, ids);
   const step = isOffered
     ? takeStep(runtime.compiled, instance, event, delivery.subject)
     : undefined;
