@@ -5,7 +5,7 @@ import { versionsOf } from "../projects/machine-versions.ts";
 import type { MachineDefinition } from "../projects/project.ts";
 import { hasSagaLogic, sagaModelOf } from "../sagas/saga-model.ts";
 import { serviceOfGroup } from "../sagas/saga-names.ts";
-import { limitTarget, serviceTarget } from "./gates.ts";
+import { targetsOfService } from "./gates.ts";
 
 /** A service, and the name by which operators know it: that of its step in a saga, and otherwise its own. */
 interface NamedService {
@@ -22,10 +22,8 @@ export function gateTargetsOf(machine: MachineDefinition): Record<string, readon
   for (const version of versionsOf(machine)) {
     for (const { name, src } of servicesOf(version)) {
       if (Object.hasOwn(version.logic.children ?? {}, src)) continue; // a child saga has its own steps
-      const target = serviceTarget(machineIdOf(machine), name);
-      const limitName = version.services?.[src]?.limitName;
-      const limits = limitName === undefined ? [] : [limitTarget(limitName)];
-      targets[target] = [...new Set([...(targets[target] ?? []), ...limits])];
+      const [own, ...limit] = targetsOfService(machineIdOf(machine), name, version.services?.[src]);
+      targets[own] = [...new Set([...(targets[own] ?? []), ...limit])];
     }
   }
   return targets;

@@ -7,8 +7,18 @@ export function serviceTarget(machineId: string, name: string): string {
 }
 
 /** The target of all calls that share a named limit. */
-export function limitTarget(name: string): string {
+function limitTarget(name: string): string {
   return `limit:${name}`;
+}
+
+/** The targets whose pause holds a service's calls: its own, and that of its named limit if it has one. */
+export function targetsOfService(
+  machineId: string,
+  name: string,
+  { limitName }: { readonly limitName?: string | undefined } = {},
+): readonly [own: string, ...limit: string[]] {
+  const own = serviceTarget(machineId, name);
+  return limitName === undefined ? [own] : [own, limitTarget(limitName)];
 }
 
 export function relayTarget(name: string): string {

@@ -9,7 +9,7 @@ import {
 import { itemGroupOf } from "../../planner/saga/item-groups.ts";
 import { isLimitQueue } from "../../ports/call-limits.ts";
 import { declaresRetries, type EffectPolicy } from "../../ports/effect-policy.ts";
-import { type GateKey, limitTarget, serviceTarget } from "../../ports/gates.ts";
+import { type GateKey, targetsOfService } from "../../ports/gates.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import { pausesOnAnyError, pausesOnOutage } from "../../sagas/error-policies.ts";
 import { DEFAULT_RETRY } from "../../sagas/retry-policy.ts";
@@ -38,22 +38,22 @@ export function gateOfCall(
   const { step, isCompensation } = saga
     ? ownerOfCall(saga, effect)
     : { step: src, isCompensation: false };
-  const own = serviceTarget(machineId, step);
-  const { limitName, perKey } = definition.services?.[src] ?? {};
-  const target = limitName === undefined ? own : limitTarget(limitName);
+  const declared = definition.services?.[src];
+  const targets = targetsOfService(machineId, step, declared);
+  const [own, target = own] = targets;
   const parts = [
     target !== own && own,
     isCompensation && "compensation",
-    perKey && isLimitQueue(queue) && queue,
+    declared?.perKey && isLimitQueue(queue) && queue,
   ];
   return {
     target,
     part: parts.filter(Boolean).join(" "),
-    targets: target === own ? [own] : [own, target],
+    targets,
     waitsOutOutage: saga
       ? policy.retry === DEFAULT_RETRY && (isCompensation || pausesOnFailure(lookup.runtime, step))
       : !policy.retry &&
-        !declaresRetries(definition.services?.[src]) &&
+        !declaresRetries(declared) &&
         !handlesError(lookup.runtime, effect),
   };
 }
