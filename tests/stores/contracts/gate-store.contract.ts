@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { createGateKeeper } from "../../../packages/core/src/effects/gates/gate-keeper.ts";
+import { silentLogger } from "../../../packages/core/src/kernel/logger.ts";
 import type { CallToPark } from "../../../packages/core/src/ports/gates.ts";
 import type { EffectRecord } from "../../../packages/core/src/ports/records.ts";
 import {
@@ -29,7 +31,8 @@ export function gateStoreContract(options: EngineContractOptions): void {
         ...{ id, token, errors, gate: GATE, targets: [GATE.target] },
         ...{ isWithdrawn: false, deadlineInMs: HOUR_MS, ...own },
       });
-    const close = (releases = 0) => gates().update(GATE, () => ({ state: CLOSED, releases }));
+    const close = (releases = 0) =>
+      gates().update([{ ...GATE, before: CLOSED, state: CLOSED, releases }]);
     const claim = () => bench().stores.effects.claimEffects(bench().shards, 10);
 
     it("park a call only while its gate is closed, without using an attempt", async () => {
@@ -108,15 +111,48 @@ export function gateStoreContract(options: EngineContractOptions): void {
       expect((await gates().read()).gates).toMatchObject([{ backlog: "delayed" }]);
     });
 
-    it("lose no update of concurrent workers, and delete a gate without a state", async () => {
-      const count = () =>
-        gates().update(GATE, (state) => ({
-          state: { failedAtMs: (state?.failedAtMs ?? 0) + 1 },
-          releases: 0,
-        }));
-      await Promise.all([count(), count(), count()]);
-      expect((await gates().read()).gates).toMatchObject([{ state: { failedAtMs: 3 } }]);
-      await gates().update(GATE, () => ({ state: undefined, releases: 0 }));
+    it("skip a stale change with its releases, and store the others of its batch", async () => {
+      const keys = ["a", "b", "c", "d"].map((part) => ({ ...GATE, part }));
+      await gates().update(
+        keys.map((key) => ({ ...key, before: undefined, state: CLOSED, releases: 0 })),
+      );
+      for (const gate of keys) await park(await create(`o-${gate.part}`), { gate });
+      const [stale, next] = [{ closedAtMs: 2 }, { closedAtMs: 3 }];
+      const stored = await gates().update([
+        { ...GATE, part: "a", before: stale, state: next, releases: 1 },
+        { ...GATE, part: "b", before: CLOSED, state: next, releases: 1 },
+        { ...GATE, part: "c", before: stale, state: undefined, releases: 0 },
+        { ...GATE, part: "d", before: CLOSED, state: undefined, releases: 0 },
+      ]);
+      expect(stored.map(({ part }) => part)).toEqual(["b", "d"]);
+      const states = (await gates().read()).gates.map(({ part, state }) => [part, state]);
+      expect(Object.fromEntries(states)).toEqual({ a: CLOSED, b: next, c: CLOSED, d: undefined });
+      const probes = await claim();
+      expect(probes).toMatchObject([{ subject: "o-b" }]);
+      expect(await park(probes[0] as EffectRecord, { gate: keys[1] })).toBe(false);
+    });
+
+    it("lose no report of concurrent workers on hundreds of gates, and delete them once they are idle", async () => {
+      let atMs = 1_000;
+      const parts = Array.from({ length: 250 }, (_, at) => `key-${at}`);
+      const deps = {
+        store: gates(),
+        isEnabled: () => true,
+        nowMs: () => atMs,
+        logger: silentLogger,
+      };
+      const keepers = ["a", "b", "c"].map((instanceId) => {
+        const keeper = createGateKeeper(deps);
+        for (const part of parts.reverse())
+          keeper.note({ ...GATE, part }, { kind: "outage", instanceId });
+        return keeper;
+      });
+      const syncAll = () => Promise.all(keepers.map((keeper) => keeper.sync()));
+      await syncAll();
+      const failing = (await gates().read()).gates.map(({ state }) => state?.failing?.instanceIds);
+      expect(failing.map((ids) => ids?.toSorted())).toEqual(parts.map(() => ["a", "b", "c"]));
+      atMs += HOUR_MS;
+      await syncAll();
       expect((await gates().read()).gates).toEqual([]);
     });
   });

@@ -84,7 +84,8 @@ export function prioritiesContract(options: EngineContractOptions): void {
       const { under, stores, shards } = bench();
       const gate = { target: "service:order/charge", part: "" };
       const release = async (state: object) => {
-        await stores.gates.update(gate, () => ({ state, releases: 1 }));
+        const before = (await stores.gates.read()).gates[0]?.state;
+        await stores.gates.update([{ ...gate, before, state, releases: 1 }]);
         return (await stores.effects.claimEffects(shards, 10)).map(({ subject }) => subject);
       };
       await release({ closedAtMs: 1 });

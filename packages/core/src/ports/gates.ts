@@ -41,6 +41,11 @@ export interface StoredGate extends GateKey {
   readonly isProbeUnused?: true;
 }
 
+/** A gate's next step, which is valid only while the gate still has the state `before`. */
+export interface GateChange extends GateKey, GateStep {
+  readonly before: GateState | undefined;
+}
+
 /** An operator's order to send nothing to a target. */
 export interface ServicePause {
   readonly target: string;
@@ -70,12 +75,13 @@ export interface GateStore {
   /** All gates, and the targets of the pauses in force. */
   read(): Promise<{ readonly gates: readonly StoredGate[]; readonly paused: readonly string[] }>;
   /**
-   * Replace a gate's state atomically, and make as many of its parked calls due as `decide` says, those parked longest
-   * first. `decide` is called again if another worker has changed the state meanwhile.
+   * Replace each gate's state, and atomically make `releases` of its parked calls due, those parked longest first. A change
+   * is skipped if another worker has replaced its `before` meanwhile.
    *
-   * @returns the step that was stored
+   * @param changes - at most one for each gate
+   * @returns the gates whose change was stored
    */
-  update(key: GateKey, decide: (state: GateState | undefined) => GateStep): Promise<GateStep>;
+  update(changes: readonly GateChange[]): Promise<readonly GateKey[]>;
   /**
    * Release a call's lease without using an attempt, if one of its targets is paused, or its gate is closed and it is not the probe.
    * Its step's timeout is paused meanwhile. A probe passes once.

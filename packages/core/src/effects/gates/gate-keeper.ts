@@ -9,7 +9,7 @@ import {
   probeIntervalMs,
   withOutcome,
 } from "../../kernel/next-gate.ts";
-import type { GateKey, GateStore, StoredGate } from "../../ports/gates.ts";
+import type { GateChange, GateKey, GateStore, StoredGate } from "../../ports/gates.ts";
 
 /** A worker's copy of its project's gates and pauses, and the outcomes that it has yet to report. */
 export interface GateKeeper extends Pick<GateStore, "park"> {
@@ -49,29 +49,49 @@ export function createGateKeeper(deps: GateKeeperDependencies): GateKeeper {
   let unreported = new Map<string, Unreported>();
   const newCallsAtMs = new Map<string, number>();
 
-  /** @returns the gate's new state, and whether it released calls */
-  const advance = async (gate: StoredGate, report: GateReport | undefined) => {
-    const backlog = paused.has(gate.target) && gate.backlog === "ready" ? "delayed" : gate.backlog;
-    const decide = (state: GateState | undefined) =>
-      nextGate(
-        state,
-        { ...(report ?? EMPTY_REPORT), isProbeUnused: gate.isProbeUnused },
-        backlog,
-        nowMs(),
-      );
-    const predicted = decide(gate.state);
-    if (JSON.stringify(predicted.state) === JSON.stringify(gate.state)) return predicted;
-    let wasClosed = false;
-    const step = await store.update(gate, (state) => {
-      wasClosed = isClosed(state);
-      return decide(state);
-    });
-    const fields = { target: gate.target };
-    if (!wasClosed && isClosed(step.state))
-      logger.warn("a service is unavailable; its calls wait until it answers", fields);
-    if (wasClosed && step.state && !isClosed(step.state))
-      logger.info("a service is available again", fields);
-    return step;
+  /** Undefined if the gate's state stays as it is. */
+  const planChange = (gate: StoredGate, report = EMPTY_REPORT): GateChange | undefined => {
+    const { target, part, state: before, isProbeUnused } = gate;
+    const backlog = paused.has(target) && gate.backlog === "ready" ? "delayed" : gate.backlog;
+    const step = nextGate(before, { ...report, isProbeUnused }, backlog, nowMs());
+    const isSame = JSON.stringify(step.state) === JSON.stringify(before);
+    return isSame ? undefined : { target, part, before, ...step };
+  };
+
+  const logChange = ({ target, before, state }: GateChange): void => {
+    if (!isClosed(before) && isClosed(state))
+      logger.warn("a service is unavailable; its calls wait until it answers", { target });
+    if (isClosed(before) && state && !isClosed(state))
+      logger.info("a service is available again", { target });
+  };
+
+  /**
+   * Store the next step of every gate. A report is deleted from `reports`, unless another worker has changed its gate first.
+   *
+   * @returns whether calls were released
+   */
+  const advance = async (
+    stored: Awaited<ReturnType<GateStore["read"]>>,
+    reports: Map<string, Unreported>,
+  ): Promise<boolean> => {
+    paused = new Set(stored.paused);
+    const gates = new Map(stored.gates.map((gate) => [idOf(gate), gate]));
+    for (const [id, { target, part, report }] of reports)
+      if (report.failedAtMs !== undefined && !gates.has(id) && isEnabled())
+        gates.set(id, { target, part, backlog: "none" });
+    const changes = [...gates].flatMap(
+      ([id, gate]) => planChange(gate, reports.get(id)?.report) ?? [],
+    );
+    const changedIds = new Set(changes.length > 0 ? (await store.update(changes)).map(idOf) : []);
+    states = new Map([...gates].map(([id, { state }]) => [id, state]));
+    const conflictIds = new Set(changes.map(idOf).filter((id) => !changedIds.has(id)));
+    for (const id of reports.keys()) if (!conflictIds.has(id)) reports.delete(id);
+    const changed = changes.filter((change) => changedIds.has(idOf(change)));
+    for (const change of changed) {
+      states.set(idOf(change), change.state);
+      logChange(change);
+    }
+    return changed.some(({ releases }) => releases > 0);
   };
 
   return {
@@ -102,19 +122,9 @@ export function createGateKeeper(deps: GateKeeperDependencies): GateKeeper {
       const stored = await store.read();
       const reports = unreported;
       unreported = new Map();
-      paused = new Set(stored.paused);
-      const gates = new Map(stored.gates.map((gate) => [idOf(gate), gate]));
-      for (const [id, { target, part, report }] of reports)
-        if (report.failedAtMs !== undefined && !gates.has(id) && isEnabled())
-          gates.set(id, { target, part, backlog: "none" });
-      const next = new Map<string, GateState | undefined>();
-      let hasReleased = false;
-      for (const [id, gate] of gates) {
-        const { state, releases } = await advance(gate, reports.get(id)?.report);
-        next.set(id, state);
-        hasReleased ||= releases > 0;
-      }
-      states = next;
+      let hasReleased = await advance(stored, reports);
+      while (reports.size > 0)
+        hasReleased = (await advance(await store.read(), reports)) || hasReleased;
       for (const id of newCallsAtMs.keys()) if (!isClosed(states.get(id))) newCallsAtMs.delete(id);
       return hasReleased;
     },

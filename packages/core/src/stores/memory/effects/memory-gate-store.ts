@@ -1,6 +1,12 @@
 import { isClosed } from "../../../kernel/next-gate.ts";
 import { isWithdrawn } from "../../../ports/call-limits.ts";
-import type { CallToPark, GateKey, GateStore, StoredGate } from "../../../ports/gates.ts";
+import type {
+  CallToPark,
+  GateChange,
+  GateKey,
+  GateStore,
+  StoredGate,
+} from "../../../ports/gates.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { EffectRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -34,6 +40,25 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
     return isClosed(row?.state) && String(row?.probeId) !== id ? gate : undefined;
   };
 
+  const applyChange = ({ target, part, before, state, releases }: GateChange): boolean => {
+    const key = rowKeyOf({ target, part });
+    const stored = db.gates.get(key);
+    if (stored && JSON.stringify(stored.state) !== JSON.stringify(before)) return false;
+    // Probes ignore priority, or a high-priority call that always fails would keep the gate closed.
+    const rankOf = isClosed(state) ? () => 0 : rankOfRow;
+    const released = (releases > 0 ? listWaiting() : [])
+      .filter(({ gate, parkedAtMs }) => parkedAtMs !== undefined && rowKeyOf(gate) === key)
+      .sort((first, second) => Number(first.parkedAtMs) - Number(second.parkedAtMs))
+      .sort((first, second) => rankOf(second) - rankOf(first))
+      .slice(0, releases);
+    for (const row of released)
+      putEffect(db, { ...row, gate: undefined, parkedAtMs: undefined, dueAtMs: db.nowMs() });
+    const probeId = isClosed(state) ? (released[0]?.id ?? stored?.probeId) : undefined;
+    if (state === undefined) db.gates.remove(key);
+    else db.gates.put(key, { project, target, part, state, probeId });
+    return stored !== undefined || state !== undefined;
+  };
+
   return {
     async read() {
       const gates = new Map<string, StoredGate>();
@@ -52,25 +77,7 @@ export function memoryGateStore(db: MemoryDatabase, project: string): GateStore 
       return { gates: [...gates.values()], paused: listPaused() };
     },
 
-    update: async ({ target, part }, decide) =>
-      db.transaction(() => {
-        const key = rowKeyOf({ target, part });
-        const before = db.gates.get(key);
-        const step = decide(before?.state);
-        // Probes ignore priority, or a high-priority call that always fails would keep the gate closed.
-        const rankOf = isClosed(step.state) ? () => 0 : rankOfRow;
-        const released = listWaiting()
-          .filter(({ gate, parkedAtMs }) => parkedAtMs !== undefined && rowKeyOf(gate) === key)
-          .sort((first, second) => Number(first.parkedAtMs) - Number(second.parkedAtMs))
-          .sort((first, second) => rankOf(second) - rankOf(first))
-          .slice(0, step.releases);
-        for (const row of released)
-          putEffect(db, { ...row, gate: undefined, parkedAtMs: undefined, dueAtMs: db.nowMs() });
-        const probeId = isClosed(step.state) ? (released[0]?.id ?? before?.probeId) : undefined;
-        if (step.state === undefined) db.gates.remove(key);
-        else db.gates.put(key, { project, target, part, state: step.state, probeId });
-        return step;
-      }),
+    update: async (changes) => db.transaction(() => changes.filter(applyChange)),
 
     park: async (call) =>
       db.transaction(() => {

@@ -1,6 +1,6 @@
 import { RANK } from "../../../kernel/priority.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
-import type { GateStore, StoredGate } from "../../../ports/gates.ts";
+import type { GateKey, GateStore, StoredGate } from "../../../ports/gates.ts";
 import { waitingPrioritiesSql } from "../effects/call-indexes.ts";
 import { REVERT_LEASE_SQL } from "../effects/lease-effects.ts";
 import type { Sql } from "../sql.ts";
@@ -34,33 +34,55 @@ const READ = `
 
 const IS_GATE = "project = $1 AND target = $2 AND part = $3";
 
-const parkedCalls = (condition: string, order: string): string => `
-  SELECT id FROM sagascope.effect WHERE ${IS_WAITING} AND gate = $2 AND gate_part = $3 AND parked_at IS NOT NULL AND ${condition}
-  ORDER BY ${order} LIMIT $6 FOR NO KEY UPDATE SKIP LOCKED`;
+/** The gates per statement. It bounds the time for which rows are locked, and the lookups in `changes`, which has no index. */
+const CHANGES_MAX = 200;
+
+/** The `GateChange`s in $2. */
+const CHANGES = `
+  SELECT * FROM jsonb_to_recordset($2::jsonb) AS c (target text, part text, before jsonb, state jsonb, releases int)`;
+
+const callsToRelease = (condition: string, order: string): string => `
+  SELECT c.target, c.part, e.id FROM changes c CROSS JOIN LATERAL (
+    SELECT id FROM sagascope.effect WHERE ${IS_WAITING} AND gate = c.target AND gate_part = c.part AND parked_at IS NOT NULL
+    ORDER BY ${order} LIMIT c.releases FOR NO KEY UPDATE SKIP LOCKED) e
+  WHERE c.releases > 0 AND ${condition}`;
+
+const IS_BY_PRIORITY = "(NOT c.state ? 'closedAtMs' AND (TABLE has_priorities))";
 
 /**
- * Replaces the state $4 with $5, and releases $6 calls if that succeeded. It uses compare-and-swap instead of a lock, so that
- * a frozen worker blocks no other.
+ * Replaces the states, and releases the calls of each gate for which that succeeded. It uses compare-and-swap instead of a lock,
+ * so that a frozen worker blocks no other. All workers write the rows in the same order, which prevents deadlocks.
  *
  * An open gate releases higher priorities first. Probes ignore priority, or a high-priority call that always fails would keep the gate closed.
  */
 const REPLACE = `
-  WITH ordering AS MATERIALIZED (
-    SELECT NOT $5::jsonb ? 'closedAtMs' AND ("hasHigh" OR "hasLow") AS is_by_priority FROM (SELECT ${waitingPrioritiesSql("$1")}) w
-  ), oldest AS MATERIALIZED (${parkedCalls("NOT (TABLE ordering)", "parked_at")}
-  ), highest AS MATERIALIZED (${parkedCalls("(TABLE ordering)", `coalesce(priority, ${RANK.normal}) DESC, parked_at`)}
+  WITH changes AS MATERIALIZED (${CHANGES}
+  ), has_priorities AS MATERIALIZED (SELECT "hasHigh" OR "hasLow" FROM (SELECT ${waitingPrioritiesSql("$1")}) w
+  ), oldest AS MATERIALIZED (${callsToRelease(`NOT ${IS_BY_PRIORITY}`, "parked_at")}
+  ), highest AS MATERIALIZED (${callsToRelease(IS_BY_PRIORITY, `coalesce(priority, ${RANK.normal}) DESC, parked_at`)}
   ), chosen AS MATERIALIZED (TABLE oldest UNION ALL TABLE highest
   ), replaced AS (
-    INSERT INTO sagascope.service_gate AS g VALUES ($1, $2, $3, $5::jsonb, (SELECT min(id) FROM chosen WHERE $5::jsonb ? 'closedAtMs'))
+    INSERT INTO sagascope.service_gate AS g
+    SELECT $1, target, part, state,
+           (SELECT min(id) FROM chosen e WHERE c.state ? 'closedAtMs' AND (e.target, e.part) = (c.target, c.part))
+    FROM changes c ORDER BY target, part
     ON CONFLICT (project, target, part) DO UPDATE
     SET state = excluded.state, probe_id = CASE WHEN excluded.state ? 'closedAtMs' THEN coalesce(excluded.probe_id, g.probe_id) END
-    WHERE g.state = $4::jsonb
-    RETURNING 1
+    WHERE g.state = (SELECT before FROM changes c WHERE (c.target, c.part) = (g.target, g.part))
+    RETURNING target, part
   ), released AS (
     UPDATE sagascope.effect SET gate = NULL, gate_part = NULL, parked_at = NULL, due_at = clock_timestamp()
-    WHERE id = ANY (ARRAY(SELECT id FROM chosen)) AND EXISTS (TABLE replaced)
+    WHERE id = ANY (ARRAY(SELECT id FROM chosen WHERE (target, part) IN (TABLE replaced)))
   )
   TABLE replaced`;
+
+/** It skips the gates that another worker is writing, so that it cannot deadlock with `REPLACE`. */
+const DELETE = `
+  DELETE FROM sagascope.service_gate WHERE ctid = ANY (ARRAY(
+    SELECT g.ctid FROM (${CHANGES}) c CROSS JOIN LATERAL (
+      SELECT ctid FROM sagascope.service_gate WHERE project = $1 AND target = c.target AND part = c.part AND state = c.before
+      FOR UPDATE SKIP LOCKED) g))
+  RETURNING target, part`;
 
 const IS_CANCELLED = `(e.queue = '${WITHDRAWN_QUEUE}' AND NOT $7::boolean)`;
 
@@ -102,21 +124,19 @@ export function postgresGateStore(sql: Sql, project: string): GateStore {
       return row as Row;
     },
 
-    async update({ target, part }, decide) {
-      const key = [project, target, part];
-      for (;;) {
-        const find = `SELECT state FROM sagascope.service_gate WHERE ${IS_GATE}`;
-        const [row] = await sql.query<Pick<StoredGate, "state">>("read a gate", find, key);
-        const step = decide(row?.state);
-        const before = JSON.stringify(row?.state ?? null);
-        if (step.state === undefined) {
-          const remove = `DELETE FROM sagascope.service_gate WHERE ${IS_GATE} AND state = $4::jsonb`;
-          await sql.query("delete a gate", remove, [...key, before]);
-          return step;
+    async update(changes) {
+      const stored: GateKey[] = [];
+      const write = async (name: string, text: string, all: typeof changes): Promise<void> => {
+        for (let at = 0; at < all.length; at += CHANGES_MAX) {
+          const batch = JSON.stringify(all.slice(at, at + CHANGES_MAX));
+          stored.push(...(await sql.query<GateKey>(name, text, [project, batch])));
         }
-        const values = [...key, before, JSON.stringify(step.state), step.releases];
-        if ((await sql.query("update a gate", REPLACE, values)).length > 0) return step;
-      }
+      };
+      const replaced = changes.filter(({ state }) => state !== undefined);
+      const deleted = changes.filter(({ state }) => state === undefined);
+      await write("update gates", REPLACE, replaced);
+      await write("delete gates", DELETE, deleted);
+      return stored;
     },
 
     async park({ id, token, isWithdrawn, gate, targets, deadlineInMs, errors }) {
