@@ -10,7 +10,7 @@ const answer = (status: number, retryAfter?: string) =>
     cause: new Response(null, { status, headers: retryAfter ? { "retry-after": retryAfter } : {} }),
   });
 
-describe.each(SENDERS)("%s", (name, createSender) => {
+describe.each(SENDERS)("%s", (_name, createSender) => {
   /** The sender, with a destination that throws what `errorOf` returns. */
   function open(errorOf: (message: Sent, now: Date) => unknown) {
     const crm = { isDown: true, requests: 0, received: [] as Sent[] };
@@ -58,15 +58,26 @@ describe.each(SENDERS)("%s", (name, createSender) => {
   );
 
   it("takes lasting HTTP 500 for an outage once three subjects have got it", async () => {
-    const { crm, sender } = open(() => answer(500));
+    const { crm, sender, expectAllInOrder } = open(() => answer(500));
     await sender.add(...TWENTY);
     await sender.advance(15 * MINUTE_MS);
     crm.isDown = false;
     await sender.advance(90_000);
-    // A feed reaches its third subject only by skipping two events.
-    const skipped = name === "a feed" ? 2 : 0;
-    expect([crm.received.length, await sender.deadLetters()]).toEqual([20 - skipped, skipped]);
+    await expectAllInOrder(20);
   });
+
+  it.each([3, 19])(
+    "dead-letters %i messages in a row that get HTTP 500, and delivers the others",
+    async (count) => {
+      const { crm, sender } = open(({ n }) => (n > 1 && n <= count + 1 ? answer(500) : undefined));
+      await sender.add(...TWENTY, ...TWENTY);
+      // Once only broken messages are left, other traffic must show that the destination works.
+      for (let round = 0; round < 360 && (await sender.deadLetters()) < count; round += 1)
+        await sender.add("other").then(() => sender.advance(10_000));
+      const received = crm.received.filter(({ n }) => n <= 40);
+      expect([received.length, await sender.deadLetters()]).toEqual([40 - count, count]);
+    },
+  );
 
   it.each<[string, (now: Date) => string]>([
     ["seconds", () => "60"],

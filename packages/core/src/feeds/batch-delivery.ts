@@ -1,11 +1,11 @@
 import { watchDestination } from "../kernel/destination-outage.ts";
 import type { Logger } from "../kernel/logger.ts";
-import { createSendGate } from "../kernel/send-gate.ts";
 import type { FeedPoisonPolicy, FeedRecord } from "../projects/feed.ts";
 import { DeadlyEventError, SinkAbandonedError, SinkTimeoutError } from "./errors.ts";
 import { buildFeedLetter, type FeedLetterContext, feedErrorRecord } from "./feed-letter.ts";
 import type { CursorMove, FeedCursorStore, FeedPage, FeedPartition } from "./feed-stores.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
+import { createLookAhead, type FailedEvent, type ReadAfter, type Verdict } from "./look-ahead.ts";
 import { decidePoison, halvesOf, type Refusal, refusalOf } from "./poison.ts";
 import type { SinkInUse } from "./sink-in-use.ts";
 import { createSuspicion, POISON_CRASHES_MAX } from "./suspicion.ts";
@@ -24,6 +24,7 @@ export interface FeedBatchDeliveryOptions {
   readonly partition: FeedPartition;
   readonly policy: FeedPoisonPolicy;
   readonly cursors: FeedCursorStore;
+  readonly readAfter: ReadAfter;
   readonly sink: SinkInUse;
   readonly lease: LeaseKeeper;
   readonly letters: FeedLetterContext;
@@ -50,21 +51,9 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
   const { partition, policy, cursors, sink, lease, letters, onSkipped, logger } = options;
 
   const destination = watchDestination(logger, "a feed's sink", { ...partition });
-  // A feed sends one batch at a time with its own backoff, so it needs the gate only to decide whether HTTP 500s are an outage.
-  const gate = createSendGate(options.nowMs);
-  const sendOf = (record: FeedRecord | undefined) =>
-    gate.start(record?.position ?? "", record?.subject ?? "");
-
-  /** Classify a sink's error, and report it to the gate. @param isPart - whether the batch is part of a bisected one */
-  const judge = (thrown: unknown, batch: readonly FeedRecord[], isPart: boolean): Refusal => {
-    const refusal = refusalOf(thrown, letters.clock.now());
-    if (refusal.accepted > 0) sendOf(batch[0]).accepted();
-    const isKnown = refusal.identifiesEvent || batch.length === 1;
-    if (isPart && !isKnown) return refusal;
-    const counts = sendOf(batch[refusal.accepted]).failed(refusal.failure, refusal.error);
-    // A batch of several events is still bisected, because the sink may accept its first event.
-    return isKnown && !counts ? { ...refusal, counts } : refusal;
-  };
+  const lookAhead = createLookAhead(options.readAfter, options.nowMs);
+  /** Set during the first attempt after a leader's crash, which a look-ahead may have caused and would cause again. */
+  let skipsLookAhead = false;
 
   const moveTo = async (tally: Tally, move: Omit<CursorMove, "fence">): Promise<boolean> => {
     const moved = await cursors.advance(partition, { ...move, fence: lease.fence() });
@@ -73,25 +62,37 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     return true;
   };
 
+  /** @returns undefined if the sink accepted the whole batch */
+  const send = async (
+    batch: readonly FeedRecord[],
+    { lineage, tally }: BatchState,
+  ): Promise<Refusal | undefined> => {
+    try {
+      tally.taken(batch.length, await sink.deliver(lineage, batch));
+      tally.batchTaken();
+      destination.worked();
+      lookAhead.noteAccepted();
+      return undefined;
+    } catch (thrown) {
+      const refusal = refusalOf(thrown, letters.clock.now());
+      const isStalled = refusal.accepted === 0 && !(refusal.error instanceof SinkAbandonedError);
+      if (isStalled && !refusal.counts) destination.failed(refusal.error);
+      if (refusal.accepted > 0) lookAhead.noteAccepted();
+      tally.taken(Math.min(refusal.accepted, batch.length), 0);
+      return refusal;
+    }
+  };
+
   /** @returns `lost` if the lease was lost, the unaccepted part, or undefined if the whole batch was accepted */
   const tryDeliver = async (
     batch: readonly FeedRecord[],
-    { lineage, tally, failures }: BatchState,
+    batchState: BatchState,
     upTo = positionOf(batch.at(-1)),
   ): Promise<"lost" | Leftover | undefined> => {
-    try {
-      if (batch.length > 0) {
-        tally.taken(batch.length, await sink.deliver(lineage, batch));
-        tally.batchTaken();
-        destination.worked();
-        sendOf(batch[0]).accepted();
-      }
-    } catch (thrown) {
-      const refusal = judge(thrown, batch, failures > 0);
-      const isStalled = refusal.accepted === 0 && !(refusal.error instanceof SinkAbandonedError);
-      if (isStalled && !refusal.counts) destination.failed(refusal.error);
+    const { tally } = batchState;
+    const refusal = batch.length > 0 ? await send(batch, batchState) : undefined;
+    if (refusal !== undefined) {
       const taken = batch.slice(0, refusal.accepted);
-      tally.taken(taken.length, 0);
       const isLeader =
         taken.length === 0 || (await moveTo(tally, { position: positionOf(taken.at(-1)) }));
       return isLeader ? { rest: batch.slice(refusal.accepted), refusal } : "lost";
@@ -99,26 +100,65 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     return (await moveTo(tally, { position: upTo })) ? undefined : "lost";
   };
 
-  const deadLetterEvent = async (
-    record: FeedRecord,
-    error: unknown,
+  const deadLetterEvents = async (
+    { broken, accepted }: Verdict,
     { tally, failures: attempts }: BatchState,
   ): Promise<boolean> => {
-    const letter = buildFeedLetter(letters, record, { error, attempts });
-    const closeLetters = policy !== "block" && policy.kind === "skip";
-    const position = positionOf(record);
-    if (!(await moveTo(tally, { position, letters: [letter], closeLetters }))) return false;
-    tally.skipped();
-    onSkipped(error);
-    const { id, position: at } = record;
-    logger.error("a feed skipped an event", {
-      ...partition,
-      id,
-      at,
-      letterId: letter.id,
-      error: letter.errors.at(-1),
-    });
+    const skipped = broken.map(({ record, error }) => ({
+      ...{ record, error },
+      letter: buildFeedLetter(letters, record, { error, attempts }),
+    }));
+    const move = {
+      position: positionOf(accepted ?? broken.at(-1)?.record),
+      letters: skipped.map(({ letter }) => letter),
+      closeLetters: policy !== "block" && policy.kind === "skip",
+    };
+    if (!(await moveTo(tally, move))) return false;
+    for (const { record, error, letter } of skipped) {
+      tally.skipped();
+      onSkipped(error);
+      logger.error("a feed skipped an event", {
+        ...partition,
+        id: record.id,
+        at: record.position,
+        letterId: letter.id,
+        error: letter.errors.at(-1),
+      });
+    }
     return true;
+  };
+
+  /** End the cycle with a sink's error, so that the worker backs off. */
+  const failCycle = (error: unknown, records: readonly FeedRecord[]): never => {
+    feedErrorRecord(letters, error, 1, records); // caches the masked error for the log
+    throw error;
+  };
+
+  const sendAhead = async (
+    record: FeedRecord,
+    batchState: BatchState,
+  ): Promise<FailedEvent | "accepted" | "lost"> => {
+    if (!(await lease.renewIfDue())) return "lost";
+    const refusal = await send([record], batchState);
+    if (refusal === undefined || refusal.accepted > 0) return "accepted";
+    return refusal.counts ? { record, error: refusal.error } : failCycle(refusal.error, [record]);
+  };
+
+  /** Dead-letter the event after the cursor, unless it has got an HTTP 500 that an outage may have caused. */
+  const skipEvent = async (
+    record: FeedRecord,
+    { error, failure }: Refusal,
+    batchState: BatchState,
+  ): Promise<boolean> => {
+    const first = { record, error };
+    if (!failure.isServerError || policy === "block" || skipsLookAhead) {
+      skipsLookAhead &&= !failure.isServerError;
+      return await deadLetterEvents({ broken: [first] }, batchState);
+    }
+    const round = Math.max(1, batchState.failures - policy.afterFailures + 1);
+    const verdict = await lookAhead.judge(first, round, (next) => sendAhead(next, batchState));
+    if (verdict === "wait") return failCycle(error, [record]);
+    return verdict !== "lost" && (await deadLetterEvents(verdict, batchState));
   };
 
   /** Bisect a rejected batch to find its poison events. An event that is rejected on its own is dead-lettered. */
@@ -126,9 +166,11 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     const [first] = rest;
     if (first === undefined) return true;
     const known = refusal.identifiesEvent || rest.length === 1;
-    if (known && !(await deadLetterEvent(first, refusal.error, batchState))) return false;
+    if (known && !(await skipEvent(first, refusal, batchState))) return false;
     for (const part of known ? [rest.slice(1)] : halvesOf(rest)) {
-      if (part.length > 0 && !(await probe(part, batchState))) return false;
+      // A look-ahead may have moved the cursor into this part.
+      const unsent = part.filter((one) => positionOf(one) > (batchState.tally.cursor() ?? 0n));
+      if (unsent.length > 0 && !(await probe(unsent, batchState))) return false;
     }
     return true;
   };
@@ -138,10 +180,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     const left = await tryDeliver(batch, batchState);
     if (left === "lost") return false;
     if (left === undefined) return true;
-    if (!left.refusal.counts) {
-      feedErrorRecord(letters, left.refusal.error, 1, left.rest); // caches the masked error for the log
-      throw left.refusal.error;
-    }
+    if (!left.refusal.counts) return failCycle(left.refusal.error, left.rest);
     return await bisect(left, batchState);
   };
 
@@ -163,7 +202,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     const { action } = decidePoison(policy, refusal, failures);
     if (action === "wait") throw refusal.error;
     if (action === "bisect") return await bisect(left, { ...batchState, failures });
-    return await deadLetterEvent(first, refusal.error, { ...batchState, failures });
+    return await skipEvent(first, refusal, { ...batchState, failures });
   };
 
   const suspicion = createSuspicion();
@@ -179,6 +218,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     const fence = lease.fence();
     const [first] = page.records;
     const suspect = suspicion.of(fence);
+    skipsLookAhead = suspect !== undefined;
     if (fence === undefined || first === undefined || suspect === undefined) {
       return await deliverBatch(page, lineage, tally);
     }
@@ -187,7 +227,8 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
       const error = new DeadlyEventError(first.position);
       if (policy === "block") throw error;
       suspicion.end();
-      return await deadLetterEvent(first, error, { lineage, tally, failures: tries + 1 });
+      const broken = [{ record: first, error }];
+      return await deadLetterEvents({ broken }, { lineage, tally, failures: tries + 1 });
     }
     const attempt = { after: tally.cursor() ?? 0n, tries: tries + 1, fence };
     if ((await cursors.noteTry(partition, attempt)) === "fenced") return false;

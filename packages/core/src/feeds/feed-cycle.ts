@@ -77,6 +77,10 @@ export function createFeedCycle(options: FeedCycleOptions): FeedCycle {
     ...options,
     policy: settings.onPoison,
     cursors: stores.cursors,
+    readAfter: async ({ position }, limit) => {
+      const request = { after: BigInt(position), limit, bytesMax: options.batchBytesMax };
+      return (await source.readPage({ ...partition, ...request, types: definition.types })).records;
+    },
     lease,
     onSkipped: (error) => {
       lastSkippedError = error;

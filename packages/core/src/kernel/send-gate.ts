@@ -13,7 +13,7 @@ import {
 import type { SendFailure } from "./send-failure.ts";
 
 /** HTTP 500 is an outage only if this many subjects get it, because a broken message causes it too. */
-const SERVER_ERROR_SUBJECTS_MIN = 3;
+export const SERVER_ERROR_SUBJECTS_MIN = 3;
 /** If a message is accepted after it has failed for this long, the destination was overloaded or down. */
 const RECOVERY_MS = 60_000;
 /** A gate that has been unused for this long discards its stale state, and opens. */
