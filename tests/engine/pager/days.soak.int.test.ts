@@ -48,8 +48,14 @@ async function deploy({ shop, traffic, run }: Day, minutes: number): Promise<voi
 const NIGHTLY = `0 ${(new Date().getUTCHours() + 12) % 24} * * *`;
 const locked = () => new NonRetryableError("the period is locked");
 
-async function schedule({ shop }: Day, cron: string, machine = "rental"): Promise<void> {
-  await shop.startWorker({ schedules: [{ name: "close", cron, machine, input: { n: 1 } }] });
+async function schedule(
+  { shop }: Day,
+  cron: string,
+  machine = "rental",
+  overlap: "allow" | "skip" | "wait" = "allow",
+): Promise<void> {
+  const schedules = [{ name: "close", cron, machine, overlap, input: { n: 1 } }];
+  await shop.startWorker({ schedules });
   await shop.stopOldestWorker();
   await shop.runSchedule();
 }
@@ -252,6 +258,49 @@ const DAYS: readonly (readonly [string, number, number, (day: Day) => Promise<vo
       await recover(day);
     },
   ],
+  [
+    "a limit is paused while its calls are in a long backoff",
+    0,
+    0,
+    async ({ shop }) => {
+      shop.bank.answer = () => status(429);
+      await shop.place(6, "transfer").then(shop.settle);
+      await shop.gates.pause({ ...MAINTENANCE, target: "limit:hotels" });
+      for (const minutes of [2, 10]) await shop.pass(minutes);
+      expect(await shop.warnings()).toEqual([]);
+      await shop.gates.resume("limit:hotels");
+      shop.bank.answer = () => undefined;
+      for (const minutes of [2, 10]) await shop.pass(minutes);
+    },
+  ],
+  ...(["skip", "wait"] as const).map(
+    (overlap) =>
+      [
+        `a scheduled run waits for a paused hotel, with overlap ${overlap}`,
+        0,
+        0,
+        async (day: Day) => {
+          const { shop } = day;
+          await shop.gates.pause(MAINTENANCE);
+          await schedule(day, NIGHTLY, "tour", overlap);
+          await shop.awaitRows("effect WHERE parked_at IS NOT NULL");
+          await shop.runSchedule();
+          await shop.pool.query(`
+            UPDATE sagascope.schedule SET next_at = next_at - interval '10 minutes', runs = (
+              SELECT json_agg(run::jsonb || jsonb_build_object('scheduledFor', now() - interval '10 minutes'))
+              FROM json_array_elements(runs) run)`);
+          await shop.pass(10);
+          expect(await shop.warnings()).toEqual([]);
+          // The run stays active, as it waits for its payment.
+          await shop.gates.resume(MAINTENANCE.target);
+          await shop.awaitRows("effect WHERE status = 'pending'", false);
+          await shop.settle();
+          expect(await shop.warnings()).toEqual([]);
+          await shop.pass(2);
+          expect(await shop.warnings()).toEqual([expect.stringMatching(/schedule close are late/)]);
+        },
+      ] as const,
+  ),
   [
     "no checkout is paid any more",
     1,

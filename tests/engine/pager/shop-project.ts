@@ -58,6 +58,9 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
       .step("charge", { invoke: charge, compensate: nothing, retry });
   const renewal = paying("renewal", PATIENT).machine();
   const next = paying("renewal", PATIENT, "2").step("thank", { invoke: nothing }).machine();
+  const booking = defineSaga<{ n: number }>("booking")
+    .step("hotel", { invoke: charge, compensate: nothing })
+    .machine();
   return defineProject({
     name: "shop",
     schedules,
@@ -81,7 +84,11 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
           .step("charge", { invoke: charge, compensate: nothing, rounds: 3, between })
           .machine(),
       ),
-      defineSaga("booking").step("hotel", { invoke: charge, compensate: nothing }).machine(),
+      booking,
+      defineSaga<{ n: number }>("tour")
+        .step("stay", { invoke: booking, input: ({ context }) => context.input })
+        .waitFor("payment", { event: "PAID", timeoutMs: 20 * 60_000, onTimeout: "continue" })
+        .machine(),
       ...["trip", "cruise"].map((id) =>
         defineSaga(id)
           .step("hotel", {
@@ -91,6 +98,20 @@ export function shopProject(bank: Bank, { version, schedules }: Deployment = {})
           })
           .machine(),
       ),
+      defineSaga("transfer")
+        .step("hotel", {
+          invoke: charge,
+          compensate: nothing,
+          retry: new RetryPolicy({
+            maxAttempts: 9,
+            baseMs: 1,
+            factor: 1_100,
+            maxMs: 3_600_000,
+            jitter: "none",
+          }),
+          limit: { name: "hotels", concurrency: 50 },
+        })
+        .machine(),
       defineSaga("fallback")
         .step("charge", { invoke: charge, compensate: nothing, rounds: 2 })
         .machine(),

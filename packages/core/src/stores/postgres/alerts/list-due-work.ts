@@ -1,7 +1,9 @@
 import type { DueWork } from "../../../alerts/due-work.ts";
 import { CALL_IS_LIMITED } from "../effects/list-limits.ts";
+import { escapedJson } from "../escaped-json.ts";
 import { OLDEST_UNDELIVERED_AT } from "../feeds/list-feeds.ts";
 import { IN_A_PROJECT } from "../instances/display-status-sql.ts";
+import { descendantsOf } from "../instances/family-sql.ts";
 import { dueAfterPauseSql } from "../retries/wait-sql.ts";
 import { ACTIVE_RUN_SQL } from "../schedules/schedule-rows.ts";
 import type { Sql } from "../sql.ts";
@@ -20,6 +22,26 @@ const BLOCKED_SINCE = `(
     FROM json_array_elements(s.runs) WITH ORDINALITY r (run, n)) runs
   WHERE is_since_last_run HAVING count(*) > 0 AND ${ACTIVE_RUN_SQL} IS NOT NULL)`;
 
+const DEFINITION = escapedJson("s.definition");
+
+/**
+ * Until when the latest run of the schedule `s`, or one of its children, has waited for a paused or unavailable service. That
+ * time does not make the next run late: a pause raises no alert, and an outage has its own.
+ */
+const RUN_WAITED_UNTIL = `(
+  SELECT coalesce(max(CASE WHEN e.status = 'pending' THEN coalesce(e.accepted_at, ${NOW}) ELSE e.finished_at END), '-infinity')
+  FROM (SELECT ${DEFINITION} #>> '{target,machine}' AS machine_id, coalesce(${ACTIVE_RUN_SQL}, s.last_subject) AS subject OFFSET 0) run
+  CROSS JOIN LATERAL (
+    SELECT run.machine_id, run.subject UNION ALL SELECT machine_id, subject FROM (${descendantsOf("run")}) children) family
+  CROSS JOIN LATERAL (
+    SELECT status, accepted_at, finished_at FROM sagascope.effect
+    WHERE machine_id = family.machine_id AND subject = family.subject AND was_parked OFFSET 0) e)`;
+
+/** With `overlap: "wait"`, `next_at` stays in the past while a run is active. Otherwise that happens only without a worker. */
+const SCHEDULE_DUE_SINCE = `
+  CASE ${DEFINITION} ->> 'overlap' WHEN 'allow' THEN next_at ELSE least(
+    greatest(least(next_at, ${BLOCKED_SINCE}), ${RUN_WAITED_UNTIL}), CASE WHEN ${DEFINITION} ->> 'overlap' = 'skip' THEN next_at END) END`;
+
 /** For each kind, a query for every pending item's project and name, and the time from which it is due. */
 const PENDING: Readonly<Record<DueWork["kind"], string>> = {
   delivery: `SELECT project, sink, ${dueAfterHoldSql("sink", "due_at")} FROM sagascope.delivery WHERE kind <> 'relay'`,
@@ -37,7 +59,7 @@ const PENDING: Readonly<Record<DueWork["kind"], string>> = {
     SELECT coalesce(t.project, ''), e.topic, greatest(e.due_at, e.set_at)
     FROM sagascope.scheduled_event e LEFT JOIN sagascope.topic t ON t.name = e.topic WHERE e.due_at <= ${NOW}`,
   schedule: `
-    SELECT project, name, least(next_at, ${BLOCKED_SINCE}) FROM sagascope.schedule s WHERE next_at IS NOT NULL AND NOT is_paused`,
+    SELECT project, name, ${SCHEDULE_DUE_SINCE} FROM sagascope.schedule s WHERE next_at IS NOT NULL AND NOT is_paused OFFSET 0`,
   feed: `
     SELECT f.project, f.name, greatest(oldest.at, f.registered_at)
     FROM sagascope.feed f JOIN sagascope.feed_stream s ON s.id = f.stream_id JOIN sagascope.feed_cursor c ON c.feed_id = f.id

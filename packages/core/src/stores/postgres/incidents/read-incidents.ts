@@ -8,6 +8,7 @@ import { listAncestors } from "../instances/list-ancestors.ts";
 import { listAwaitedServices } from "../retries/list-awaited-services.ts";
 import { listLastingRetries, type RetriedStep } from "../retries/list-lasting-retries.ts";
 import { type FoldedRetries, listFoldedRetries } from "../retries/list-retry-groups.ts";
+import { listRecentlyPaused } from "../services/list-recently-paused.ts";
 import type { Sql } from "../sql.ts";
 import { type EndedRange, findFailureGroups } from "./find-failure-groups.ts";
 import { findLetterGroups } from "./find-letter-groups.ts";
@@ -59,7 +60,7 @@ export async function readIncidents(
     ...(await share("lookups", () => findLookupGroups(sql))),
     ...(await withCallErrors(sql, others)),
   ];
-  const all = mergeFindings(await withParents(sql, findings), now);
+  const all = mergeFindings(await withParents(sql, await withPauses(sql, findings)), now);
   return {
     incidents: all.filter(({ isUrgent }) => isUrgent),
     quiet: all.filter(({ isUrgent }) => !isUrgent),
@@ -107,6 +108,18 @@ function isReportedAsService(finding: Finding, services: readonly AwaitedService
     ({ target, pause, outage, steps }) =>
       ((pause || outage) && target === serviceTarget(consumer, name)) ||
       steps.some((step) => step.machineId === consumer && [step.name, step.src].includes(call)),
+  );
+}
+
+/** Work that only waits for its service raises no alert until five minutes after that service's pause. It stays listed. */
+async function withPauses(sql: Sql, findings: readonly Finding[]): Promise<readonly Finding[]> {
+  const isWaiting = ({ isUrgent, part }: Finding): boolean =>
+    isUrgent && (part.kind === "retrying" || part.kind === "lookups");
+  const paused = findings.some(isWaiting) ? await listRecentlyPaused(sql) : [];
+  return findings.map((one) =>
+    isWaiting(one) && paused.includes(serviceTarget(one.consumer, one.name))
+      ? { ...one, isListedOnly: true }
+      : one,
   );
 }
 

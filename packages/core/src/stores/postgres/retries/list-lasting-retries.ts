@@ -2,7 +2,8 @@ import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import type { Sql } from "../sql.ts";
 import { RETRY_NAME, RETRYING_WORK } from "./retry-sql.ts";
 
-const LASTING_SINCE = "statement_timestamp() - interval '5 minutes'";
+/** Failures page once they have lasted since this time. */
+export const LASTING_SINCE = "statement_timestamp() - interval '5 minutes'";
 const ATTEMPTS_MIN = 3;
 /** The most retrying calls that are read of each machine. */
 const CALLS_MAX = 2_000;

@@ -8,7 +8,7 @@ const DELIVERIES_MAX = 100_000;
 export const PAUSE_IS_ACTIVE = "(p.ends_at IS NULL OR p.ends_at > clock_timestamp())";
 
 /** The services of each machine's current version, and of versions with running instances. Reads one index entry per version. */
-const REGISTERED = `
+export const REGISTERED = `
   SELECT v.project, s.key AS target, l.name AS limit_target
   FROM sagascope.machine_version v CROSS JOIN jsonb_each(v.gate_targets) s
   LEFT JOIN LATERAL jsonb_array_elements_text(s.value) l (name) ON true
