@@ -145,6 +145,15 @@ it("a pause hides an outage from the alerts, which starts again at the pause's e
   expect(await listRows()).toEqual(["none: booking › hotel is unavailable · 6 waiting"]);
 });
 
+it("retries stay listed after a pause, but raise no alert for five minutes", async () => {
+  const listFlags = async () =>
+    (await api(["booking"]).incidents.list({})).incidents.map(({ isListedOnly }) => isListedOnly);
+  await pause(HOTEL, "now");
+  expect(await listFlags()).toEqual([true]);
+  await run("UPDATE sagascope.service_pause SET ends_at = now() - interval '6 minutes'");
+  expect(await listFlags()).toEqual([undefined]);
+});
+
 it("an order that waits for an outage is retrying, and shows the probe's time instead of its deadline", async () => {
   await park(HOTEL);
   const until = await close(HOTEL, 0);
