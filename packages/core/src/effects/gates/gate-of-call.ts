@@ -52,9 +52,7 @@ export function gateOfCall(
     targets,
     waitsOutOutage: saga
       ? policy.retry === DEFAULT_RETRY && (isCompensation || pausesOnFailure(lookup.runtime, step))
-      : !policy.retry &&
-        !declaresRetries(declared) &&
-        !handlesError(lookup.runtime, effect),
+      : !policy.retry && !declaresRetries(declared) && !handlesError(lookup.runtime, effect),
   };
 }
 

@@ -1,6 +1,6 @@
 import { RANK } from "../../../kernel/priority.ts";
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
-import type { GateKey, GateStore, StoredGate } from "../../../ports/gates.ts";
+import type { GateChange, GateKey, GateStore, StoredGate } from "../../../ports/gates.ts";
 import { waitingPrioritiesSql } from "../effects/call-indexes.ts";
 import { REVERT_LEASE_SQL } from "../effects/lease-effects.ts";
 import type { Sql } from "../sql.ts";
@@ -126,16 +126,10 @@ export function postgresGateStore(sql: Sql, project: string): GateStore {
 
     async update(changes) {
       const stored: GateKey[] = [];
-      const write = async (name: string, text: string, all: typeof changes): Promise<void> => {
-        for (let at = 0; at < all.length; at += CHANGES_MAX) {
-          const batch = JSON.stringify(all.slice(at, at + CHANGES_MAX));
-          stored.push(...(await sql.query<GateKey>(name, text, [project, batch])));
-        }
-      };
-      const replaced = changes.filter(({ state }) => state !== undefined);
-      const deleted = changes.filter(({ state }) => state === undefined);
-      await write("update gates", REPLACE, replaced);
-      await write("delete gates", DELETE, deleted);
+      for (const batch of batchesOf(changes.filter(({ state }) => state !== undefined)))
+        stored.push(...(await sql.query<GateKey>("update gates", REPLACE, [project, batch])));
+      for (const batch of batchesOf(changes.filter(({ state }) => state === undefined)))
+        stored.push(...(await sql.query<GateKey>("delete gates", DELETE, [project, batch])));
       return stored;
     },
 
@@ -153,4 +147,11 @@ export function postgresGateStore(sql: Sql, project: string): GateStore {
       await sql.query("resume a service", RESUME, [project, target]);
     },
   };
+}
+
+/** The JSON of each batch of up to `CHANGES_MAX` changes. */
+function batchesOf(changes: readonly GateChange[]): readonly string[] {
+  return Array.from({ length: Math.ceil(changes.length / CHANGES_MAX) }, (_, at) =>
+    JSON.stringify(changes.slice(at * CHANGES_MAX, (at + 1) * CHANGES_MAX)),
+  );
 }
