@@ -9,6 +9,9 @@ import type { Hold } from "../lib/use-held-list.ts";
  * Wraps the scrolling part of a list from `useHeldList`, whose rows stay in place while the user interacts with it. A
  * floating button, which does not shift the layout, applies the pending changes. Rows that no longer belong to the list
  * are found by `data-row` and struck through.
+ *
+ * The button straddles the list's top edge, where it covers no text. The wrapper is not positioned, because a card with
+ * hidden overflow would then clip the button.
  */
 export function HeldList(props: {
   readonly hold: Hold;
@@ -45,7 +48,7 @@ export function HeldList(props: {
       ref={ref}
       tabIndex={-1}
       className={cx(
-        "relative flex min-h-0 flex-1 flex-col outline-none **:data-removed:line-through",
+        "flex min-h-0 flex-1 flex-col outline-none **:data-removed:line-through",
         props.className,
       )}
       onPointerEnter={point(true)}
@@ -57,7 +60,7 @@ export function HeldList(props: {
         <button
           type="button"
           title="The list is held still while you use it. Show the changes."
-          className="absolute top-0.5 left-1/2 z-3 h-6 -translate-x-1/2 rounded-full bg-solid px-3 text-12 font-medium whitespace-nowrap text-on-solid shadow-1 hover:opacity-90"
+          className="absolute z-3 -mt-3.5 h-6 self-center rounded-full bg-solid px-3 text-12 font-medium whitespace-nowrap text-on-solid shadow-1 hover:opacity-90"
           onClick={onRefresh}
         >
           {changes.join(", ")}
