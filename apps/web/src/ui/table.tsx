@@ -15,6 +15,15 @@ export function Table(props: {
   );
 }
 
+/** A table that scrolls sideways if it is wider than its card. */
+export function ScrollingTable(props: { readonly caption: string; readonly children: ReactNode }) {
+  return (
+    <div className="overflow-x-auto">
+      <Table {...props} />
+    </div>
+  );
+}
+
 /** The row of column headings; `sticky` keeps it in view while the rows scroll. */
 export function TableHead(props: { readonly sticky?: boolean; readonly children: ReactNode }) {
   return (

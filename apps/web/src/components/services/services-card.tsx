@@ -6,7 +6,7 @@ import { QueryView } from "@/trpc/query-view.tsx";
 import { useHasPermission } from "@/trpc/use-me.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { ServiceButtons } from "./service-buttons.tsx";
 import { ServiceStatus } from "./service-status.tsx";
 import { type Service, useServices } from "./use-services.ts";
@@ -55,43 +55,41 @@ function ServiceList({ services }: { readonly services: readonly Service[] }) {
         )}
       </CardHeader>
       {shown.length > 0 && (
-        <div className="overflow-x-auto">
-          <Table caption="Outages and pauses">
-            <TableHead>
-              <Th>Service</Th>
-              <Th>Status</Th>
-              <Th end>Waiting</Th>
-              {mayOperate && <Th end>Actions</Th>}
-            </TableHead>
-            <tbody>
-              {shown.map((service) => (
-                <Tr key={keyOf(service)}>
-                  <Td className="py-1.5">
-                    <div className="mono font-strong max-narrow:whitespace-normal">
-                      <BreakableName name={service.name} />
-                    </div>
-                    <div className="text-ink-3">
-                      {[hasProjects && service.project, service.kind !== "service" && service.kind]
-                        .filter(Boolean)
-                        .join(" · ")}
-                    </div>
+        <ScrollingTable caption="Outages and pauses">
+          <TableHead>
+            <Th>Service</Th>
+            <Th>Status</Th>
+            <Th end>Waiting</Th>
+            {mayOperate && <Th end>Actions</Th>}
+          </TableHead>
+          <tbody>
+            {shown.map((service) => (
+              <Tr key={keyOf(service)}>
+                <Td className="py-1.5">
+                  <div className="mono font-strong max-narrow:whitespace-normal">
+                    <BreakableName name={service.name} />
+                  </div>
+                  <div className="text-ink-3">
+                    {[hasProjects && service.project, service.kind !== "service" && service.kind]
+                      .filter(Boolean)
+                      .join(" · ")}
+                  </div>
+                </Td>
+                <Td className="w-full py-1.5">
+                  <div className="whitespace-normal">
+                    <ServiceStatus service={service} />
+                  </div>
+                </Td>
+                <Td end>{formatCount(service.waiting)}</Td>
+                {mayOperate && (
+                  <Td end className="py-1">
+                    <ServiceButtons service={service} className="max-narrow:flex-col" />
                   </Td>
-                  <Td className="w-full py-1.5">
-                    <div className="whitespace-normal">
-                      <ServiceStatus service={service} />
-                    </div>
-                  </Td>
-                  <Td end>{formatCount(service.waiting)}</Td>
-                  {mayOperate && (
-                    <Td end className="py-1">
-                      <ServiceButtons service={service} className="max-narrow:flex-col" />
-                    </Td>
-                  )}
-                </Tr>
-              ))}
-            </tbody>
-          </Table>
-        </div>
+                )}
+              </Tr>
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );

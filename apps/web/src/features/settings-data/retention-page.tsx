@@ -9,7 +9,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
 import { ScrollArea } from "@/ui/scroll-area.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { PurgePreview } from "./components/purge-preview.tsx";
 
@@ -59,41 +59,39 @@ function PoliciesCard({ policies }: Pick<Retention, "policies">) {
       {policies.length === 0 ? (
         <EmptyState title="No worker has reported its retention policy yet." because="filtered" />
       ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Policies">
-            <TableHead>
-              <Th>Project</Th>
-              {DATA_KINDS.map((what) => (
-                <Th key={what} end>
-                  {sentence(what)}
-                </Th>
-              ))}
-              <Th end>Resolved dead letters</Th>
-              <Th end>Open dead letters</Th>
-              <Th end>Reported</Th>
-            </TableHead>
-            <tbody>
-              {policies.map(({ project, policy, letters, notedAt }) => (
-                <Tr key={project}>
-                  <Td className="font-strong">{project}</Td>
-                  {DATA_KINDS.map((what) => (
-                    <Td key={what} end>
-                      {formatRetention(
-                        policy[what] ?? (what === "receipts" ? DEFAULT_RECEIPTS_MS : undefined),
-                      )}
-                      {what === "receipts" && policy[what] === undefined && ", or while running"}
-                    </Td>
-                  ))}
-                  <Td end>{formatRetention(letters.resolvedMs)}</Td>
-                  <Td end>{formatRetention(letters.unresolvedMs)}</Td>
-                  <Td end className="text-ink-3">
-                    <Time at={notedAt} />
+        <ScrollingTable caption="Policies">
+          <TableHead>
+            <Th>Project</Th>
+            {DATA_KINDS.map((what) => (
+              <Th key={what} end>
+                {sentence(what)}
+              </Th>
+            ))}
+            <Th end>Resolved dead letters</Th>
+            <Th end>Open dead letters</Th>
+            <Th end>Reported</Th>
+          </TableHead>
+          <tbody>
+            {policies.map(({ project, policy, letters, notedAt }) => (
+              <Tr key={project}>
+                <Td className="font-strong">{project}</Td>
+                {DATA_KINDS.map((what) => (
+                  <Td key={what} end>
+                    {formatRetention(
+                      policy[what] ?? (what === "receipts" ? DEFAULT_RECEIPTS_MS : undefined),
+                    )}
+                    {what === "receipts" && policy[what] === undefined && ", or while running"}
                   </Td>
-                </Tr>
-              ))}
-            </tbody>
-          </Table>
-        </div>
+                ))}
+                <Td end>{formatRetention(letters.resolvedMs)}</Td>
+                <Td end>{formatRetention(letters.unresolvedMs)}</Td>
+                <Td end className="text-ink-3">
+                  <Time at={notedAt} />
+                </Td>
+              </Tr>
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );

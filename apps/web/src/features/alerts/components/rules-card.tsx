@@ -4,7 +4,7 @@ import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { formatRuleCondition, isSignal, type Rule, signalLabel } from "../alert-format.ts";
 
 export function RulesCard(props: {
@@ -23,23 +23,21 @@ export function RulesCard(props: {
             : "An admin can create them."}
         </EmptyState>
       ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Rules">
-            <TableHead>
-              <Th>Rule</Th>
-              <Th>Signal</Th>
-              <Th>Condition</Th>
-              <Th>Notifies</Th>
-              <Th className="max-drawer:hidden">Quiet hours</Th>
-              {onEdit && <Th />}
-            </TableHead>
-            <tbody>
-              {rules.map((rule) => (
-                <RuleRow key={rule.id} rule={rule} onEdit={onEdit} />
-              ))}
-            </tbody>
-          </Table>
-        </div>
+        <ScrollingTable caption="Rules">
+          <TableHead>
+            <Th>Rule</Th>
+            <Th>Signal</Th>
+            <Th>Condition</Th>
+            <Th>Notifies</Th>
+            <Th className="max-drawer:hidden">Quiet hours</Th>
+            {onEdit && <Th />}
+          </TableHead>
+          <tbody>
+            {rules.map((rule) => (
+              <RuleRow key={rule.id} rule={rule} onEdit={onEdit} />
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );

@@ -3,7 +3,7 @@ import { formatCount, formatPercent } from "@/lib/format-number.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Distribution, Legend, type Share } from "@/ui/meter.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import type { Pipes } from "../pipes.ts";
 
 const PARTS = [
@@ -28,47 +28,45 @@ export function DispatchersCard(props: { readonly pipes: Pipes; readonly range: 
           because="filtered"
         />
       ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Dispatchers">
-            <TableHead>
-              <Th>Consumer</Th>
-              <Th className="w-2/5">Outcomes</Th>
-              <Th end>Handled</Th>
-              <Th end>Retried</Th>
-              <Th end>Dead letters</Th>
-              <Th end>Success rate</Th>
-            </TableHead>
-            <tbody>
-              {dispatchers.map(({ project, name, ...counts }) => (
-                <Tr key={`${project} ${name}`}>
-                  <Td>
-                    {name === project && <span className="text-ink-3">unrouted </span>}
-                    <span className="mono font-strong">{name}</span>
-                  </Td>
-                  <Td>
-                    <Distribution
-                      shares={PARTS.map(({ key, label, tone }) => ({
-                        label,
-                        tone,
-                        count: counts[key],
-                      }))}
-                    />
-                  </Td>
-                  <Td end>{formatCount(counts.handled)}</Td>
-                  <Td end>{formatCount(counts.triedAgain)}</Td>
-                  <Td end className={counts.deadLettered > 0 ? "text-red" : undefined}>
-                    {formatCount(counts.deadLettered)}
-                  </Td>
-                  <Td end className="text-ink-2">
-                    {formatPercent(
-                      counts.handled / (counts.handled + counts.triedAgain + counts.deadLettered),
-                    )}
-                  </Td>
-                </Tr>
-              ))}
-            </tbody>
-          </Table>
-        </div>
+        <ScrollingTable caption="Dispatchers">
+          <TableHead>
+            <Th>Consumer</Th>
+            <Th className="w-2/5">Outcomes</Th>
+            <Th end>Handled</Th>
+            <Th end>Retried</Th>
+            <Th end>Dead letters</Th>
+            <Th end>Success rate</Th>
+          </TableHead>
+          <tbody>
+            {dispatchers.map(({ project, name, ...counts }) => (
+              <Tr key={`${project} ${name}`}>
+                <Td>
+                  {name === project && <span className="text-ink-3">unrouted </span>}
+                  <span className="mono font-strong">{name}</span>
+                </Td>
+                <Td>
+                  <Distribution
+                    shares={PARTS.map(({ key, label, tone }) => ({
+                      label,
+                      tone,
+                      count: counts[key],
+                    }))}
+                  />
+                </Td>
+                <Td end>{formatCount(counts.handled)}</Td>
+                <Td end>{formatCount(counts.triedAgain)}</Td>
+                <Td end className={counts.deadLettered > 0 ? "text-red" : undefined}>
+                  {formatCount(counts.deadLettered)}
+                </Td>
+                <Td end className="text-ink-2">
+                  {formatPercent(
+                    counts.handled / (counts.handled + counts.triedAgain + counts.deadLettered),
+                  )}
+                </Td>
+              </Tr>
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );

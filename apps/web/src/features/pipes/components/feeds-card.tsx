@@ -4,7 +4,7 @@ import { formatDuration } from "@/lib/format-duration.ts";
 import { formatCount } from "@/lib/format-number.ts";
 import { Button } from "@/ui/button.tsx";
 import { Card, CardHeader } from "@/ui/card.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {
   type Feed,
   feedPartitionLag,
@@ -27,32 +27,30 @@ export function FeedsCard(props: {
   return (
     <Card label="Feeds" className="flex flex-col overflow-hidden">
       <CardHeader title="Feeds" sub="a row for each partition" />
-      <div className="overflow-x-auto">
-        <Table caption="Feeds">
-          <TableHead>
-            <Th>Feed</Th>
-            <Th>Topic</Th>
-            <Th>Leader, fencing token</Th>
-            <Th className="max-drawer:hidden">Lease left</Th>
-            <Th end>Position</Th>
-            <Th end>Lag</Th>
-            <Th end>Oldest</Th>
-            <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
-            <Th>State</Th>
-            {props.onMove && <Th />}
-          </TableHead>
-          <tbody>
-            {feeds.map((feed) => (
-              <FeedRow
-                key={`${feed.project} ${feed.name} ${feed.partition}`}
-                feed={feed}
-                pipes={props.pipes}
-                onMove={props.onMove}
-              />
-            ))}
-          </tbody>
-        </Table>
-      </div>
+      <ScrollingTable caption="Feeds">
+        <TableHead>
+          <Th>Feed</Th>
+          <Th>Topic</Th>
+          <Th>Leader, fencing token</Th>
+          <Th className="max-drawer:hidden">Lease left</Th>
+          <Th end>Position</Th>
+          <Th end>Lag</Th>
+          <Th end>Oldest</Th>
+          <Th className="w-24">Last {RANGE_WORDS[props.range]}</Th>
+          <Th>State</Th>
+          {props.onMove && <Th />}
+        </TableHead>
+        <tbody>
+          {feeds.map((feed) => (
+            <FeedRow
+              key={`${feed.project} ${feed.name} ${feed.partition}`}
+              feed={feed}
+              pipes={props.pipes}
+              onMove={props.onMove}
+            />
+          ))}
+        </tbody>
+      </ScrollingTable>
     </Card>
   );
 }

@@ -2,7 +2,7 @@ import { cx } from "@/lib/cx.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateGlyph } from "@/ui/chip.tsx";
 import { stateStyle, TONE_TEXT } from "@/ui/state-table.ts";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { formatInputDepth, type Input, inputPipeStatus, worstFirst } from "../inputs.ts";
 
@@ -12,28 +12,26 @@ export function InputsCard({ inputs }: { readonly inputs: readonly Input[] }) {
   return (
     <Card label="Sources and intakes" className="flex flex-col overflow-hidden">
       <CardHeader title="Sources and intakes" sub="as the workers last reported them" />
-      <div className="overflow-x-auto">
-        <Table caption="Sources and intakes">
-          <TableHead>
-            <Th>Name</Th>
-            {hasProjects && <Th>Project</Th>}
-            <Th className="max-drawer:hidden">Queue</Th>
-            <Th>Status</Th>
-            <Th end>Depth</Th>
-            <Th>Last success</Th>
-            <Th>Last error</Th>
-          </TableHead>
-          <tbody>
-            {worstFirst(inputs).map((input) => (
-              <InputRow
-                key={`${input.project} ${input.kind} ${input.name}`}
-                input={input}
-                hasProjects={hasProjects}
-              />
-            ))}
-          </tbody>
-        </Table>
-      </div>
+      <ScrollingTable caption="Sources and intakes">
+        <TableHead>
+          <Th>Name</Th>
+          {hasProjects && <Th>Project</Th>}
+          <Th className="max-drawer:hidden">Queue</Th>
+          <Th>Status</Th>
+          <Th end>Depth</Th>
+          <Th>Last success</Th>
+          <Th>Last error</Th>
+        </TableHead>
+        <tbody>
+          {worstFirst(inputs).map((input) => (
+            <InputRow
+              key={`${input.project} ${input.kind} ${input.name}`}
+              input={input}
+              hasProjects={hasProjects}
+            />
+          ))}
+        </tbody>
+      </ScrollingTable>
     </Card>
   );
 }

@@ -5,7 +5,7 @@ import { paths } from "@/lib/paths.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Link } from "@/ui/link.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {
   consumerKindLabel,
   type OutboxLine,
@@ -36,31 +36,25 @@ export function OutboxCard(props: { readonly pipes: Pipes; readonly range: Chart
           Every stored event was handled by its consumers. No relay is declared.
         </EmptyState>
       ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Outbox">
-            <TableHead>
-              <Th>Consumer</Th>
-              <Th>Topic</Th>
-              <Th className="max-drawer:hidden">Project</Th>
-              <Th end>Waiting</Th>
-              <Th end>Oldest</Th>
-              <Th end>Dead letters</Th>
-              <Th className="w-24">Last {RANGE_WORDS[range]}</Th>
-              <Th>Holder, fencing token</Th>
-              <Th className="max-drawer:hidden">Lease left</Th>
-              <Th>State</Th>
-            </TableHead>
-            <tbody>
-              {outbox.map((line) => (
-                <Line
-                  key={`${line.project} ${line.name} ${line.topic}`}
-                  line={line}
-                  pipes={pipes}
-                />
-              ))}
-            </tbody>
-          </Table>
-        </div>
+        <ScrollingTable caption="Outbox">
+          <TableHead>
+            <Th>Consumer</Th>
+            <Th>Topic</Th>
+            <Th className="max-drawer:hidden">Project</Th>
+            <Th end>Waiting</Th>
+            <Th end>Oldest</Th>
+            <Th end>Dead letters</Th>
+            <Th className="w-24">Last {RANGE_WORDS[range]}</Th>
+            <Th>Holder, fencing token</Th>
+            <Th className="max-drawer:hidden">Lease left</Th>
+            <Th>State</Th>
+          </TableHead>
+          <tbody>
+            {outbox.map((line) => (
+              <Line key={`${line.project} ${line.name} ${line.topic}`} line={line} pipes={pipes} />
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );

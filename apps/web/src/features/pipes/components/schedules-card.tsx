@@ -6,7 +6,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { StateChip } from "@/ui/chip.tsx";
 import { Link } from "@/ui/link.tsx";
 import { StatusBadge } from "@/ui/status-badge.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import {
   describeScheduleTarget,
   describeSkippedRuns,
@@ -27,39 +27,37 @@ export function SchedulesCard(props: {
   return (
     <Card label="Schedules" className="flex flex-col overflow-hidden">
       <CardHeader title="Schedules" sub="times are in each schedule’s time zone" />
-      <div className="overflow-x-auto">
-        <Table caption="Schedules">
-          <TableHead>
-            <Th>Name</Th>
-            <Th>Cron</Th>
-            <Th>Next run</Th>
-            <Th>Last runs</Th>
-            {mayOperate && <Th end>Actions</Th>}
-          </TableHead>
-          <tbody>
-            {schedules.map((schedule) => (
-              <Tr key={`${schedule.project}/${schedule.name}`}>
-                <Td className="max-w-56 py-1.5 align-top" title={schedule.name}>
-                  <div className="mono truncate font-strong">
-                    {hasProjects && `${schedule.project}/`}
-                    {schedule.name}
-                  </div>
-                  <div className="truncate text-ink-3">{describeScheduleTarget(schedule)}</div>
-                </Td>
-                <Td className="py-1.5 align-top">
-                  <div className="mono">{schedule.cron}</div>
-                  <div className="text-ink-3">{schedule.timeZone}</div>
-                </Td>
-                <NextRun schedule={schedule} />
-                <Td className="w-full min-w-40 py-1.5 align-top">
-                  <LastRuns runs={schedule.runs} />
-                </Td>
-                {mayOperate && <Actions schedule={schedule} onChoose={setChoice} />}
-              </Tr>
-            ))}
-          </tbody>
-        </Table>
-      </div>
+      <ScrollingTable caption="Schedules">
+        <TableHead>
+          <Th>Name</Th>
+          <Th>Cron</Th>
+          <Th>Next run</Th>
+          <Th>Last runs</Th>
+          {mayOperate && <Th end>Actions</Th>}
+        </TableHead>
+        <tbody>
+          {schedules.map((schedule) => (
+            <Tr key={`${schedule.project}/${schedule.name}`}>
+              <Td className="max-w-56 py-1.5 align-top" title={schedule.name}>
+                <div className="mono truncate font-strong">
+                  {hasProjects && `${schedule.project}/`}
+                  {schedule.name}
+                </div>
+                <div className="truncate text-ink-3">{describeScheduleTarget(schedule)}</div>
+              </Td>
+              <Td className="py-1.5 align-top">
+                <div className="mono">{schedule.cron}</div>
+                <div className="text-ink-3">{schedule.timeZone}</div>
+              </Td>
+              <NextRun schedule={schedule} />
+              <Td className="w-full min-w-40 py-1.5 align-top">
+                <LastRuns runs={schedule.runs} />
+              </Td>
+              {mayOperate && <Actions schedule={schedule} onChoose={setChoice} />}
+            </Tr>
+          ))}
+        </tbody>
+      </ScrollingTable>
       {choice && <ScheduleDialog {...choice} onClose={() => setChoice(undefined)} />}
     </Card>
   );

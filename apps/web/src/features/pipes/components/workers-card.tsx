@@ -3,7 +3,7 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { ToneChip } from "@/ui/chip.tsx";
 import { EmptyState } from "@/ui/empty-state.tsx";
 import { Meter } from "@/ui/meter.tsx";
-import { Table, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
+import { ScrollingTable, TableHead, Td, Th, Tr } from "@/ui/table.tsx";
 import { Time } from "@/ui/time.tsx";
 import { mayHoldLeases, type Pipes, type Worker, workerName, workerPipeStatus } from "../pipes.ts";
 import { PipeStatusCell } from "./pipe-status-cell.tsx";
@@ -36,25 +36,23 @@ export function WorkersCard(props: {
           Events and commands wait until you start one: npx sagascope worker
         </EmptyState>
       ) : (
-        <div className="overflow-x-auto">
-          <Table caption="Workers">
-            <TableHead>
-              <Th>Worker</Th>
-              <Th className="max-drawer:hidden">Project</Th>
-              <Th>Shards</Th>
-              <Th>Heartbeat</Th>
-              <Th>Since</Th>
-              <Th>Version</Th>
-              <Th>State</Th>
-              {props.onRelease && <Th />}
-            </TableHead>
-            <tbody>
-              {workers.map((worker) => (
-                <WorkerRow key={worker.id} worker={worker} onRelease={props.onRelease} />
-              ))}
-            </tbody>
-          </Table>
-        </div>
+        <ScrollingTable caption="Workers">
+          <TableHead>
+            <Th>Worker</Th>
+            <Th className="max-drawer:hidden">Project</Th>
+            <Th>Shards</Th>
+            <Th>Heartbeat</Th>
+            <Th>Since</Th>
+            <Th>Version</Th>
+            <Th>State</Th>
+            {props.onRelease && <Th />}
+          </TableHead>
+          <tbody>
+            {workers.map((worker) => (
+              <WorkerRow key={worker.id} worker={worker} onRelease={props.onRelease} />
+            ))}
+          </tbody>
+        </ScrollingTable>
       )}
     </Card>
   );
