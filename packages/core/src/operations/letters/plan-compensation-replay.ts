@@ -36,7 +36,12 @@ interface CompensationTarget<Undone extends UndoneWork = EarlierCall> {
 type UndoneWork = Pick<
   EarlierCall,
   "subject" | "revision" | "idempotencyKey" | "lateOutput" | "causeEventId" | "causeDepth"
-> & { readonly call: Pick<EarlierCall["call"], "context" | "forEach" | "input" | "correlationId"> };
+> & {
+  readonly call: Pick<
+    EarlierCall["call"],
+    "context" | "forEach" | "input" | "correlationId" | "priority"
+  >;
+};
 
 /**
  * Replay the dead letter of a saga step with an unknown outcome by calling the step's compensation. The compensation is
@@ -220,7 +225,7 @@ function compensationCall(
 ): EffectWrite {
   const { step, ref, src } = compensation;
   const { subject, revision, lateOutput, causeEventId, causeDepth } = call;
-  const { context, forEach, input, correlationId } = call.call;
+  const { context, forEach, input, correlationId, priority } = call.call;
   const results = { ...(context.results as JsonObject), [step]: lateOutput ?? null };
   return withQueue(runtime, subject, {
     revision: letter.revision ?? revision,
@@ -236,6 +241,7 @@ function compensationCall(
       ...childFieldOf(runtime, src),
       ...lookupMarkOf(runtime, ref),
       ...(correlationId && { correlationId }),
+      ...(priority && { priority }),
       stepIdempotencyKey: call.idempotencyKey,
       replays: {
         workKey: letter.workKey,

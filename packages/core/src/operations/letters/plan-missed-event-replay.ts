@@ -1,5 +1,6 @@
 import { readEnvelope } from "../../envelope/read-envelope.ts";
 import type { JsonValue } from "../../kernel/json.ts";
+import { priorityOfSnapshot } from "../../kernel/priority.ts";
 import { contextOf, progressOf } from "../../ledger/entries/saga-progress.ts";
 import { idempotencyKeyOf } from "../../planner/idempotency-key.ts";
 import { digestEventData, isResultOf } from "../../planner/saga/missed-wait.ts";
@@ -66,6 +67,7 @@ export async function planMissedEventReplay(
       context: contextOf(instance.snapshot),
       input: null,
       correlationId: instance.correlationId,
+      priority: priorityOfSnapshot(instance.snapshot),
     },
   };
   const detail = `'${callLabel(compensation.src)}' receives the data of the event '${letter.eventType}'`;

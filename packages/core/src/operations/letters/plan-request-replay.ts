@@ -5,6 +5,7 @@ import { readEnvelope } from "../../envelope/read-envelope.ts";
 import { atEngineTime } from "../../kernel/engine-time.ts";
 import { cloneJson, type JsonObject, type JsonValue } from "../../kernel/json.ts";
 import { toStoredJson } from "../../kernel/lost-values.ts";
+import { priorityOfSnapshot } from "../../kernel/priority.ts";
 import { eventsOf } from "../../planner/build-step-commit.ts";
 import { positionOf } from "../../planner/instance-letter.ts";
 import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
@@ -75,6 +76,7 @@ export function planRequestReplay(
     causeEventId: letter.envelopeId ?? command.id,
     causeDepth: 0,
     correlationId: instance.correlationId,
+    priority: priorityOfSnapshot(instance.snapshot),
   };
   const hasReply = request.success !== undefined;
   const reopens = hasReply && letter.resolvedAt !== undefined;

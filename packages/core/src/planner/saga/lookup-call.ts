@@ -15,7 +15,7 @@ export function lookupCallOf(
   id: string,
   asks: Omit<NonNullable<EffectCall["asks"]>, "ref" | "revision">,
 ): EffectWrite {
-  const { input, context, progress } = call;
+  const { input, context, progress, priority } = call;
   const event = asks.followUp ? call.event : { type: "operator.lookup" };
   const forEach = call.forEach && { ...call.forEach, context: undefined };
   return withQueue(runtime, subject, {
@@ -24,7 +24,15 @@ export function lookupCallOf(
     kind: "action",
     src,
     chartId: runtime.chartId,
-    call: { event, input, context, forEach, progress, asks: { ...asks, ref, revision } },
+    call: {
+      event,
+      input,
+      context,
+      forEach,
+      progress,
+      ...(priority && { priority }),
+      asks: { ...asks, ref, revision },
+    },
     idempotencyKey,
     causeEventId,
     causeDepth,
