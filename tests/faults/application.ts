@@ -8,6 +8,7 @@ export interface StartRequest {
   readonly machineId: string;
   readonly subject: string;
   readonly input: unknown;
+  readonly priority: "high" | "low" | undefined;
 }
 
 /** What the client told the application about a request. */
@@ -18,9 +19,9 @@ const worker = await startWorker(project, { databaseUrl: process.env.DATABASE_UR
 const client = createClient({ worker });
 const answer = (message: Answer): void => void process.send?.(message);
 
-process.on("message", async ({ machineId, subject, input }: StartRequest) => {
+process.on("message", async ({ machineId, subject, input, priority }: StartRequest) => {
   try {
-    await client.start(machineId, subject, input);
+    await client.start(machineId, subject, input, { priority });
     answer({ kind: "started", machineId, subject });
     const output = await client.result(machineId, subject, { timeoutMs: 600_000 });
     answer({ kind: "result", machineId, subject, output });

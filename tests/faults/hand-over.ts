@@ -23,7 +23,8 @@ export function throughApplication(deployment: Deployment, client: Client): Clie
     async start(machine, subject, ...rest) {
       const { application } = deployment;
       if (application?.isRunning()) {
-        const request: StartRequest = { machineId: idOfMachine(machine), subject, input: rest[0] };
+        const [input, { priority } = {}] = rest;
+        const request: StartRequest = { machineId: idOfMachine(machine), subject, input, priority };
         application.send(request);
         for (let waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += POLL_MS) {
           await delay(POLL_MS);

@@ -6,6 +6,7 @@ import {
   buildMovingFamily,
 } from "../engine/simulation/families/family-scenario.ts";
 import { withForwardSagas } from "../engine/simulation/forward-scenario.ts";
+import { withPriority } from "../engine/simulation/priorities.ts";
 import { withRoundSagas } from "../engine/simulation/round-scenario.ts";
 import {
   buildScenario,
@@ -113,17 +114,26 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
       })),
       PROBE,
     ],
-    waves: shuffled.map((fault, wave) => ({
-      fault,
-      familyOrders: familyOrdersOf(fault, wave),
-      orders: [
-        ...Array.from({ length: PROBES_PER_WAVE }, (_, at) => buildProbe(wave, at)),
-        ...orders
-          .filter((_, at) => at % faults.length === wave)
-          .map((order) => withUntimelyMessages(withinWave(order))),
-      ],
-    })),
+    waves: shuffled
+      .map((fault, wave) => ({
+        fault,
+        familyOrders: familyOrdersOf(fault, wave),
+        orders: [
+          ...Array.from({ length: PROBES_PER_WAVE }, (_, at) => buildProbe(wave, at)),
+          ...orders
+            .filter((_, at) => at % faults.length === wave)
+            .map((order) => withUntimelyMessages(withinWave(order))),
+        ],
+      }))
+      .map(withSomePriorities),
   };
+}
+
+/** Workers claim calls with other statements while one has a priority, so some waves have none. */
+function withSomePriorities(wave: Wave, at: number): Wave {
+  if (at % 2 === 0 && wave.fault !== "deploy") return wave;
+  const { fault, orders, familyOrders } = wave;
+  return { fault, orders: orders.map(withPriority), familyOrders: familyOrders.map(withPriority) };
 }
 
 /** With the scenario's own timeouts, a fault would end most sagas at their first step. */

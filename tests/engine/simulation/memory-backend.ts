@@ -40,6 +40,8 @@ export async function openMemoryBackend(): Promise<
         .rows()
         .filter(({ resolvedAtMs }) => resolvedAtMs === undefined)
         .map((row) => ({ ...row, callRef: database.effects.get(row.effectId ?? "")?.ref })),
+    calls: async () =>
+      database.effects.rows().map(({ subject, ref, priority }) => ({ subject, ref, priority })),
     events: memoryInspection(database).events,
     findCommand: memoryInspection(database).findCommand,
     diagnose: async (subject) => diagnoseInMemory(database, subject),

@@ -23,6 +23,7 @@ import {
   toleratedItemsAreTrue,
 } from "./forward-rules.ts";
 import { describeAttempt, needsAction, type Reports } from "./operator.ts";
+import { priorityIsKept } from "./priorities.ts";
 import { stepOfLetter } from "./project.ts";
 import {
   eventsMatchTheBooks,
@@ -78,6 +79,7 @@ const AFTER_RESTART: readonly Rule[] = [...AT_THE_END, restartDoublesNothing];
 /** Compare the providers' books with what Sagascope reports. */
 export function findViolations(reports: Reports): readonly string[] {
   const machines = reports.afterOperator.filter((report) => !isSaga(report)).map(caseOf);
+  const roots = reports.afterRestart.filter(({ order }) => order.parent === undefined);
   return [
     ...applyRules([invokedSagasAreKeptOrUndone], machines, "after the operator"),
     ...applyRules(ALWAYS, reports.beforeOperator.filter(isSaga).map(caseOf), "before the operator"),
@@ -87,6 +89,7 @@ export function findViolations(reports: Reports): readonly string[] {
       "after the operator",
     ),
     ...purgeChangesNothing(reports),
+    ...applyRules([priorityIsKept], roots.map(caseOf), "at the end"),
     ...applyRules(AFTER_RESTART, restartedCases(reports), "after the restart"),
   ];
 }

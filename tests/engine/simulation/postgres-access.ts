@@ -17,6 +17,9 @@ const OPEN_LETTERS = `
          (SELECT ref FROM sagascope.effect e WHERE e.id = effect_id) AS "callRef"
   FROM sagascope.dead_letter WHERE resolved_at IS NULL ORDER BY captured_at, work_key`;
 
+const CALLS = `
+  SELECT subject, ref, CASE priority WHEN 1 THEN 'high' WHEN -1 THEN 'low' END AS priority FROM sagascope.effect`;
+
 export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
   const sql = fromPgPool(pool);
   const store = postgresClientStore(sql);
@@ -36,6 +39,7 @@ export function postgresAccess(pool: pg.Pool, takeStart?: TakeStart): Access {
       close: async () => undefined,
     }),
     openLetters: async () => (await pool.query(OPEN_LETTERS)).rows,
+    calls: async () => (await pool.query(CALLS)).rows,
     events: postgresInspection(pool).events,
     findCommand: postgresInspection(pool).findCommand,
     diagnose: (subject) => diagnoseSubject(sql, subject),

@@ -135,6 +135,7 @@ export interface Order {
   /** Set for a child saga. */
   readonly parent?: { readonly order: Order; readonly step: Step };
   readonly startTick: number;
+  readonly priority?: "high" | "low" | undefined;
   /** The fraction of the order's requests that do not get a prompt, successful response. */
   readonly faultRate: number;
   /** The fraction of the order's requests that wait in their provider's queue until it is released. */

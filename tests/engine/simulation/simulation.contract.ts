@@ -5,6 +5,7 @@ import { DRAWN_BEHAVIOURS } from "./behaviours.ts";
 import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { findViolations } from "./oracle.ts";
+import { withPriorities } from "./priorities.ts";
 import { listOutageSituations, withProviderOutages } from "./provider-outages.ts";
 import { buildScenario, times } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
@@ -83,7 +84,7 @@ export function simulationContract(
           const untimely = scenario.orders.map((one) =>
             withUntimelyMessages(one, scenario.lastTick),
           );
-          const run = await simulate({ ...scenario, orders: untimely }, backend);
+          const run = await simulate(withPriorities({ ...scenario, orders: untimely }), backend);
           expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
           expect(run.claimViolations).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);
@@ -105,7 +106,7 @@ export function simulationContract(
       const sagas = drawn.sagas.filter((saga) => others.some((order) => order.saga === saga));
       const base = withDefinedSagas({ ...drawn, sagas, orders: others });
       const scenario = withProviderOutages(sized(base, withForwardSagas(base, 1)), sized(8, 20));
-      const run = await simulate(scenario, await openBackend());
+      const run = await simulate(withPriorities(scenario), await openBackend());
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
       if (seed === 1) expect(new Set(listOutageSituations(run))).toEqual(new Set(HELD_CALLS));
     },

@@ -5,6 +5,7 @@ import { withDefinedSagas } from "./defined-scenario.ts";
 import { withForwardSagas } from "./forward-scenario.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 import { findViolations } from "./oracle.ts";
+import { withPriorities } from "./priorities.ts";
 import { buildScenario, type Order, stepsOf } from "./scenario.ts";
 import { simulate } from "./simulate.ts";
 import { simulationContract } from "./simulation.contract.ts";
@@ -19,9 +20,13 @@ describe("random sagas in memory", () => {
       const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 30)), 1));
       // A crash excuses a timeout without a request, so the first seed has none.
       const outages = scenario.outages.filter(({ kind }) => seed > 1 || kind !== "crash");
-      const run = await simulate({ ...scenario, outages }, await openMemoryBackend(), {
-        callsMax: seed > 1 ? 3 : 1,
-      });
+      const run = await simulate(
+        withPriorities({ ...scenario, outages }),
+        await openMemoryBackend(),
+        {
+          callsMax: seed > 1 ? 3 : 1,
+        },
+      );
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
     },
   );
@@ -41,7 +46,7 @@ describe("random sagas in memory", () => {
     async (seed) => {
       const scenario = withDefinedSagas(withForwardSagas(buildScenario(seed, sized(12, 30)), 1));
       const capacity = { inFlightBytesMax: 12_000 };
-      const run = await simulate(scenario, await openMemoryBackend(), capacity);
+      const run = await simulate(withPriorities(scenario), await openMemoryBackend(), capacity);
       expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
     },
   );

@@ -19,11 +19,18 @@ export type Letter = Pick<
   "id" | "consumer" | "subject" | "source" | "reason" | "eventType" | "envelopeId" | "errors"
 > & { readonly workKey: string; readonly callRef?: string | null | undefined };
 
+/** A stored service call, with the priority by which workers claim it. */
+export interface StoredCall extends Pick<Order, "subject"> {
+  readonly ref: string;
+  readonly priority?: Order["priority"] | null;
+}
+
 /** What applications and operators can see of Sagascope, and do with it. */
 export interface Access extends Pick<EngineInspection, "events" | "findCommand"> {
   /** A client whose `result` does not wait. */
   readonly client: Client;
   openLetters(): Promise<readonly Letter[]>;
+  calls(): Promise<readonly StoredCall[]>;
   request(command: CommandRequest): Promise<string>;
   diagnose(subject: string): Promise<SubjectDiagnosis>;
   /** Purge every dead letter that Sagascope allows to be purged. */
@@ -61,6 +68,7 @@ export interface Report {
   readonly status: string | undefined;
   /** The events that the saga published. */
   readonly events: readonly RecordedEvent[];
+  readonly calls: readonly StoredCall[];
   readonly declarations: readonly Declaration[];
   /** For a child, how often the operator asked to resume its parent's step. Each request may run it again once. */
   readonly resumeCount: number;
@@ -75,12 +83,17 @@ export interface Report {
 
 /** Send what an order's customer sends in this tick. */
 export async function playCustomer(world: World, order: Order, tick: number): Promise<void> {
-  const { saga, subject, skips } = order;
+  const { saga, subject, skips, priority } = order;
   if (order.startTick === tick)
-    await world.backend.client.start(saga.name, subject, { skips, subject });
-  // A customer who sends anything else also repeats the start, which must change nothing.
+    await world.backend.client.start(saga.name, subject, { skips, subject }, { priority });
+  // A customer who sends anything else also repeats the start, which must change nothing, not even the priority.
   else if (tick > order.startTick && order.messages.some((message) => message.tick === tick))
-    await world.backend.client.start(saga.name, subject, { subject, skips });
+    await world.backend.client.start(
+      saga.name,
+      subject,
+      { subject, skips },
+      { priority: priority === "low" ? "high" : undefined },
+    );
   for (const message of order.messages)
     if (message.tick === tick) await sendMessage(world, order, message);
 }
@@ -117,6 +130,7 @@ export async function readReports(
   const events = (await backend.events()).filter(({ direction }) => direction === "published");
   for (const { type, subject, envelope } of events)
     if (type === START_EVENT) findOrder(orders, subject, JSON.parse(envelope).data);
+  const calls = await backend.calls();
   const statuses = await backend.statuses?.(orders);
   const withCommand = async (letter: Letter): Promise<Report["letters"][number]> => {
     const id = lastCommandIds.get(letter.id);
@@ -131,6 +145,7 @@ export async function readReports(
     )),
     status: statuses?.get(order.subject),
     events: events.filter(({ subject }) => subject === order.subject),
+    calls: calls.filter(({ subject }) => subject === order.subject),
     letters: await Promise.all(
       letters.filter(({ subject }) => subject === order.subject).map(withCommand),
     ),

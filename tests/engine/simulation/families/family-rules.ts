@@ -6,6 +6,7 @@ import { refusalOf } from "../behaviours.ts";
 import { caseOf, isHiddenByError, isSaga, isUnknowable, nameOfRow } from "../case.ts";
 import { keyAt, placeOf, rootOf } from "../children.ts";
 import { STOPPED } from "../invoking-machine.ts";
+import { priorityIsKept } from "../priorities.ts";
 import type { Entry, Request } from "../providers.ts";
 import { remainingEffectsAreShown } from "../report-rules.ts";
 import { onlyRefusalsAreSurvived } from "../round-rules.ts";
@@ -29,6 +30,7 @@ export const SAFETY: readonly FamilyRule[] = [
   noUndoingIsHidden,
   completedSagasHaveEveryEffect,
   noEffectIsPassedOver,
+  priorityIsKept,
 ];
 
 /** These hold once the queues are empty and an operator has followed all the advice. */

@@ -2,6 +2,7 @@ import { env, stderr } from "node:process";
 import { expect, it } from "vitest";
 import type { Share } from "../../../../packages/core/src/kernel/share.ts";
 import { SLICE, sized } from "../../../../packages/core/src/testing/fixtures/soak.ts";
+import { withPriorities } from "../priorities.ts";
 import type { Backend } from "../worker.ts";
 import { buildFamilyScenario } from "./family-scenario.ts";
 import type { FamilyRun } from "./operate.ts";
@@ -76,11 +77,13 @@ export function familyContract(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
     check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (seed) =>
       simulateAnyOperator(
-        buildFamilyScenario(seed, families, {
-          forgetsKeys: true,
-          mixesBuilders,
-          share: shareOfSeed(seed),
-        }),
+        withPriorities(
+          buildFamilyScenario(seed, families, {
+            forgetsKeys: true,
+            mixesBuilders,
+            share: shareOfSeed(seed),
+          }),
+        ),
         await open(seed),
       ),
     ),
