@@ -267,8 +267,20 @@ describe("queries for due work", () => {
         "UPDATE sagascope.effect SET status = 'done' WHERE leased_by IS NOT NULL",
       );
       await claim(IN_FLIGHT);
+      await awaitOpenTransactions();
       await claim(1);
       return { claim, clock };
+    }
+
+    /** A scan marks an old row's index entry as dead only once no older transaction is open, in any test's database. */
+    async function awaitOpenTransactions() {
+      const { rows } = await database.pool.query("SELECT pg_current_xact_id()::text AS id");
+      const haveEnded = "SELECT WHERE pg_snapshot_xmin(pg_current_snapshot()) > $1::xid8";
+      await expect
+        .poll(async () => (await database.pool.query(haveEnded, [rows[0].id])).rowCount, {
+          timeout: 55_000,
+        })
+        .toBe(1);
     }
 
     const expireFirstLease = () =>
