@@ -19,8 +19,8 @@ interface Size {
   readonly scenarios: number;
   readonly families: number;
   readonly hasShares?: boolean;
-  /** The first seed outside the soak test, with the situations for which it was chosen. */
-  readonly sample?: { readonly seed: number; readonly situations: readonly string[] };
+  /** The first seed outside the soak test. */
+  readonly sample?: { readonly seed: number };
 }
 
 /**
@@ -51,11 +51,7 @@ export function familyContract(
       const occurred = new Set<string>();
       const violations: string[] = [];
       const listMissing = () => required.filter((situation) => !occurred.has(situation));
-      const seeds = Array.from({ length: lastExtra - first + 1 }, (_, at) => first + at);
-      // PostgreSQL does not run a seed's concurrent work in the same order each time, so a sample may need further runs.
-      if (first === sample?.seed) seeds.push(first, first);
-      for (const [at, seed] of seeds.entries()) {
-        if (at > last - first && listMissing().length === 0) break;
+      for (let seed = first; seed <= (listMissing().length > 0 ? lastExtra : last); seed += 1) {
         const run = await simulate(seed);
         for (const violation of run.violations) {
           violations.push(`seed ${seed}: ${violation}`);
@@ -70,12 +66,11 @@ export function familyContract(
   // The last slice draws further scenarios until the rare situations have occurred too.
   const drawn = SLICE.index === SLICE.count - 1 ? (last - first + 1) * SLICE.count : 0;
   const rare = drawn * families >= RARE_FAMILIES_MIN ? RARE : [];
-  const sampled = first === sample?.seed ? sample.situations : [];
   const timeoutMs = sized(600_000, 3_600_000) + (last - first) * families * 5_000;
 
   it(
     "no action that a dry run allows doubles or hides an effect, and following the advice settles every saga",
-    check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : sampled, async (seed) =>
+    check(isLarge ? [...OF_ANY_OPERATOR, ...rare] : [], async (seed) =>
       simulateAnyOperator(
         withPriorities(
           buildFamilyScenario(seed, families, {

@@ -75,6 +75,26 @@ export async function simulateAnyOperator(
 }
 
 /**
+ * Let the first step of each order be declined or lose its answer, and two operators follow the advice. Nothing else goes
+ * wrong, so the run depends neither on the idempotency keys nor on which of two concurrent writes commits first.
+ */
+export async function simulateFailedFirstSteps(
+  { seed, orders }: FamilyScenario,
+  backend: Backend,
+): Promise<FamilyRun> {
+  const calm = { startTick: 0, faultRate: 0, queueRate: 0, refusalRate: 0, messages: [] };
+  const scripted = orders.map((order, at): Order => {
+    const failure = at % 2 === 0 ? "declines" : "losesAnswer";
+    return { ...order, ...calm, script: { step0: [failure, failure] } };
+  });
+  const stack = await startStack(seed, scripted, backend);
+  await stack.playTick();
+  const run = await operateAtRest(stack, createDice(seed, "operator"), ["two"]);
+  const ofResumes = judge([resumeRestartsChild], run.roots, run.taken);
+  return { ...run, violations: [...run.violations, ...ofResumes] };
+}
+
+/**
  * Run the orders flat and nested, against the same faults, and compare the books after the repairs and after a restart.
  * Nothing is refused for good, because passing over a child leaves out more than passing over one of its steps.
  */
