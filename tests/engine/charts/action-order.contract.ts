@@ -14,12 +14,13 @@ import type { Backend } from "../simulation/worker.ts";
 
 type OpenBackend = () => Promise<Backend & { readonly close?: () => Promise<void> }>;
 /** An attempt of the action `name`, which the event with the number `n` caused. */
-type Attempt = (name: string, subject: string, n: number) => void;
+type Attempt = (name: string, subject: string, n: number) => unknown;
 
 const ACTIONS = ["save", "mail"] as const;
 const SUBJECTS = ["o-1", "o-2"] as const;
 const ATTEMPTS_MAX = 3;
 const LEASE_MS = 3_000;
+const SMALL_BUDGET = 16_000;
 const BY = { project: "shop", actor: "operator", reason: "checked", dryRun: false };
 
 /** An order that runs both actions for each `EDIT`, and once more for the `END` that finishes it. */
@@ -38,7 +39,7 @@ function orderOf(kind: "JSON" | "XState", attempt: Attempt, limited = ""): Machi
   }));
   const actions = byName((name) => async ({ event }: { event: object }) => {
     const { subject, n } = Object(kind === "JSON" ? Object(event).payload : event);
-    attempt(name, subject, n);
+    await attempt(name, subject, n);
   });
   return kind === "JSON"
     ? { chart, logic: { actions }, services }
@@ -49,6 +50,8 @@ const oneOfTwo = fc.constantFrom(0, 1);
 const history = fc.record({
   kind: fc.constantFrom("JSON", "XState"),
   limited: fc.constantFrom("", "", ...ACTIONS),
+  /** The smaller budget has room for few waiting actions. */
+  inFlightBytesMax: fc.constantFrom(undefined, SMALL_BUDGET),
   /** How often each action of an instance fails. The list repeats. */
   failures: fc.array(fc.constantFrom(0, 0, 0, 1, 2, Infinity), { minLength: 1, maxLength: 7 }),
   moves: fc.array(
@@ -66,7 +69,11 @@ const history = fc.record({
 });
 
 /** Two workers that take turns. One that crashes is replaced. */
-async function startWorkers(backend: Backend, machine: MachineDefinition) {
+async function startWorkers(
+  backend: Backend,
+  machine: MachineDefinition,
+  inFlightBytesMax?: number,
+) {
   const project = defineProject({ name: "shop", machines: [machine] });
   const charts = await backend.register(project);
   let serial = 0;
@@ -76,7 +83,8 @@ async function startWorkers(backend: Backend, machine: MachineDefinition) {
     await own.workers.register({ host: "test", pid: 0, version: "0", machines: [] });
     const life = createMortality();
     const { clock } = backend;
-    const options = { project, charts, clock, timers: clock, logger: silentLogger };
+    const limits = inFlightBytesMax === undefined ? {} : { inFlightBytesMax };
+    const options = { project, charts, limits, clock, timers: clock, logger: silentLogger };
     const stores = life.wrapStores(own);
     return { life, context: createRoundContext({ ...options, stores, keys: undefined }, () => {}) };
   };
@@ -95,7 +103,7 @@ async function startWorkers(backend: Backend, machine: MachineDefinition) {
 export function actionOrderContract(open: OpenBackend, numRuns: number): void {
   it("no action is attempted before the earlier ones have ended, under failures, limits and crashes", async () => {
     await fc.assert(
-      fc.asyncProperty(history, async ({ kind, limited, failures, moves }) => {
+      fc.asyncProperty(history, async ({ kind, limited, inFlightBytesMax, failures, moves }) => {
         const failuresOf = (place: number) => failures[place % failures.length] ?? 0;
         const attempts = new Map(SUBJECTS.map((subject) => [subject as string, [] as number[]]));
         const succeeded = new Set<string>();
@@ -113,7 +121,7 @@ export function actionOrderContract(open: OpenBackend, numRuns: number): void {
         );
         const backend = await open();
         try {
-          const run = await startWorkers(backend, order);
+          const run = await startWorkers(backend, order, inFlightBytesMax);
           const sent = new Map<string, number>();
           const send = async (type: string, subject: string) => {
             const n = sent.get(subject) ?? 0;
@@ -153,6 +161,51 @@ export function actionOrderContract(open: OpenBackend, numRuns: number): void {
       }),
       { numRuns, endOnFailure: true },
     );
+  });
+
+  it("a worker holds only as many actions behind a slow one as its memory allows, and runs all in order", async () => {
+    const edits = Array.from({ length: 30 }, (_, n) => n);
+    let finish = (): void => undefined;
+    const slow = new Promise<void>((resolve) => (finish = resolve));
+    const attempts: string[] = [];
+    const order = orderOf("JSON", (name, _subject, n) => attempts.push(`${name} ${n}`) && slow);
+    const backend = await open();
+    try {
+      const project = defineProject({ name: "shop", machines: [order] });
+      const charts = await backend.register(project);
+      const leases = { leaseMs: LEASE_MS, effectLeaseMs: LEASE_MS };
+      const life = createMortality();
+      const stores = life.wrapStores(
+        backend.storesOf({ project: "shop", workerId: "w", ...leases }),
+      );
+      await stores.workers.register({ host: "test", pid: 0, version: "0", machines: [] });
+      const { clock } = backend;
+      const options = { project, charts, stores, clock, timers: clock, logger: silentLogger };
+      const limits = { inFlightBytesMax: 800_000 };
+      const context = createRoundContext({ ...options, limits, keys: undefined }, () => {});
+      const run = async (awaitsCalls: boolean): Promise<void> => {
+        await runRound(context, createTally(), awaitsCalls);
+        await context.claimCalls(context.keeper.held());
+        await life.idle();
+      };
+      await backend.client.start("order", "o-1");
+      const note = "x".repeat(10_000);
+      for (const n of edits) await backend.client.send("order", "o-1", { type: "EDIT", n, note });
+      await backend.client.send("order", "o-1", { type: "END", n: edits.length });
+      for (let turn = 0; turn < 5; turn += 1) await run(false);
+      expect((await backend.client.get("order", "o-1"))?.value).toBe("ended");
+      // A quarter of the budget holds at most 20 such events, and one action is running.
+      expect(context.effects.heldIds().length).toBeLessThanOrEqual(21);
+      finish();
+      const all = [...edits, edits.length].flatMap((n) => ACTIONS.map((name) => `${name} ${n}`));
+      for (let turn = 0; turn < 200 && attempts.length < all.length; turn += 1) {
+        await run(true);
+        await backend.advance(250);
+      }
+      expect(attempts).toEqual(all);
+    } finally {
+      await backend.close?.();
+    }
   });
 
   /** Run one `EDIT` while these actions fail, until each of them has become a dead letter. */

@@ -1,7 +1,9 @@
+import { estimateBytes } from "../kernel/estimate-bytes.ts";
 import { laneKey } from "../planner/work/work.ts";
 import type { EffectStore, InstanceKey } from "../ports/engine-store.ts";
 import { isOrderedAction } from "../ports/ordered-actions.ts";
 import type { EffectRecord } from "../ports/records.ts";
+import { WAITING_MAX } from "./call-backlog.ts";
 import { isFirstLease } from "./first-lease.ts";
 
 /** The minimum delay before a released action is claimed again, if its predecessor runs on another worker or waits for a limit. */
@@ -11,11 +13,14 @@ const RELEASE_MS_MIN = 500;
  * during its backoff.
  */
 const RELEASE_MS_MAX = 60_000;
+/** A low estimate of the time that an action takes, including the commit of its result. */
+const ACTION_MS = 2;
 
 /**
  * Runs the side-effect actions of each instance one at a time, in order. Only the store knows whether an earlier action
  * is still pending, so it decides which is next. An action waits here, under its lease, only while this worker holds its
- * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits.
+ * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits. So are the latest actions
+ * of the fullest mailboxes, if events arrive faster than their actions end.
  */
 export interface ActionMailboxes {
   /** Queue a call if it is an action that must wait for its turn. Call this for every leased call. @returns whether it was queued */
@@ -34,6 +39,8 @@ export interface ActionMailboxes {
 
 interface ActionMailboxDependencies {
   readonly store: Pick<EffectStore, "findNextActions">;
+  /** The memory for the actions in all mailboxes. */
+  readonly bytesMax: number;
   /** The calls that run on this worker, wait for one of its slots, or have an uncommitted result. */
   readonly listHeldIds: () => readonly string[];
   readonly release: (actions: readonly EffectRecord[], delayMs: number) => void;
@@ -47,6 +54,11 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
   const unchecked = new Map<string, InstanceKey>();
   /** The instances whose next action this worker has allowed to start. Their mailboxes need no check until it ends. */
   const started = new Set<string>();
+  /** The size of each waiting action, by id. */
+  const sizes = new Map<string, number>();
+  let totalBytes = 0;
+
+  const isOverfull = (): boolean => sizes.size > WAITING_MAX || totalBytes > deps.bytesMax;
 
   const check = ({ machineId, subject }: InstanceKey): void => {
     if (unchecked.size === 0) deps.onWaiting();
@@ -56,7 +68,20 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
   const take = (action: EffectRecord): EffectRecord => {
     const box = boxes.get(laneKey(action));
     if (box?.delete(action.id) && box.size === 0) boxes.delete(laneKey(action));
+    totalBytes -= sizes.get(action.id) ?? 0;
+    sizes.delete(action.id);
     return action;
+  };
+
+  /** Call it only after the next actions have been taken out, or one of them might be released each time it is claimed. */
+  const releaseExcess = (): void => {
+    while (isOverfull())
+      for (const box of [...boxes.values()].sort((one, other) => other.size - one.size)) {
+        if (!isOverfull()) return;
+        const inOrder = [...box.values()].sort((one, other) => Number(one.id) - Number(other.id));
+        const excess = inOrder.slice(Math.floor(inOrder.length / 2)).map(take);
+        deps.release(excess, Math.max(RELEASE_MS_MIN, box.size * ACTION_MS));
+      }
   };
 
   const waiting = () => [...boxes.values()].flatMap((box) => [...box.values()]);
@@ -70,8 +95,11 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
         return false;
       }
       boxes.set(key, (boxes.get(key) ?? new Map<string, EffectRecord>()).set(effect.id, effect));
+      const bytes = estimateBytes(effect.call);
+      totalBytes += bytes - (sizes.get(effect.id) ?? 0);
+      sizes.set(effect.id, bytes);
       // An action that was claimed again may itself be the one that had started.
-      if (!started.has(key) || !isFirstLease(effect)) check(effect);
+      if (!started.has(key) || !isFirstLease(effect) || isOverfull()) check(effect);
       return true;
     },
 
@@ -110,6 +138,7 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
           deps.release([...box.values()].map(take), delayMs);
         }
       }
+      releaseExcess();
       for (const action of ready) started.add(laneKey(action));
       deliver(ready);
       return ready.length;
