@@ -42,6 +42,17 @@ it("a payment after its wait has timed out is too late, also when it is repeated
   expect(await engine.openLetters()).toMatchObject([{ reason: "unknown_outcome" }]);
 });
 
+it("the repeat of a start event gets the answer of the first", async () => {
+  const saga = defineSaga("order", { startEvent: "PLACED" }).waitFor("pay", { event: "PAID" });
+  const { client } = createMemoryEngine(
+    defineProject({ name: "shop", machines: [saga.machine()] }),
+  );
+  for (const id of ["first", "first", "second", "second"])
+    expect(await client.send("order", "o-1", { type: "PLACED" }, { ...WAIT, id })).toEqual({
+      status: "taken",
+    });
+});
+
 it("the test kit does not wait for the answer to a cancellation that a service call sends", async () => {
   const saga = defineSaga("order")
     .step("check", {

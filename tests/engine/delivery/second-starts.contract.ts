@@ -55,6 +55,14 @@ export function secondStartsContract(open: () => Promise<Backend>): void {
       expect(shop.paid).toEqual([1]);
     });
 
+    it("a start that was dropped as a duplicate is one again if it is redelivered with other data", async () => {
+      const shop = await openPayouts(await open(), { startEvent });
+      await shop.publish({ cents: 1, deliveries: 1 }, "first");
+      for (const deliveries of [1, 2]) await shop.publish({ cents: 1, deliveries }, "second");
+      await shop.approve();
+      expect([await shop.letters(), shop.paid]).toEqual([[], [1]]);
+    });
+
     it("an edit runs a second start once under an unused subject, and leaves the first alone", async () => {
       const backend = await open();
       const shop = await openPayouts(backend, { startEvent });

@@ -45,10 +45,7 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
       return first;
     }
     received.push(one);
-    // Of several starts, only the one that created the instance has a receipt.
-    const isProcessed =
-      first && (one.event.type === START ? first.fate === "taken" : !first.lacksReceipt);
-    if (isProcessed) receiveAgain(one, first);
+    if (first && !first.lacksReceipt) receiveAgain(one, first);
     else receiveNew(one);
     return one;
   }
@@ -78,6 +75,7 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
     }
     const original = one.event.type === START ? first : same;
     note(`duplicate of ${original.fate}`);
+    if (same === one && first.fate === "ignored") note("second start redelivered with other data");
     one.fate = "ignored";
     one.repeats = received.indexOf(original);
   }
@@ -239,6 +237,10 @@ export function advance(machine: Machine, model: Model, moment: Moment, select: 
     }
     note("leftover repeat dropped");
     one.fate = "ignored";
+    const taken = received.findIndex(
+      ({ fate, event }) => fate === "taken" && isEqual(event, one.event),
+    );
+    if (one.isRepeat && taken >= 0) one.repeats = taken;
   }
 
   /** For a chart, only an event counts that was taken while this one was kept. */

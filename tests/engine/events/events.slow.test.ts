@@ -13,7 +13,7 @@ const SITUATIONS = [
   ...["no_instance", "unused_event", "too_late", "unknown_event"].map((why) => `reported: ${why}`),
   ...["reported: start_conflict", "reported: idempotency_mismatch", "resolved by its caller"],
   ...["replay taken", "replay refused", "resolve taken", "late payment refunded"],
-  "as in XState",
+  ...["second start redelivered with other data", "as in XState"],
 ];
 
 it(

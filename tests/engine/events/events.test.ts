@@ -14,6 +14,24 @@ it("each event of a few random orders is taken once, ignored by a rule or report
   await checkSeed(FIRST_SEED, 6, await openInMemory());
 }, 60_000);
 
+it("an event with a new id is no repeat of one that was reported at the start", async () => {
+  const settings = { ignoredEarly: [], ignoresAfterEnd: false, ignoresSecondStart: false };
+  const machine: Machine = {
+    ...{ name: "once", kind: "json", initial: "s0", refundable: [], ...settings },
+    states: {
+      s0: { on: { A: { target: "s1", hasAction: true } }, defers: [] },
+      s1: { on: { B: { target: "ended", hasAction: true } }, defers: [] },
+      ended: { on: {}, defers: [], isFinal: true },
+    },
+  };
+  const pay = (data: string, at: number): Event => ({ type: "A", data, id: `o-e${at}` });
+  const early = ["ref=a", "ref=b", "ref=b"].map(pay);
+  const order = orderOf("o", machine, [...early, { type: START, data: "ref=a" }, pay("ref=b", 3)]);
+  const scenario = { machines: [machine], orders: [order], ticks: calmTicks() };
+  const [history] = await play(scenario, await openInMemory());
+  expect(history?.everReported).toEqual([1, 2, 3].map((at) => `A(ref=b)#o-e${at}`));
+});
+
 /** A start, and events that the machine takes one after the other. Each has the state in which it is sent. */
 function walk(machine: Machine): readonly { type: string; state?: string }[] {
   const steps: { type: string; state?: string }[] = [];

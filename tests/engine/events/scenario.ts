@@ -125,6 +125,7 @@ function drawOrder(dice: Dice, subject: string, machine: Machine, ticks: readonl
   );
   const types = EVENT_TYPES.filter((type) => knows(machine, type));
   const sent: Event[] = [];
+  const startDice = createDice("starts", subject);
   const create = (type: string, data: string): Event => {
     const isRouted = type === OPEN || routedTypes.includes(type);
     const hasId = isRouted || (hasIds && type !== START && dice.chance(0.6));
@@ -134,6 +135,11 @@ function drawOrder(dice: Dice, subject: string, machine: Machine, ticks: readonl
   const drawStart = (data: string) => create(machine.opensByRoute ? OPEN : START, data);
   const drawEvent = (): Event => {
     const earlier = dice.chance(0.5) ? sent.at(-1) : dice.pick(sent);
+    // A provider repeats its start under a new id, and adds a field when it redelivers that one.
+    if (earlier?.id && earlier.data === "ref=a" && isStart(earlier) && startDice.chance(0.5))
+      return sent.filter(isStart).length > 1
+        ? { ...earlier, data: CHANGED_DATA }
+        : drawStart(earlier.data);
     // A redelivery or a double click, and then an equal event that may have a new id.
     if (earlier && dice.chance(0.15)) return earlier;
     if (earlier && earlier.data !== CHANGED_DATA && dice.chance(0.15))

@@ -107,10 +107,12 @@ function planResolved(handling: ResolvedHandling): Plan {
   const answered = command && planUnneededCommand(handling, command);
   if (answered !== undefined) return answered;
   const isStart = type === START_EVENT || type === runtime.definition.logic.startEvent;
-  if (isStart && command === undefined && isRedeliveredStart(handling, type))
-    return settledPlan("duplicate", work, settlements);
+  if (isStart && command === undefined && isRedeliveredStart(handling, type)) {
+    const status = work.receipt?.result.answer === "pending" ? "pending" : "taken";
+    return { ...settledPlan("duplicate", work, settlements), answer: { status } };
+  }
   if (type === START_EVENT && work.instance !== undefined && command === undefined) {
-    return planSecondStart(handling, mapped.event) ?? settledPlan("duplicate", work, settlements);
+    return planSecondStart(handling, mapped.event);
   }
   // Ignore an actor's event once the instance is no longer active, as XState ignores events from a stopped actor.
   if (address !== undefined && work.instance?.status !== "active") {

@@ -1,26 +1,47 @@
 import { isDeepStrictEqual } from "node:util";
 import { storable } from "../dead-letters/capture.ts";
 import type { Envelope } from "../envelope/envelope.ts";
+import { hasSenderId } from "../envelope/generated-id.ts";
 import { readEnvelope } from "../envelope/read-envelope.ts";
 import { fingerprintOf } from "../inbox/fingerprint.ts";
+import type { Receipt } from "../inbox/receipt.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
 import { isJsonObject, type JsonValue } from "../kernel/json.ts";
 import { isOtherInput, isSameInput } from "../ports/first-start.ts";
+import { settleOnly } from "../ports/step-commit.ts";
+import { receiptOf } from "./events/event-receipt.ts";
 import { type Handling, refusedPlan } from "./failures/failure-plans.ts";
 import type { MachineRuntime } from "./machines/machine-runtime.ts";
 import type { Plan } from "./plan.ts";
 import { parseInput } from "./take-step.ts";
+import { laneOfDelivery } from "./work/delivery-work.ts";
 
 const FIELDS_MAX = 10;
 
 type StartHandling = Handling & { readonly runtime: MachineRuntime; readonly envelope: Envelope };
 
-/**
- * Dead-letter a start that an existing instance does not take, if its input would be lost.
- *
- * @returns undefined if it repeats the first start, or if its machine ignores second starts
- */
-export function planSecondStart(handling: StartHandling, event: MachineEvent): Plan | undefined {
+/** Plan a start that an existing instance does not take. It is dropped as a duplicate, unless its input would be lost. */
+export function planSecondStart(handling: StartHandling, event: MachineEvent): Plan {
+  const { work, settlements } = handling;
+  const conflict = planConflict(handling, event);
+  if (conflict !== undefined) return conflict;
+  const receipt = receiptOfDuplicate(handling, event);
+  const commit = settleOnly(laneOfDelivery(work), settlements.done, receipt && { receipt });
+  return { outcome: "duplicate", commit, answer: { status: "taken" } };
+}
+
+/** Without a receipt, a redelivery whose data differs, as by a delivery counter, would conflict with the first start. */
+function receiptOfDuplicate(handling: StartHandling, event: MachineEvent): Receipt | undefined {
+  const { work, runtime, envelope } = handling;
+  const { dedupKey = "id", secondStart } = runtime.definition;
+  const mayConflict = dedupKey === "id" && secondStart !== "ignore" && hasSenderId(envelope);
+  if (!mayConflict || work.receipt || !work.instance) return undefined;
+  const { revision, states } = work.instance;
+  return receiptOf(handling, fingerprintOf(event), { revision, states });
+}
+
+/** @returns undefined if the start repeats the first one, or if its machine ignores second starts */
+function planConflict(handling: StartHandling, event: MachineEvent): Plan | undefined {
   const { work, runtime, envelope } = handling;
   const { firstStart } = work;
   if (firstStart === undefined || runtime.definition.secondStart === "ignore") return undefined;

@@ -1,7 +1,7 @@
 import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
 import { identityDigestOf } from "../../inbox/fingerprint.ts";
-import { DEFAULT_RECEIPT_TTL_MS, type Receipt, type ReceiptResult } from "../../inbox/receipt.ts";
+import type { ReceiptResult } from "../../inbox/receipt.ts";
 import {
   DEFERRED_MAX,
   deferredEventsOf,
@@ -32,8 +32,9 @@ import { laneOfDelivery } from "../work/delivery-work.ts";
 import { type ChartResponse, decideEvent, type EventDecision } from "./decide-event.ts";
 import { answerOf, answerStatusOf } from "./event-answers.ts";
 import { chartFactsOf, responseOf } from "./event-facts.ts";
+import { receiptOf } from "./event-receipt.ts";
 import { keepIn, keptTimerOf, newKeptMark } from "./kept-events.ts";
-import { receivePreStartEvents } from "./pre-start-events.ts";
+import { preStartReceiptsOf, receivePreStartEvents } from "./pre-start-events.ts";
 import { findOriginal, findRepeatQuery } from "./repeats.ts";
 import { withReportReceipt } from "./report-receipt.ts";
 
@@ -100,13 +101,7 @@ function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
   const { env, work, runtime, envelope } = handling;
   const { instance, delivery, recentReceipts = [], preStartEvents = [] } = work;
   const isSecondStart = instance && event.type === runtime.compiled.logic.startEvent;
-  if (isSecondStart)
-    return (
-      planSecondStart(handling, sent) ?? {
-        ...settled(handling, "duplicate"),
-        answer: { status: "taken" },
-      }
-    );
+  if (isSecondStart) return planSecondStart(handling, sent);
   if (recentReceipts === "unread" && findRepeatQuery(env, work))
     return { outcome: "held", why: "its receipts have not been read", needsFullRead: true };
   const hasId = hasSenderId(envelope);
@@ -193,7 +188,7 @@ function planStep(
     received.length === 0 ? settlements.done : [...settlements.done, ...received],
     {
       // A reply that is repeated after a restart already has a receipt.
-      receipt: work.receipt ? undefined : receiptOf(arrival, result),
+      receipt: work.receipt ? undefined : receiptOf(handling, arrival.fingerprint, result),
       parent: parentCommandOf(envelope, delivery.topic)?.parent,
       keyTag: work.keyTag,
       waitedMs,
@@ -202,7 +197,7 @@ function planStep(
         asPriority(envelope.extensions[PRIORITY_EXTENSION]),
     },
   );
-  const preStartReceipts = waiting.flatMap(({ receipt }) => receipt ?? []);
+  const preStartReceipts = preStartReceiptsOf(waiting, step);
   const commit: StepCommit = waiting.length === 0 ? built : { ...built, preStartReceipts };
   const plan: Plan = {
     outcome: "processed",
@@ -236,7 +231,11 @@ function planPreStart(arrival: Arrival): Plan {
   const kept = newKeptMark(env.newId(), work.dedup);
   const event = { ...arrival.event, kept };
   const { topic, envelope } = work.delivery;
-  const receipt = receiptOf(arrival, resultOf(sent, { revision: 1, states: [] }, "pending", true));
+  const receipt = receiptOf(
+    handling,
+    arrival.fingerprint,
+    resultOf(sent, { revision: 1, states: [] }, "pending", true),
+  );
   const preStartEvent: PreStartEvent = { event, receipt, topic, envelope };
   const { causeEventId, causeDepth, correlationId } = cause;
   const timer = {
@@ -253,14 +252,20 @@ function planReport(arrival: Arrival, isFull: boolean): Plan {
   const { instance } = work;
   if (!instance || !wait) {
     const plan = refusedPlan(handling, unusedEventRefusal(handling, event, isFull));
-    const receipt = receiptOf(arrival, { revision: instance?.revision ?? 0, states: [] });
+    const receipt = receiptOf(handling, arrival.fingerprint, {
+      revision: instance?.revision ?? 0,
+      states: [],
+    });
     const isIdentified = hasSenderId(handling.envelope);
     return isIdentified ? withReportReceipt(env, runtime, plan, receipt) : plan;
   }
   const letter = missedWaitLetter(env, runtime, positionOf(instance), wait, event);
   // The receipt prevents a redelivery from reopening the dead letter after the event has been compensated.
   const result = resultOf(sent, instance, "refused", true);
-  const writes = { deadLetters: [letter], receipt: receiptOf(arrival, result) };
+  const writes = {
+    deadLetters: [letter],
+    receipt: receiptOf(handling, arrival.fingerprint, result),
+  };
   return {
     outcome: "dead_lettered",
     reason: letter.reason,
@@ -307,15 +312,4 @@ function resultOf(
     ...(isOriginal && { event: sent.type }),
     ...(identity !== undefined && { identity }),
   };
-}
-
-function receiptOf({ handling, fingerprint }: Arrival, result: ReceiptResult): Receipt | undefined {
-  const { env, work, runtime } = handling;
-  if (work.dedup.kind !== "key") return undefined;
-  const { scope, key } = work.dedup.key;
-  const { dedupKey = "id", receiptTtlMs: ttlMs = env.receiptTtlMs } = runtime.definition;
-  if (ttlMs !== undefined) return { scope, key, fingerprint, result, ttlMs };
-  // An id names one event forever, whereas a project's own key may be meant to recur.
-  const lastsWithInstance = dedupKey === "id";
-  return { scope, key, fingerprint, result, ttlMs: DEFAULT_RECEIPT_TTL_MS, lastsWithInstance };
 }

@@ -4,6 +4,7 @@
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
 import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import type { Receipt } from "../../inbox/receipt.ts";
 import {
   deferredEventsOf,
   hasEqualData,
@@ -18,6 +19,7 @@ import type { MachineEvent } from "../../instances/machine-events.ts";
 import { stepInstance } from "../../instances/step.ts";
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
+import type { PreStartEvent } from "../../ports/kept-events.ts";
 import { phaseOf } from "../phase.ts";
 import { decideEvent } from "./decide-event.ts";
 import { chartFactsOf, responseOf } from "./event-facts.ts";
@@ -45,6 +47,18 @@ export function receivePreStartEvents(
   return { ...step, snapshot: { ...(step.snapshot as JsonObject), preStartEvents } };
 }
 
+/** The receipts of the events that an instance's first step has received. Those of the events that it reports say so. */
+export function preStartReceiptsOf(
+  waiting: readonly PreStartEvent[],
+  { unusedEvents }: StepResult,
+): readonly Receipt[] {
+  return waiting.flatMap(({ event: { envelopeId }, receipt }): Receipt | [] => {
+    const isReported = unusedEvents?.some(({ event }) => event.envelopeId === envelopeId);
+    if (!receipt || !isReported) return receipt ?? [];
+    return { ...receipt, result: { ...receipt.result, reportedAs: "unused_event" } };
+  });
+}
+
 /** @param previous - the latest earlier event of the same type */
 function receive(
   machine: CompiledMachine,
@@ -68,6 +82,7 @@ function receive(
     previous !== undefined &&
     hasEqualData(previous, event) &&
     !holdsEqualEvent(before.snapshot, event) &&
+    !before.unusedEvents?.some((unused) => hasEqualData(unused.event, event)) &&
     eventOutlookOf(machine.chart, before.states, event.type).isPrerequisite;
   const facts = chartFactsOf(machine, before, event, response);
   switch (decideEvent({ ...facts, isRepeat, isOptedOut: false, hasId: true, mayKeep: true })) {

@@ -41,7 +41,7 @@ export function findRepeatQuery(
 
 /**
  * The receipt of the event that this one repeats. An event with an id can repeat only the latest of its type, because an
- * older one belongs to an earlier pass through a cycle.
+ * older one belongs to an earlier pass through a cycle. No event repeats one that was reported as unused.
  *
  * @param recent - the result of {@link findRepeatQuery}, newest first
  */
@@ -53,5 +53,5 @@ export function findOriginal(
   const candidates = hasId
     ? recent.slice(0, 1)
     : recent.filter(({ ageMs }) => ageMs <= REPEAT_WINDOW_MS);
-  return candidates.find((one) => isReceiptOf(one, event));
+  return candidates.find((one) => !one.result.reportedAs && isReceiptOf(one, event));
 }
