@@ -136,7 +136,10 @@ it.each([
   });
   expect(adviceText(found.advice)).toContain(text);
   expect(found.alert.action).toBe(adviceText(found.advice));
-  expect(JSON.stringify(found)).not.toContain("hunter");
+  const { diagnosis } = await backend.diagnose("o-1");
+  const verdict = earlierEvents === "equal" ? "is probably a repeat" : "is not a repeat";
+  if (first) expect(diagnosis?.summary).toContain(verdict);
+  expect(JSON.stringify([found, diagnosis])).not.toContain("hunter");
 });
 
 it.each([

@@ -60,6 +60,12 @@ export function asideStanding(
   return step === undefined ? {} : { step, isUncompensated: true };
 }
 
+/** What a note adds if its instance has taken an event of the same type. */
+const REPEAT_CLAUSES: Partial<Record<string, string>> = {
+  equal: "; it is probably a repeat, because the instance has taken one with equal data",
+  different: "; it is not a repeat, because the instance has taken one with other data",
+};
+
 /** A dead letter as a note. */
 export function toLateEvent(facts: SubjectFacts, letter: LetterFacts): LateEvent {
   const { id: letterId, consumer, machineId = consumer, subject, reason = "" } = letter;
@@ -71,8 +77,9 @@ export function toLateEvent(facts: SubjectFacts, letter: LetterFacts): LateEvent
   );
   const { isFailure, isMistimed, label } = reasonTextsOf(reason);
   const { situation = label } = adviseOn({ ...letter, reason, eventName: "it" }, standing);
-  const why = isFailure && !isMistimed ? label : situation;
   const isSpent = roleOf(facts, letter) === "spent";
+  const verdict = (isSpent && REPEAT_CLAUSES[letter.earlierEvents ?? ""]) || "";
+  const why = (isFailure && !isMistimed ? label : situation) + verdict;
   return { machineId, subject, event, reason, why, letterId, ...(isSpent && { isSpent }) };
 }
 

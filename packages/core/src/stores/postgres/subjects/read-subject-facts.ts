@@ -55,6 +55,9 @@ import { withEndReasons } from "./read-end-reasons.ts";
 import { type FailedRow, readLetterOwners, withSagaFacts } from "./read-saga-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
+/** How many unused events are compared with those that their instances have taken. Each costs two queries. */
+const COMPARED_EVENTS_MAX = 10;
+
 /** The type of `Facts` after a JSON round trip. */
 type Stored<Facts> = {
   readonly [Key in keyof Facts]: Facts[Key] extends Date
@@ -186,10 +189,9 @@ export async function readSubjectFacts(
     return saga !== undefined && hasCompensatedWait(saga, chartEventOf(letter, routes));
   };
   const relevant = allLetters.filter(isRelevant);
-  const standings = await readStandings(
-    sql,
-    relevant.filter(mayBeCompensated).map(({ id }) => id),
-  );
+  const unused = relevant.filter(({ reason }) => reason === "unused_event");
+  const compared = [...relevant.filter(mayBeCompensated), ...unused.slice(0, COMPARED_EVENTS_MAX)];
+  const standings = await readStandings(sql, [...new Set(compared.map(({ id }) => id))]);
   const letters = relevant.map((one) => ({
     ...one,
     earlierEvents: standings.get(one.id)?.earlierEvents,
