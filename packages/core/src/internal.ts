@@ -476,6 +476,7 @@ export {
   DEAD_INPUT_KEYS,
   isInDoubtSql,
   STORED_AS,
+  UNDECIDED_KEYS,
   UNKNOWN_OUTCOME_KEYS,
   UNKNOWN_OUTCOME_OWNERS,
 } from "./stores/postgres/instances/display-status-sql.ts";

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { assign } from "xstate";
 import { sagaBuilder } from "../../../packages/core/src/sagas/saga-builder.ts";
 import type { Backend } from "../simulation/worker.ts";
-import { createProvider, orderOf, startOrder, WAIT_MS } from "./payment-shop.ts";
+import { createProvider, openOrder, orderOf, startOrder, WAIT_MS } from "./payment-shop.ts";
 
 /** The start, the reservation and the early payment are a revision each. */
 const REVISION_WITH_PAYMENT = 3;
@@ -177,6 +177,44 @@ export function missedEventsContract(open: () => Promise<Backend>): void {
     expect(causes).toMatchObject([{ actions: [{ kind: "resolve" }] }]);
     await shop.onLetter("resolve", "undone");
     expect([provider.refunded(), await shop.status()]).toEqual([["p-1"], "compensated"]);
+  });
+
+  it.for(["after the end", "before the approval", "long before the start"] as const)(
+    "a failed order needs a decision until its unused payment is resolved: it came %s",
+    async (when) => {
+      const provider = createProvider();
+      provider.faults.set("ship", "refused");
+      const shop = await openOrder(await open(), orderOf(provider, { hasApproval: true }));
+      if (when === "long before the start") await shop.pay("p-2");
+      await shop.pass(WAIT_MS);
+      await shop.start();
+      await shop.pay("p-1");
+      if (when === "before the approval") await shop.pay("p-2");
+      await shop.send({ type: "APPROVED" });
+      if (when === "after the end") await shop.pay("p-2");
+      expect([provider.refunded(), await shop.status()]).toEqual([["p-1"], "needs_decision"]);
+      await shop.onLetter("resolve");
+      await shop.send({ type: "APPROVED" }, "late");
+      expect([await shop.letters(), await shop.status()]).toEqual([
+        ["unused_event"],
+        "compensated",
+      ]);
+    },
+  );
+
+  it("a child's second payment shows in its failed parent", async () => {
+    const provider = createProvider();
+    provider.faults.set("ship", "refused");
+    const child = orderOf(provider, { name: "checkout" });
+    const order = sagaBuilder("order")
+      .step("checkout", { invoke: child, input: () => ({}) })
+      .machine();
+    const shop = await startOrder(await open(), order, child);
+    const subject = (await shop.entry("checkout"))?.child?.subject ?? "";
+    for (const payment of ["p-1", "p-2"])
+      await shop.client.send("checkout", subject, { type: "PAID", payment }, { id: payment });
+    await shop.pass();
+    expect([provider.refunded(), await shop.status()]).toEqual([["p-1"], "needs_decision"]);
   });
 
   it("a payment with masked data is refunded without a seal key", async () => {

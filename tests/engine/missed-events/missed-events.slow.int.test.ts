@@ -2,12 +2,14 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
 import { readIncidents } from "../../../packages/core/src/stores/postgres/incidents/read-incidents.ts";
+import { countStatuses } from "../../../packages/core/src/stores/postgres/instances/count-statuses.ts";
+import { listInstances } from "../../../packages/core/src/stores/postgres/instances/list-instances.ts";
 import { freezeSelection } from "../../../packages/core/src/stores/postgres/replay-jobs/freeze-selection.ts";
 import { startReplayJob } from "../../../packages/core/src/stores/postgres/replay-jobs/start-job.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
 import { openPostgresBackend, type PostgresBackend } from "../simulation/postgres-backend.ts";
 import { missedEventsContract, payLate } from "./missed-events.contract.ts";
-import { BY } from "./payment-shop.ts";
+import { BY, createProvider, orderOf, startOrder } from "./payment-shop.ts";
 
 async function open(): Promise<PostgresBackend> {
   const backend = await openPostgresBackend();
@@ -36,6 +38,19 @@ it("late payments are one incident, and a bulk replay refunds each once", async 
     ["p-1", "p-2"],
     ["unknown_outcome"],
   ]);
+});
+
+it("a failed order with a second payment is listed, counted and diagnosed as owing it", async () => {
+  const backend = await open();
+  const sql = fromPgPool(backend.pool);
+  const provider = createProvider();
+  provider.faults.set("ship", "refused");
+  const shop = await startOrder(backend, orderOf(provider));
+  await shop.pay("p-1");
+  await shop.pay("p-2");
+  expect(await listInstances(sql, { is: "needs_decision", limit: 5 })).toHaveLength(1);
+  expect(await countStatuses(sql)).toMatchObject([{ status: "needs_decision", count: 1 }]);
+  expect((await backend.diagnose("o-1")).diagnosis?.lead).toContain("was not compensated");
 });
 
 it("an erasure deletes a late payment's dead letter and refund", async () => {

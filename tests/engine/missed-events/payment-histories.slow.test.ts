@@ -46,6 +46,7 @@ it.each(times(sized(40, 1_000), (seed) => seed))(
     const moves: Record<string, () => unknown> = {
       pay,
       "pay more": pay,
+      "pay twice": () => pay().then(pay),
       redeliver: () => paid.length > 0 && shop.pay(dice.pick(paid)),
       approve: () => shop.send({ type: "APPROVED" }),
       deny: () => shop.send({ type: "DENIED" }),
@@ -90,8 +91,7 @@ it.each(times(sized(40, 1_000), (seed) => seed))(
       const refunded = provider.refunded();
       expect(refunded, story.join()).toEqual([...new Set(refunded)]);
       const status = await shop.status();
-      const extra = (await openLetters("unused_event")).map(({ payment }) => payment);
-      const owed = unreturned().filter((one) => !extra.includes(one));
+      const owed = unreturned();
       if (status === "compensated" || status === "cancelled")
         expect(owed, story.join()).toEqual([]);
       if (status === "needs_decision") expect(owed, story.join()).not.toEqual([]);

@@ -65,8 +65,14 @@ export function orderOf(
 
 /** Start the order `o-1`, which is the first machine. */
 export async function startOrder(backend: Backend, ...machines: readonly MachineDefinition[]) {
-  const shop = await openShop(backend, ...machines);
+  const shop = await openOrder(backend, ...machines);
   await shop.start();
+  return shop;
+}
+
+/** Like {@link startOrder}, but the order has yet to be started. */
+export async function openOrder(backend: Backend, ...machines: readonly MachineDefinition[]) {
+  const shop = await openShop(backend, ...machines);
   const send = async (event: { type: string }, id?: string): Promise<void> => {
     await shop.client.send("order", "o-1", event, { id });
     await shop.pass();

@@ -103,7 +103,7 @@ export function* statusAndResultAgree(one: Case): Iterable<string> {
     result === "timeout" && awaitsChild(one) ? waitingStatus(one) : expectedStatus(one, isInDoubt);
   if (status !== undefined && status !== expected && !SPECIAL_CASES[expected]?.includes(status))
     yield `the status is '${status}' instead of '${expected}', in ${JSON.stringify(state?.value)}`;
-  if (expected !== "compensated" && expected !== "cancelled") return;
+  if (!["compensated", "cancelled", "needs_decision"].includes(expected)) return;
   for (const entry of entries.filter(
     ({ request, step }) => request && step.compensation !== "none",
   ))
@@ -115,6 +115,7 @@ export function* statusAndResultAgree(one: Case): Iterable<string> {
 export function* remainingEffectsAreShown(one: Case): Iterable<string> {
   const status = one.state?.shownStatus;
   if (status !== "compensated" && status !== "cancelled") return;
+  if (membersOf(one).some(hasUnusedPayment)) yield `it is ${status}, but holds an unused payment`;
   for (const member of membersOf(one))
     for (const entry of undeclaredEffectsOf(member))
       if (isKnownToRemain(member, entry) && !isDismissed(member, entry))
@@ -145,11 +146,24 @@ function waitingStatus({ state }: Case): string {
   return "compensating" in Object(state?.value) ? "compensating" : "active";
 }
 
-function expectedStatus({ result, state, children }: Case, isInDoubt: boolean): string {
+function expectedStatus(one: Case, isInDoubt: boolean): string {
+  const { result, state, children } = one;
   if (state?.value === "compensationFailed") return "failed";
   if (result !== "failed" && result !== "cancelled") return result;
   if (isInDoubt || children.some(hasFailedCompensation)) return "outcome_unknown";
+  if (membersOf(one).some(hasUnusedPayment)) return "needs_decision";
   return result === "failed" ? "compensated" : "cancelled";
+}
+
+/** Whether a payment that its wait would have refunded, such as a second one, is an open dead letter. */
+function hasUnusedPayment({ order, letters }: Case): boolean {
+  return letters.some(
+    ({ source, eventType }) =>
+      source === "envelope" &&
+      stepsOf(order.saga).some(
+        ({ name, compensation }) => compensation !== "none" && eventType === `${name}_paid`,
+      ),
+  );
 }
 
 function hasFailedCompensation({ state, children }: Report): boolean {

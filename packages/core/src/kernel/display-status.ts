@@ -123,6 +123,14 @@ export const FAILED_START_REASONS: readonly string[] = [
   "causation_depth",
 ];
 
+/** The reasons for which an event that a wait would compensate, such as a payment, is dead-lettered without being used. */
+export const UNUSED_PAYMENT_REASONS: readonly string[] = [
+  "unused_event",
+  "no_instance",
+  "corrupt",
+  "max_attempts",
+];
+
 /** How many of a subject's newest events are checked for a failed start. It bounds the cost for an instance that never ends. */
 export const FAILED_START_EVENTS_MAX = 50;
 

@@ -40,22 +40,23 @@ function isMoneyInDoubt(facts: Facts, letter: LetterFacts, instance: InstanceFac
 }
 
 /**
- * The wait of an ended saga that would have compensated a dead letter's event, such as a payment, but has taken none.
- * After it has taken one, a further event counts as a repeat.
+ * The wait of an ended saga that would have compensated a dead letter's event, such as a payment, but has not taken it.
+ * If it has taken one, a further event counts only if its data differs and the saga has not completed.
  */
 export function findUnpaidWait(
   letter: LetterFacts,
-  { chart, status, ledger = [] }: InstanceFacts,
+  { chart, status, phase, ledger = [] }: InstanceFacts,
   routes: readonly RouteFacts[],
 ): string | undefined {
   if (letter.source !== "envelope" || status === "active") return undefined;
   const event = chartEventOf(letter, routes);
+  const isSecond = letter.earlierEvents === "different" && phase !== "completed";
   return sagaModelOf(chart)?.steps.find(
     (step) =>
       step.kind === "wait" &&
       step.compensation !== undefined &&
       step.events.includes(event) &&
-      !ledger.some((entry) => entry.step === step.name && !entry.isSuperseded),
+      (isSecond || !ledger.some((entry) => entry.step === step.name && !entry.isSuperseded)),
   )?.name;
 }
 

@@ -84,7 +84,8 @@ export function planPreStartExpiry(
   const { machineId: sink, subject } = timer;
   const lookup = env.machines.current(sink);
   const { topic, envelope: text } = found;
-  const delivery = { sink, subject, topic, envelope: text, attempts: 0, errors: [] };
+  const event = found.event.type;
+  const delivery = { sink, subject, topic, event, envelope: text, attempts: 0, errors: [] };
   const { envelope } = decoded;
   const plan = refusedPlan(
     {
@@ -105,7 +106,7 @@ export function planPreStartExpiry(
   const ignoresLate =
     lookup.kind === "found" &&
     lookup.runtime.definition.afterEnd === "ignore" &&
-    found.event.type !== CANCEL_EVENT;
+    event !== CANCEL_EVENT;
   if (!plan.commit || lookup.kind === "missing") return plan;
   if (!ignoresLate) return withReportReceipt(env, lookup.runtime, plan, found.receipt);
   const deadLetters = plan.commit.deadLetters.map((one) => ({ ...one, resolution: NEVER_STARTED }));

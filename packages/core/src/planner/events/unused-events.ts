@@ -17,6 +17,7 @@ import { quotedStates } from "../../sagas/saga-labels.ts";
 import { instanceLetter, type LetterMachine, type LetterPosition } from "../instance-letter.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
+import { markPayment } from "../saga/mark-payment.ts";
 import { findMissedWait, missedWaitLetter } from "../saga/missed-wait.ts";
 import { KEEP_MS } from "./kept-events.ts";
 
@@ -146,6 +147,7 @@ function eventLetter(
 ): NewDeadLetter {
   const at = env.clock.now().toISOString();
   const id = envelopeIdOf(identity);
+  const saga = "saga" in runtime ? runtime.saga : undefined;
   const text = JSON.stringify({
     specversion: "1.0",
     id,
@@ -168,6 +170,6 @@ function eventLetter(
     envelope: { wire: wireOf(text), text },
     envelopeId: envelopeId ?? id,
     attempts: 1,
-    errors: [{ ...error, at, attempt: 1 }],
+    errors: markPayment([{ ...error, at, attempt: 1 }], saga, type),
   });
 }

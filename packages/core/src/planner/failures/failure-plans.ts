@@ -3,12 +3,14 @@ import { toErrorRecord } from "../../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
 import type { DeadLetterReason, ErrorRecord } from "../../dead-letters/letter.ts";
 import type { Envelope } from "../../envelope/envelope.ts";
+import { defaultEventName } from "../../envelope/event-names.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { settleOnly } from "../../ports/step-commit.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { Plan } from "../plan.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";
 import { answeredTimeoutsOf } from "../saga/answered-timeouts.ts";
+import { markPayment } from "../saga/mark-payment.ts";
 import {
   type DeliverySettlements,
   type DeliveryWork,
@@ -80,6 +82,7 @@ function deadLetterPlan(
 ): Plan {
   const { delivery, instance } = work;
   const id = env.newId();
+  const event = delivery.event ?? defaultEventName(envelope?.type ?? "");
   const letter = buildLetter(
     {
       project: env.project,
@@ -96,7 +99,7 @@ function deadLetterPlan(
       eventType: envelope?.type ?? "",
       envelope: { decoded: envelope, wire: wireOf(delivery.envelope), text: delivery.envelope },
       attempts,
-      errors,
+      errors: markPayment(errors, runtime?.saga, event),
     },
     id,
     env.capture,

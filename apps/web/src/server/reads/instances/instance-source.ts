@@ -11,6 +11,7 @@ import {
   RETRYING_KEYS,
   stopKeysSql,
   stuckInstancesSql,
+  UNDECIDED_KEYS,
   UNKNOWN_OUTCOME_KEYS,
 } from "@sagascope/core/internal";
 import { fromPrisma } from "@sagascope/core/postgres";
@@ -214,7 +215,8 @@ async function candidateKeys(
 ): Promise<Prisma.Sql | undefined> {
   if (is === "in_doubt") return keysQuery(inDoubt);
   if (is === "overdue") return withTraits(prisma, lateInstancesSql);
-  if (is === "outcome_unknown" || is === "needs_decision") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "outcome_unknown") return Prisma.raw(UNKNOWN_OUTCOME_KEYS);
+  if (is === "needs_decision") return Prisma.raw(UNDECIDED_KEYS);
   if (is === "paused") return withTraits(prisma, stopKeysSql);
   if (is !== "stuck") return undefined;
   return withTraits(

@@ -1,4 +1,4 @@
-import { type CountedSpan, UNKNOWN_OUTCOME_KEYS } from "@sagascope/core/internal";
+import { type CountedSpan, UNDECIDED_KEYS } from "@sagascope/core/internal";
 import type { ShownStatus } from "@sagascope/core/internal/status";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { INSTANCE_OF_KEY } from "../instances/matching-instances.ts";
@@ -47,7 +47,7 @@ export async function countEnded(
   }
   const apart = await countIn(Prisma.sql`(
     SELECT i.* FROM (
-      (${Prisma.raw(UNKNOWN_OUTCOME_KEYS)})
+      (${Prisma.raw(UNDECIDED_KEYS)})
       UNION SELECT machine_id, subject FROM (${statuses.effectRemains}) AS e WHERE ended_at >= ${since}::timestamptz) AS k ${INSTANCE_OF_KEY}
     WHERE i.phase IN ('compensated', 'completed', 'cancelled')) AS i`);
   return [

@@ -15,6 +15,7 @@ import {
   STATUS_RULES,
   type StatusRule,
   type Stop,
+  UNUSED_PAYMENT_REASONS,
 } from "../../../kernel/display-status.ts";
 import { isClosed } from "../../../kernel/next-gate.ts";
 import { leftEffectsOf } from "../../../ledger/left-effects.ts";
@@ -81,10 +82,10 @@ export function readState(
     completed: phase === "completed",
     failed: phase === "failed",
     terminated: isTerminated(own, reading !== undefined),
-    needs_decision:
-      isInDoubt &&
-      !family.some(hasNotCompensated) &&
-      doubts.every(({ errors }) => errors.at(-1)?.name === "LateSuccess"),
+    needs_decision: isInDoubt
+      ? !family.some(hasNotCompensated) &&
+        doubts.every(({ errors }) => errors.at(-1)?.name === "LateSuccess")
+      : family.some(({ letters }) => letters.some(isUnusedPayment)),
     outcome_unknown: isInDoubt,
     effect_remains:
       hasRolledBack(own) && leftEffectsOf(key.machineId, reading?.ledger ?? []).length > 0,
@@ -175,6 +176,10 @@ function isPending({ status }: EffectRow): boolean {
 
 function isUnknownOutcome({ reason }: LetterRow): boolean {
   return reason === "unknown_outcome";
+}
+
+function isUnusedPayment({ reason, errors }: LetterRow): boolean {
+  return UNUSED_PAYMENT_REASONS.includes(reason) && errors.some((one) => one.isOfCompensatedWait);
 }
 
 function hasNotCompensated({ phase }: Member): boolean {

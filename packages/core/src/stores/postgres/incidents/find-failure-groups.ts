@@ -4,7 +4,7 @@ import { ERRORS_MIN } from "../../../operations/incidents/failing-step.ts";
 import type { Finding, SagaFilter } from "../../../operations/incidents/incident.ts";
 import { betweenStepsOf, COMPENSATION_PREFIX } from "../../../sagas/saga-names.ts";
 import { readChartTraits, readWaits } from "../instances/chart-traits.ts";
-import { UNKNOWN_OUTCOME_KEYS } from "../instances/display-status-sql.ts";
+import { UNDECIDED_KEYS } from "../instances/display-status-sql.ts";
 import { childOfCall, descendantsOf } from "../instances/family-sql.ts";
 import { shownStatusSql } from "../instances/shown-status-sql.ts";
 import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effect-sql.ts";
@@ -193,7 +193,7 @@ async function countApart(
       FROM (
         SELECT machine_id, subject, bool_and(is_kept) AS is_kept FROM (
           SELECT machine_id, subject, is_kept FROM (${leftEffectsSql("$3::jsonb")}) e WHERE ended_at >= $1::timestamptz
-          UNION ALL SELECT machine_id, subject, NULL FROM (${UNKNOWN_OUTCOME_KEYS}) doubted
+          UNION ALL SELECT machine_id, subject, NULL FROM (${UNDECIDED_KEYS}) doubted
           UNION ALL SELECT machine_id, subject, NULL FROM sagascope.instance
                     WHERE chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
                       AND status = 'done' AND phase = 'failed') candidates

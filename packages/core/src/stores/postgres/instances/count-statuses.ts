@@ -3,7 +3,7 @@ import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effec
 import { RETRYING_KEYS } from "../retries/retry-sql.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
-import { isPlainlyRunning, TROUBLED_KEYS, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
+import { isPlainlyRunning, TROUBLED_KEYS, UNDECIDED_KEYS } from "./display-status-sql.ts";
 import { shownStatusSql } from "./shown-status-sql.ts";
 import { stopKeysSql } from "./stop-sql.ts";
 
@@ -22,7 +22,7 @@ const COUNT = `
     WHERE i.chart_id = ANY (ARRAY(SELECT id FROM sagascope.machine_version))
       AND i.status IN ('done', 'cancelled') AND i.phase IN ('failed', 'cancelled')
     UNION ALL
-    SELECT i.* FROM ((${UNKNOWN_OUTCOME_KEYS}) UNION SELECT machine_id, subject FROM (${leftEffectsSql("$2::jsonb")}) e) AS k
+    SELECT i.* FROM ((${UNDECIDED_KEYS}) UNION SELECT machine_id, subject FROM (${leftEffectsSql("$2::jsonb")}) e) AS k
     JOIN sagascope.instance i USING (machine_id, subject)
     WHERE i.status = 'done' AND i.phase IN ('compensated', 'completed')) AS i
   LEFT JOIN (${TROUBLED_KEYS} UNION (${RETRYING_KEYS}) UNION (${stopKeysSql("$1::jsonb")})) AS troubled

@@ -4,6 +4,7 @@ import {
   FAILED_START_EVENTS_MAX,
   FAILED_START_REASONS,
   type FilterStatus,
+  UNUSED_PAYMENT_REASONS,
 } from "../../../kernel/display-status.ts";
 import { SERIAL } from "../../../operations/story/namesakes.ts";
 import { LARGE_QUEUE } from "../../../ports/call-limits.ts";
@@ -242,6 +243,23 @@ export const UNKNOWN_OUTCOME_OWNERS = `
 /** A query for `machine_id` and `subject` of every instance that may have the status `outcome_unknown` or `in_doubt`. */
 export const UNKNOWN_OUTCOME_KEYS: string = withAncestors(
   `${UNKNOWN_OUTCOME_OWNERS} UNION ${parentsOfChildrenIn("'failed', 'compensating'")}`,
+);
+
+const IS_UNUSED_PAYMENT = `l.resolved_at IS NULL AND l.reason IN ('${UNUSED_PAYMENT_REASONS.join("', '")}')
+  AND CASE WHEN l.source = 'envelope' THEN strpos(l.errors::text, '"isOfCompensatedWait":true') > 0 END`;
+
+const hasOwnUnusedPayment = (row: string): string => `EXISTS (
+  SELECT FROM sagascope.dead_letter l WHERE l.machine_id = ${row}.machine_id AND l.subject = ${row}.subject AND ${IS_UNUSED_PAYMENT} OFFSET 0)`;
+
+/** Whether an instance `i` or a descendant has the open dead letter of an event that a wait would compensate. */
+export const hasUnusedPayment = (traits: string): string => `
+  (${hasOwnUnusedPayment("i")} OR CASE WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN EXISTS (
+    SELECT FROM (${descendantsOf("i")}) d WHERE ${hasOwnUnusedPayment("d")}) ELSE false END)`;
+
+/** {@link UNKNOWN_OUTCOME_KEYS}, and every further instance that may have the status `needs_decision`. */
+export const UNDECIDED_KEYS: string = withAncestors(
+  `${UNKNOWN_OUTCOME_OWNERS} UNION ${parentsOfChildrenIn("'failed', 'compensating'")}
+   UNION SELECT machine_id, subject FROM sagascope.dead_letter l WHERE ${IS_UNUSED_PAYMENT}`,
 );
 
 /**

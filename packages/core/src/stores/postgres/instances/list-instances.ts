@@ -9,7 +9,7 @@ import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
 import { readChartTraits } from "./chart-traits.ts";
-import { STORED_AS, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
+import { STORED_AS, UNDECIDED_KEYS, UNKNOWN_OUTCOME_KEYS } from "./display-status-sql.ts";
 import { type StoredStatus, statusColumnsSql, withLatestEffects } from "./latest-effects.ts";
 import { PENDING_KEYS } from "./pending-sql.ts";
 import { shownStatusSql } from "./shown-status-sql.ts";
@@ -33,7 +33,7 @@ const CANDIDATES: Partial<Record<FilterStatus, string>> = {
   pending: PENDING_KEYS,
   paused: stopKeysSql("$6::jsonb"),
   outcome_unknown: UNKNOWN_OUTCOME_KEYS,
-  needs_decision: UNKNOWN_OUTCOME_KEYS,
+  needs_decision: UNDECIDED_KEYS,
   in_doubt: UNKNOWN_OUTCOME_KEYS,
   effect_remains: `SELECT DISTINCT machine_id, subject FROM (${leftEffectsSql("$7::jsonb")}) e`,
 };

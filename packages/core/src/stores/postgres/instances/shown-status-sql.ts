@@ -3,6 +3,7 @@ import { HAS_INDEXED_EFFECT, hasLeftEffectSql } from "../left-effects/left-effec
 import { RETRYING_WORK } from "../retries/retry-sql.ts";
 import {
   awaitsDeadEvent,
+  hasUnusedPayment,
   IS_HELD,
   isInDoubtSql,
   isOverdue,
@@ -32,7 +33,7 @@ export function shownStatusSql(traits: string, unindexed?: string): string {
     completed: "i.phase = 'completed'",
     failed: "i.phase = 'failed'",
     terminated: isTerminated(traits),
-    needs_decision: needsDecision(traits),
+    needs_decision: `coalesce(${needsDecision(traits)}, ${hasUnusedPayment(traits)})`,
     outcome_unknown: isInDoubtSql(traits),
     effect_remains: unindexed ? hasLeftEffectSql(unindexed) : HAS_INDEXED_EFFECT,
     cancelled: "i.status = 'cancelled'",
