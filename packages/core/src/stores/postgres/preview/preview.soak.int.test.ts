@@ -236,17 +236,22 @@ describe("a deploy preview against recorded history", () => {
 describe("a deploy preview against open dead letters", () => {
   it("predicts which would succeed on replay, simulating each subject's dead letters in order", async () => {
     const report = await letters({ isFixed: true }, TEST_SEAL_KEYS);
-    // The second event of broken-twice finds its order placed already.
+    // The second event of broken-twice finds its order placed already, so its replay is refused.
     expect(report).toMatchObject({
       open: 6,
-      wouldSucceed: 4,
-      wouldFail: 1,
-      withoutEffect: 1,
+      wouldSucceed: 3,
+      wouldFail: 2,
+      withoutEffect: 0,
       needForce: 0,
     });
     expect(report.unpredictableBy).toEqual({ service_call: 1 });
     expect(report.causes).toMatchObject([
-      { title: "TypeError: no total", open: 4, wouldSucceed: 4 },
+      {
+        title: "TypeError: no total",
+        open: 4,
+        wouldSucceed: 3,
+        failures: [{ error: expect.stringContaining("does not take 'PLACE'"), letters: 1 }],
+      },
       { wouldFail: 1, failures: [{ error: "RangeError: negative total", letters: 1 }] },
       { unpredictable: 1 },
     ]);
@@ -255,14 +260,14 @@ describe("a deploy preview against open dead letters", () => {
 
   it("reports a masked dead letter as unpredictable if it cannot decrypt the original payload", async () => {
     expect(await letters({ isFixed: true })).toMatchObject({
-      wouldSucceed: 3,
+      wouldSucceed: 2,
       unpredictableBy: { sealed: 1 },
     });
   });
 
   it("counts the dead letters that need a forced replay because the chart has changed", async () => {
     const report = await letters({ isFixed: true, chargingState: "paying" }, TEST_SEAL_KEYS);
-    expect(report).toMatchObject({ wouldSucceed: 4, needForce: 4 });
+    expect(report).toMatchObject({ wouldSucceed: 3, needForce: 3 });
   });
 });
 
@@ -315,6 +320,16 @@ describe("a deploy preview after retention, replays or erasure", () => {
     expect(await history({ isFixed: true })).toMatchObject({
       groups: [],
       steps: { reproduced: steps.reproduced + 2 },
+    });
+  });
+
+  it("counts an open dead letter whose event was already processed as having no effect", async () => {
+    await query(
+      "UPDATE sagascope.dead_letter SET resolved_at = NULL, resolution = NULL WHERE subject = 'broken-plain'",
+    );
+    expect(await letters({ isFixed: true }, TEST_SEAL_KEYS)).toMatchObject({
+      wouldSucceed: 3,
+      withoutEffect: 1,
     });
   });
 
