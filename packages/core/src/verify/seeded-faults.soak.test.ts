@@ -16,15 +16,22 @@ import type { Finding } from "./report.ts";
 import { verifyProject } from "./verify-project.ts";
 
 /**
- * The dead letters of each step, without those that the engine opens for a chart that does not handle a fault: an early
- * event that it does not take, and a call that a machine interrupts. `verify` judges the chart, so it predicts neither.
+ * The dead letters of each step, without those that the engine opens for a chart that does not handle a fault: an event
+ * that a running instance does not take, and a call that a machine interrupts or whose unknown outcome goes to `onError`.
+ * `verify` judges the chart, so it predicts none of them.
  */
-function withoutFallbacks(project: Project, path: Finding["path"], steps: Reproduction["steps"]) {
+function withoutFallbacks(project: Project, path: Finding["path"], real: Reproduction) {
   const isSaga = project.machines.some((one) => modelOf("p", one, false).saga !== undefined);
+  const { steps, endedAt = Infinity } = real;
   return steps.map(({ states, deadLetters }, at) => {
-    const isIgnored = path[at]?.kind === "event" && path[at].transitions.length === 0;
+    const step = path[at];
+    const isIgnored = step?.kind === "event" && step.transitions.length === 0 && at <= endedAt;
+    const isHandledUnknown =
+      step?.kind === "call" &&
+      ["timeout", "bug"].includes(step.result) &&
+      step.transitions.length > 0;
     const hasInterrupted = path.slice(0, at + 1).some(({ interrupted }) => interrupted.length > 0);
-    const hasAbandoned = !isSaga && (hasInterrupted || path[at]?.kind === "cancel");
+    const hasAbandoned = !isSaga && (hasInterrupted || isHandledUnknown || step?.kind === "cancel");
     const isFallback = (reason: string) =>
       (reason === "unused_event" && isIgnored) || (reason === "unknown_outcome" && hasAbandoned);
     return { states, deadLetters: deadLetters.filter((reason) => !isFallback(reason)) };
@@ -33,8 +40,9 @@ function withoutFallbacks(project: Project, path: Finding["path"], steps: Reprod
 
 /** Follow a finding's path on the real engine, and judge it by the fake services' ledger and the dead letters. */
 async function expectReproduced(project: Project, { id, kind, severity, path }: Finding) {
-  const { engine, applied, attempts, ...real } = await reproducePath(project, "m", path);
-  const steps = withoutFallbacks(project, path, real.steps);
+  const real = await reproducePath(project, "m", path);
+  const { engine, applied, attempts } = real;
+  const steps = withoutFallbacks(project, path, real);
   const name = id.slice(kind.length + 1).replace("paying/", "pay/");
   const instance = await engine.findInstance("m", "s");
   const letters = steps.flatMap(({ deadLetters }) => deadLetters);
@@ -85,6 +93,20 @@ describe("verify", () => {
     const found = findings.find(({ path }) =>
       path.some(({ deadLetters }) => deadLetters.includes("unknown_outcome")),
     ) as Finding;
+    const path = found.path.map((step) => ({ ...step, deadLetters: [] }));
+
+    await expectReproduced(project, found);
+    await expect(expectReproduced(project, { ...found, severity: "silent", path })).rejects.toThrow(
+      "to deeply equal",
+    );
+  });
+
+  it("would fail if the dead letter of an event after the instance's end were not predicted", async () => {
+    const project = projectOf(
+      sagaBuilder("m").waitFor("approval", { event: "APPROVE", timeoutMs: 60_000 }).machine(),
+    );
+    const [{ findings = [] } = {}] = verifyProject(project);
+    const found = findings.find(({ id }) => id === "lost_event:APPROVE") as Finding;
     const path = found.path.map((step) => ({ ...step, deadLetters: [] }));
 
     await expectReproduced(project, found);
