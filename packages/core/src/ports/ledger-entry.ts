@@ -78,7 +78,7 @@ export interface LedgerEntry {
   readonly deadLetterId?: string;
   /** Set while the step or its compensation is queued, in flight, paused or waiting for a retry. */
   readonly isPending?: true;
-  /** Set while the step, or else its compensation, waits for a worker or a limit and has never been sent. */
+  /** Set while the compensation, or the step if none was requested, is waiting and has never been sent. */
   readonly isUnsent?: true;
   /** Set while the provider has accepted the step or its compensation, and has not finished it. */
   readonly pending?: PendingTimes;

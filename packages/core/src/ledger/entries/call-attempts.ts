@@ -3,7 +3,7 @@ import { statusCodesOf } from "../../dead-letters/status-codes.ts";
 import { isOutcomeUnknown } from "../../kernel/unknown-outcome.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { EffectRecord, PastCall } from "../../ports/records.ts";
-import { type KeyOutcome, keyOutcomeOf } from "../key-history.ts";
+import { type KeyOutcome, keyHistoryOf, keyOutcomeOf } from "../key-history.ts";
 import { hasServiceResult, wasNotMade } from "../key-statements.ts";
 import type { Attempts } from "./evidence.ts";
 import { refusalOf } from "./stored-refusal.ts";
@@ -30,7 +30,14 @@ export function attemptsOfCalls(stored: readonly PastCall[], isPassed: boolean):
     ...(pending && { pending: pendingTimesOf(pending) }),
     isPending: calls.some(({ status }) => status === "pending" || status === "dead"),
     ...(calls.at(-1)?.status === "pending" && calls.every(wasNeverSent) && { isUnsent: true }),
+    ...(awaitsRetry(calls.at(-1)) && keyHistoryOf(calls)?.isUnsent && { isUnconnected: true }),
   };
+}
+
+/** Whether a call's latest attempt has failed, and no worker has claimed the next. A replay counts its attempts from 1 again. */
+function awaitsRetry(call: PastCall | undefined): boolean {
+  if (call?.status !== "pending" || call.errors.length === 0) return false;
+  return call.attempts === 0 || call.attempts === call.errors.at(-1)?.attempt;
 }
 
 /** The interrupted attempts of a call had no effect if its last attempt found that its child saga was never started. */

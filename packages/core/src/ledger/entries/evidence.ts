@@ -8,6 +8,8 @@ export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "sour
   readonly outcome: "succeeded" | "skipped" | "refused" | "assumed" | "unknown";
   readonly isPending?: boolean;
   readonly isUnsent?: true;
+  /** Set while it waits for an attempt, and every earlier one failed to connect. */
+  readonly isUnconnected?: true;
 }
 
 /** Everything that is stored about one key, in the same form for calls, items, requests and waits. */
@@ -74,11 +76,17 @@ export function verdictOf(evidence: Evidence): Verdict {
   if (step.outcome === "refused") return { state: "refused" };
   if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
   if (step.outcome === "assumed") return { state: "assumed" };
-  if (step.outcome === "unknown" || compensation?.outcome === "unknown")
-    return { state: "unknown" };
+  if (step.outcome === "unknown" || mayHaveUndone(compensation)) return { state: "unknown" };
   return step.outcome === "skipped"
     ? { state: "declared", declared: "applied" }
     : { state: "applied" };
+}
+
+/** A compensation that has not reached its provider leaves no doubt, however long it waits. */
+function mayHaveUndone(compensation: Attempts | undefined): boolean {
+  return (
+    compensation?.outcome === "unknown" && !compensation.isUnsent && !compensation.isUnconnected
+  );
 }
 
 /** What a service has reported overrides the answer. */
@@ -97,9 +105,9 @@ function verdictOfAnswer(
   if (isReused) {
     if (compensation?.outcome === "succeeded") return { state: "undone" };
     if (compensation?.outcome === "skipped") return { state: "declared", declared: "undone" };
-    if (compensation?.outcome === "unknown" || isUndoneLate) return { state: "unknown" };
+    if (mayHaveUndone(compensation) || isUndoneLate) return { state: "unknown" };
     if (hasServiceResult) return { state: "applied" };
-    if (step.isPending) return { state: "unknown" };
+    if (step.isPending || compensation?.outcome === "unknown") return { state: "unknown" };
     // The operator kept the effect of an earlier run, which does not settle this run's compensation.
     if (isOwnedByRun && answer === "kept")
       return isConfirmed ? { state: "applied" } : { state: "declared", declared: "applied" };
