@@ -47,10 +47,13 @@ export function revivedCallsContract(options: EngineContractOptions): void {
     });
 
     const [refusal, doubt] = [{ refusal: "definite", message: "a\0b" }, { outcomeUnknown: true }];
+    const unsent = { refusal: "inconclusive", isUnsent: true };
     it.each<[boolean, object[]]>([
       [true, [{ refusal: "inconclusive" }, refusal]],
       [true, [doubt, { ...refusal, found: "refused" }]],
       [true, [doubt, { ...refusal, child: { isReported: false } }]],
+      [true, [unsent, unsent]],
+      [false, [{ refusal: "inconclusive" }, unsent]],
       [false, [doubt, refusal]],
       [false, [refusal, { refusal: "inconclusive" }]],
       [false, [{}]],

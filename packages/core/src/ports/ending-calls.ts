@@ -19,6 +19,14 @@ export function endsInRefusal({
   return coversAll || (deaths === 0 && !errors.some(({ outcomeUnknown }) => outcomeUnknown));
 }
 
+/** Whether a call was attempted, and each attempt failed to connect. Unlike a 429, that hides no request that took effect. */
+export function neverConnected({
+  errors,
+  deaths,
+}: Pick<EffectRecord, "errors" | "deaths">): boolean {
+  return deaths === 0 && errors.length > 0 && errors.every(({ isUnsent }) => isUnsent);
+}
+
 /** Whether a call must end by its key's history, without being sent. */
 export function isEnding({ replay }: { readonly replay?: ReplayOrigin | undefined }): boolean {
   return replay?.isEnding === true;

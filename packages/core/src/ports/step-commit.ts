@@ -85,7 +85,7 @@ export type Settlement =
       /** Revives the instance's dead-lettered call with this ref, if it has one; see `ENDING`. */
       readonly kind: "effect-revived";
       readonly ref: string;
-      /** Leaves the call untouched unless it `endsInRefusal`, so that repairs keep finding it dead-lettered. */
+      /** Leaves the call untouched unless it `endsInRefusal` or `neverConnected`, so that repairs keep finding it dead-lettered. */
       readonly onlyIfRefused?: true | undefined;
     }
   | {

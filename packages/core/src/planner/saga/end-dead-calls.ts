@@ -3,7 +3,8 @@
 import { isCancelling } from "../../instances/cancel-saga.ts";
 import { isLastInconclusive } from "../../ledger/entries/call-attempts.ts";
 import type { KeyHistory } from "../../ledger/key-history.ts";
-import { endsInRefusal, isEnding } from "../../ports/ending-calls.ts";
+import { wasNotMade } from "../../ledger/key-statements.ts";
+import { endsInRefusal, isEnding, neverConnected } from "../../ports/ending-calls.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
@@ -54,8 +55,10 @@ export function staysDead(
   const step = saga?.calls.get(groupRefOf(call.ref));
   if (saga === undefined || step === undefined || history?.isRefused) return false;
   if (step.isPivot) {
-    const isInDoubt = history?.mayHaveTakenEffect || !endsInRefusal(call);
-    return isInDoubt || isLastInconclusive(call.errors);
+    if (history?.mayHaveTakenEffect) return true;
+    const errors = call.errors.filter((error) => !wasNotMade(error));
+    if (neverConnected({ ...call, errors })) return false;
+    return !endsInRefusal(call) || isLastInconclusive(errors);
   }
   // The items of a `forEach` keep their results.
   const isGroup = step.kind === "forEach" && step.name === call.ref;

@@ -2,7 +2,7 @@ import type { StepResult } from "../../instances/step-result.ts";
 import { unawaited } from "../../kernel/ignoring-rejections.ts";
 import { isNonRetryable } from "../../kernel/retry-errors.ts";
 import { isProgrammingError } from "../../kernel/unknown-outcome.ts";
-import { isEnding } from "../../ports/ending-calls.ts";
+import { isEnding, neverConnected } from "../../ports/ending-calls.ts";
 import { groupRefOf } from "../../ports/item-groups.ts";
 import type { EffectRecord, InstanceRecord } from "../../ports/records.ts";
 import { LimitKeyError } from "../../projects/limit-key-error.ts";
@@ -39,6 +39,7 @@ export function pausesSaga(
   const declared = runtime.saga?.calls.get(effect.ref);
   // The items of a `forEach` pause individually.
   if (declared === undefined || error instanceof ItemsFailedError) return false;
+  if (neverConnected(effect) && endsDeadCall(runtime, instance, declared.name)) return false;
   if (declared.isPivot && (unconfirmedBecause(effect) !== undefined || isUndecided(effect, error)))
     return true;
   // A cancellation between a pivot's attempts ends it only if it would also end the paused pivot.

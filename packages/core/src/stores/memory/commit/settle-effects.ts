@@ -1,5 +1,5 @@
 import { WITHDRAWN_QUEUE } from "../../../ports/call-limits.ts";
-import { ENDING, endsInRefusal, isEnding } from "../../../ports/ending-calls.ts";
+import { ENDING, endsInRefusal, isEnding, neverConnected } from "../../../ports/ending-calls.ts";
 import type { Settlement, StepCommit } from "../../../ports/step-commit.ts";
 import { PAUSED_DUE_AT_MS, putEffect } from "../effects/put-effect.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -119,7 +119,8 @@ export function withdrawEffects(db: MemoryDatabase, commit: StepCommit): void {
       const isOwn = row.machineId === commit.machineId && row.subject === commit.subject;
       if (!isOwn || row.kind !== "invoke" || row.ref !== settlement.ref) continue;
       if (settlement.kind === "effect-withdrawn") withdrawEffect(db, row);
-      else if (!settlement.onlyIfRefused || endsInRefusal(row)) reviveEffect(db, row);
+      else if (!settlement.onlyIfRefused || endsInRefusal(row) || neverConnected(row))
+        reviveEffect(db, row);
     }
   }
 }

@@ -102,9 +102,13 @@ const ERRORS = `(${escapedJson("e.errors")})::jsonb`;
 const ENDS_IN_REFUSAL = `${ERRORS} -> -1 ->> 'refusal' = 'definite'
   AND (${ERRORS} -> -1 ?| '{found,child}' OR (e.deaths = 0 AND NOT ${ERRORS} @> '[{"outcomeUnknown": true}]'))`;
 
+/** The condition of `neverConnected`. */
+const NEVER_CONNECTED = `e.deaths = 0
+  AND (SELECT bool_and(one ? 'isUnsent') FROM jsonb_array_elements(${ERRORS}) one)`;
+
 /** Follows `WITHDRAW_EFFECTS`, so that its snapshot includes a dead letter's commit that the withdrawal has waited for. */
 const REVIVE_EFFECTS = `${reviveSql("unnest($1::text[], $2::text[], $3::text[], $4::int[]) AS s (machine_id, subject, ref, if_refused)")}
-    AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND (s.if_refused = 0 OR (${ENDS_IN_REFUSAL}))`;
+    AND e.machine_id = s.machine_id AND e.subject = s.subject AND e.ref = s.ref AND (s.if_refused = 0 OR (${ENDS_IN_REFUSAL}) OR (${NEVER_CONNECTED}))`;
 
 /** Cancels the open calls of exited states, stores the attempted ones as abandoned, and finishes any replay command that was retrying one of them. */
 const CANCEL_EFFECTS = `
