@@ -22,6 +22,7 @@ interface Story {
   /** The following concern order 0. */
   readonly action?: readonly [second: number, kind: Action["kind"]];
   readonly letter?: readonly [second: number, reason: string, isOpen?: boolean];
+  readonly reading?: readonly [second: number, state: string];
   readonly status?: string;
   readonly events?: readonly string[];
 }
@@ -34,6 +35,7 @@ function runOf({
   crash,
   action,
   letter,
+  reading,
   ...story
 }: Story): Run {
   const spanOf = ([from, until]: readonly [number, number]) => ({
@@ -70,6 +72,9 @@ function runOf({
       ? [{ subject, consumer: "hotel", reason, error: "", atMs: second * SECOND, isOpen }]
       : [],
     actions: action ? [{ order, kind: action[1], atMs: action[0] * SECOND }] : [],
+    readings: reading
+      ? [{ order, key: "book-0", state: reading[1], atMs: reading[0] * SECOND }]
+      : [],
     crashesMs: crash === undefined ? [] : [crash * SECOND],
     statuses: new Map([[subject, story.status]]),
     events: (story.events ?? []).map((id) => ({ id, subject })),
@@ -100,6 +105,7 @@ const CANCELLED = { 0: { cancelMs: 10 * SECOND } };
 const BROKEN = { 0: { broken: { fault: "http503", untilMs: Infinity } } } as const;
 const RELEASE = { path: "release" } as const;
 const UNDO = { path: "undo", bookings: ["book-0"] } as const;
+const LOOKUP = { path: "lookup", key: "book-0", isApplied: false } as const;
 const backlog = (interval: number): Line[] => [
   ...times(20, (at): Line => [0, at, "http503"]),
   [3, 0, "http503"],
@@ -233,6 +239,59 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
     { crash: 20 },
   ],
   [
+    "deadLettersHaveACause",
+    "an unknown outcome that a lookup could settle",
+    { lines: [[0, 0, "http503"]], orders: CANCELLED, letter: [10, "unknown_outcome"] },
+    { shape: "lookedUp" },
+  ],
+  [
+    "ledgersKnowWhatStands",
+    "a doubt although no compensation has connected",
+    {
+      lines: [
+        [0, 0],
+        [1, 0, "http503", UNDO],
+      ],
+      reading: [60, "unknown"],
+    },
+    {
+      lines: [
+        [0, 0],
+        [1, 0, "refusesConnections", UNDO],
+      ],
+    },
+  ],
+  [
+    "ledgersKnowWhatStands",
+    "a compensated booking that is still applied",
+    {
+      lines: [
+        [0, 0],
+        [30, 0, undefined, UNDO],
+      ],
+      reading: [20, "applied"],
+    },
+    { reading: [60, "applied"] },
+  ],
+  [
+    "nothingIsTrustedOnlyLate",
+    "a cancelled order that trusts a lookup too early",
+    {
+      shape: "lookedUp",
+      lines: [
+        [0, 0, "http503"],
+        [23 * 3_600, 0, undefined, LOOKUP],
+      ],
+      status: "cancelled",
+    },
+    {
+      lines: [
+        [0, 0, "http503"],
+        [3_600, 0, undefined, LOOKUP],
+      ],
+    },
+  ],
+  [
     "brokenOrdersPause",
     "a broken order that waits among healthy ones",
     {
@@ -348,6 +407,24 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
         [0, 0, "http503"],
         [30, 1, "http503"],
         [160, 0],
+      ],
+    },
+  ],
+  [
+    "noCallStaysParked",
+    "a cancelled order that repeats its lookup late",
+    {
+      shape: "lookedUp",
+      lines: [
+        [300, 0, undefined, LOOKUP],
+        [600, 0, undefined, LOOKUP],
+      ],
+      orders: CANCELLED,
+    },
+    {
+      lines: [
+        [300, 0, undefined, LOOKUP],
+        [700, 0, undefined, LOOKUP],
       ],
     },
   ],

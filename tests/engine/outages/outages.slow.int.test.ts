@@ -13,7 +13,7 @@ import { times } from "../simulation/scenario.ts";
 import { MINUTE } from "./faults.ts";
 import { onPostgres } from "./installation.ts";
 import { check, checkOneHour, FIRST_SEED } from "./outages.contract.ts";
-import { drawScenario } from "./scenario.ts";
+import { drawCancellations, drawScenario } from "./scenario.ts";
 
 async function openBackend(): Promise<PostgresBackend> {
   const backend = await openPostgresBackend();
@@ -47,6 +47,14 @@ describe("outages on PostgreSQL", { timeout: 600_000 }, () => {
     "orders wait out outages and pauses, spare the provider, and finish by themselves (seed %i)",
     async (seed) => {
       await check(drawScenario(seed, sized(2, 4), sized(4, 20)), onPostgres(await openBackend()));
+    },
+  );
+
+  it.for(times(sized(0, 2), (at) => FIRST_SEED + at))(
+    "orders that are cancelled during an outage need no operator (seed %i)",
+    async (seed) => {
+      const { letters } = await check(drawCancellations(seed), onPostgres(await openBackend()));
+      expect(letters).toEqual([]);
     },
   );
 

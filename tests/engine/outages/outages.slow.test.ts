@@ -5,7 +5,7 @@ import { FAULTS, type Fault, OUTAGE_FAULTS } from "./faults.ts";
 import { openInMemory } from "./installation.ts";
 import { check, checkOneHour, FIRST_SEED } from "./outages.contract.ts";
 import type { Run } from "./play.ts";
-import { drawScenario } from "./scenario.ts";
+import { drawCancellations, drawScenario } from "./scenario.ts";
 import { listSituations, SITUATIONS } from "./situations.ts";
 
 const SEEDS = times(sized(4, 60), (at) => FIRST_SEED + at);
@@ -24,6 +24,14 @@ describe("outages in memory", { timeout: 300_000 }, () => {
   it.for(SEEDS)(
     "orders wait out outages and pauses, spare the provider, and finish by themselves (seed %i)",
     async (seed) => record(await check(drawScenario(seed, 4), await openInMemory())),
+  );
+
+  it.for(times(sized(1, 20), (at) => FIRST_SEED + at))(
+    "orders that are cancelled during an outage need no operator (seed %i)",
+    async (seed) => {
+      const { letters } = await check(drawCancellations(seed), await openInMemory());
+      expect(letters).toEqual([]);
+    },
   );
 
   it.for(HOUR_FAULTS)(

@@ -16,12 +16,14 @@ const POLLING_MS = 2 * SECOND;
 const SKIP_MAX_MS = MINUTE;
 /** How long after the scenario's last event the run may last. It exceeds the longest `Retry-After`. */
 const OVERTIME_MS = 80 * MINUTE;
+/** A cancelled order may wait for another key lifetime, until its lookup's `nothing` is final. The run skips hours of that. */
+const LOOKUP_OVERTIME_MS = 24 * 60 * MINUTE;
 /** How long an operator takes to replay a dead letter, and to try that again. */
 const REPLAY_DELAY_MS = 2 * MINUTE;
 /** The replays of one dead letter after the scenario's last event. */
 const LAST_REPLAYS_MAX = 4;
 /** The error of an attempt that succeeded after its step had ended. The operator checks the books, and replays it only if a booking stands. */
-const LATE_SUCCESS = "LateSuccess";
+export const LATE_SUCCESS = "LateSuccess";
 const OPERATOR = { project: PROJECT, actor: "operator", reason: "checked", dryRun: false };
 
 export interface SeenLetter extends Pick<Letter, "subject" | "consumer" | "reason"> {
@@ -37,11 +39,20 @@ export interface Action {
   readonly atMs: number;
 }
 
+/** The state of a booking's ledger entry, read as an outage or a pause of its provider ends. */
+export interface Reading {
+  readonly order: Order;
+  readonly key: string | undefined;
+  readonly state: string;
+  readonly atMs: number;
+}
+
 export interface Run {
   readonly scenario: Scenario;
   readonly requests: readonly Request[];
   readonly letters: readonly SeenLetter[];
   readonly actions: readonly Action[];
+  readonly readings: readonly Reading[];
   /** When a worker died, in a crash or the deploy. */
   readonly crashesMs: readonly number[];
   /** The status of each order at the end, by subject. */
@@ -65,6 +76,7 @@ export async function play(
   const workers = await startWorkers(backend, projectOf(scenario, providers, 0));
   const { gates } = backend.storesOf(CONSOLE);
   const actions: Action[] = [];
+  const readings: Reading[] = [];
   const crashesMs: number[] = [];
   const letters: SeenLetter[] = [];
   const open = new Map<string, SeenLetter>();
@@ -87,6 +99,13 @@ export async function play(
   for (const order of scenario.orders) {
     const [machineId, { subject, tenant }] = [machineOf(order), order];
     plan(order.startMs, () => client.start(machineId, subject, { tenant }));
+    const mayCompensate = order.fate === "rolledBack" || order.cancelMs !== undefined;
+    const { outages, pauses } = order.provider;
+    for (const { untilMs } of mayCompensate ? [...outages, ...pauses] : [])
+      plan(untilMs, async () => {
+        for (const { step, key, state } of (await client.get(machineId, subject))?.ledger ?? [])
+          if (step === "book") readings.push({ order, key, state, atMs: nowMs() });
+      });
     plan(order.broken?.untilMs, async () => undefined);
     plan(order.cancelMs, async () => {
       if ((await client.get(machineId, subject))?.status === "active")
@@ -145,7 +164,9 @@ export async function play(
   };
 
   const crashes = [...scenario.crashes];
-  for (let activeMs = 0; nowMs() < lastEventMs + OVERTIME_MS; ) {
+  const endMs = lastEventMs + OVERTIME_MS;
+  const mayAsk = scenario.orders.some((one) => one.cancelMs && SHAPES[one.shape].hasLookup);
+  for (let activeMs = 0; nowMs() < endMs + (mayAsk ? LOOKUP_OVERTIME_MS : 0); ) {
     for (; (agenda[0]?.atMs ?? Infinity) <= nowMs(); activeMs = nowMs())
       await agenda.shift()?.run();
     const crash = (crashes[0]?.atMs ?? Infinity) <= nowMs() ? crashes.shift() : undefined;
@@ -167,7 +188,8 @@ export async function play(
         .filter((ms) => ms > nowMs()),
       isPolling ? nowMs() : (agenda[0]?.atMs ?? Infinity),
     );
-    const nextMs = Math.min(Math.max(dueMs, nowMs() + 1), nowMs() + SKIP_MAX_MS);
+    const skipMaxMs = nowMs() < endMs ? SKIP_MAX_MS : LOOKUP_OVERTIME_MS;
+    const nextMs = Math.min(Math.max(dueMs, nowMs() + 1), nowMs() + skipMaxMs);
     await backend.advance(Math.ceil(nextMs / SECOND) * SECOND - nowMs());
   }
 
@@ -180,5 +202,15 @@ export async function play(
   const events = (await backend.events()).filter(({ type }) => types.includes(type));
   const { requests } = providers;
   const loggedErrors = workers.errors;
-  return { scenario, requests, letters, actions, crashesMs, statuses, events, loggedErrors };
+  return {
+    scenario,
+    requests,
+    letters,
+    actions,
+    readings,
+    crashesMs,
+    statuses,
+    events,
+    loggedErrors,
+  };
 }

@@ -71,7 +71,8 @@ function buildSaga(
   send: Send,
   { hasApplied }: Providers,
 ): MachineDefinition {
-  const { kind, options, isReadOnly, isPerTenant, keyLifetimeMs, hasLookup } = SHAPES[shape];
+  const { kind, options, isReadOnly, isPerTenant, keyLifetimeMs, hasLookup, isPivot } =
+    SHAPES[shape];
   const perKey = {
     key: ({ context }: LogicArgs) => context.input.tenant,
     concurrency: CONCURRENCY,
@@ -85,10 +86,12 @@ function buildSaga(
     ...options,
     invoke: (call: Call) => send("book", call),
     ...(limit && { limit }),
-    ...(!isReadOnly && {
-      compensate: (call: Call) => send("undo", call, { id: call.stepIdempotencyKey }),
-      ...(limit && { compensateLimit: limit }),
-    }),
+    ...(isPivot && { pivot: true }),
+    ...(!isReadOnly &&
+      !isPivot && {
+        compensate: (call: Call) => send("undo", call, { id: call.stepIdempotencyKey }),
+        ...(limit && { compensateLimit: limit }),
+      }),
     ...(keyLifetimeMs && { keyLifetimeMs }),
     ...(hasLookup && { lookup }),
   };

@@ -76,8 +76,8 @@ export function standingBookingsOf(requests: readonly Request[]): readonly strin
 
 function faultOf({ order, provider, path }: Sent, atMs: number): Fault | undefined {
   const outage = provider?.outages.find(
-    ({ fromMs, untilMs, tenant = order.tenant }) =>
-      fromMs <= atMs && atMs < untilMs && tenant === order.tenant,
+    ({ fromMs, untilMs, tenant = order.tenant, path: failing = path }) =>
+      fromMs <= atMs && atMs < untilMs && tenant === order.tenant && failing === path,
   );
   const isBroken = path === "book" && atMs < (order.broken?.untilMs ?? 0);
   return outage?.fault ?? (isBroken ? order.broken?.fault : undefined);

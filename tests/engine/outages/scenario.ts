@@ -13,6 +13,8 @@ export interface Outage extends Span {
   readonly fault: Fault;
   /** Set if only this tenant's requests fail. */
   readonly tenant?: string | undefined;
+  /** Set if only compensations fail. */
+  readonly path?: "undo";
 }
 
 export interface Pause extends Span {
@@ -96,6 +98,52 @@ export function scriptOneHour(fault: Fault): Scenario {
   const provider: Provider = { name: "hotel", shapes: ["plain"], outages, pauses: [] };
   const orders = times(20, (at) => plainOrder(provider, at, at * 3 * SECOND));
   return { providers: [provider], orders, crashes: [] };
+}
+
+/**
+ * Most orders are cancelled during one outage of their provider. A pivot gets only faults that provably had no effect, because
+ * any other pauses it or makes its cancellation too late.
+ */
+export function drawCancellations(seed: number): Scenario {
+  const dice = createDice(seed, "cancellations");
+  const inDoubt = ["http503", "resets", "hangs", "http504", "http502"] as const;
+  const plots: readonly (readonly [ShapeName, readonly Fault[]])[] = [
+    ["lookedUp", inDoubt],
+    ["lookedUpItems", inDoubt],
+    ["lookedUpPerTenant", inDoubt],
+    ["lookedUpPivot", inDoubt.filter((fault) => !FAULTS[fault].takesEffect)],
+    ["pivot", ["refusesConnections"]],
+  ];
+  const providers = plots.map(([shape, faults], at): Provider => {
+    const fault = faults[(seed + at) % faults.length] as Fault;
+    const untilMs = drawTime(dice, 12 * MINUTE, 15 * MINUTE);
+    const pauses = dice.chance(0.5) ? [drawPause(dice, 10 * MINUTE)] : [];
+    return {
+      name: `hotel${at}`,
+      shapes: [shape],
+      outages: [{ fromMs: 2 * SECOND, untilMs, fault }],
+      pauses,
+    };
+  });
+  const orders = providers.flatMap((provider) =>
+    times(dice.int(2, 4), (at) => {
+      const order = plainOrder(provider, at, at * 3 * SECOND);
+      const isCancelled = at === 1 || dice.chance(0.7);
+      const cancelMs =
+        order.startMs + drawTime(dice, SECOND, dice.pick([40 * SECOND, 10 * MINUTE]));
+      return isCancelled ? { ...order, cancelMs } : order;
+    }),
+  );
+  // Only this provider's compensations fail, because its orders are rolled back as soon as they are booked.
+  const outages = [
+    { fromMs: 0, untilMs: 5 * MINUTE, fault: "refusesConnections", path: "undo" } as const,
+  ];
+  const refunding: Provider = { name: "refunds", shapes: ["plain"], outages, pauses: [] };
+  const rolledBack = times(
+    5,
+    (at): Order => ({ ...plainOrder(refunding, at, at * 3 * SECOND), fate: "rolledBack" }),
+  );
+  return { providers: [...providers, refunding], orders: [...orders, ...rolledBack], crashes: [] };
 }
 
 export function plainOrder(provider: Provider, at: number, startMs: number): Order {

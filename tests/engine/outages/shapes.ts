@@ -18,6 +18,7 @@ interface Shape {
   /** Set if the provider forgets its keys, and the step declares that. */
   readonly keyLifetimeMs?: number;
   readonly hasLookup?: boolean;
+  readonly isPivot?: boolean;
   /** Whether each tenant has its own limit, and so its own gate. */
   readonly isPerTenant?: boolean;
 }
@@ -66,9 +67,17 @@ const ALL = {
   },
 } as const satisfies Record<string, Shape>;
 
-export type ShapeName = keyof typeof ALL;
-export const SHAPES: Readonly<Record<ShapeName, Shape>> = ALL;
-export const SHAPE_NAMES = Object.keys(SHAPES) as ShapeName[];
+/** These differ from the others only when their order is cancelled. */
+const CANCELLED = {
+  lookedUpItems: { kind: "forEach", waits: true, hasLookup: true },
+  lookedUpPerTenant: { ...WAITING, hasLookup: true, isPerTenant: true },
+  lookedUpPivot: { ...WAITING, hasLookup: true, isPivot: true },
+  pivot: { ...WAITING, isPivot: true },
+} as const satisfies Record<string, Shape>;
+
+export type ShapeName = keyof typeof ALL | keyof typeof CANCELLED;
+export const SHAPES: Readonly<Record<ShapeName, Shape>> = { ...ALL, ...CANCELLED };
+export const SHAPE_NAMES = Object.keys(ALL) as ShapeName[];
 
 /** The items of each `forEach`. Two run at a time. */
 export const ITEMS: readonly string[] = ["single", "double", "suite"];
