@@ -491,19 +491,11 @@ describe("a refund", () => {
     expect(await shop.books()).toEqual({ ...REFUNDED, refunds: 2 });
   });
 
-  it("of an order that was cancelled during an outage needs no operator", async () => {
-    const shop = await placeOrder("pm_card", { faults: { payment_intents: "outage after" } });
-    await shop.engine.client.cancel("order", "o-1");
-    await waitOutWeekend(shop);
-    expect([await shop.books(), shop.stripe.posts.refunds]).toEqual([REFUNDED, 1]);
-  });
-
   it("of an unknown outcome fails until the provider has been asked", async () => {
     const shop = await placeOrder("pm_card", { faults: { payment_intents: "outage after" } });
-    Object.assign(shop.stripe, { isDown: false, failingReads: Infinity, readFailure: 403 });
     await shop.engine.client.cancel("order", "o-1");
-    await shop.engine.advance(20 * MINUTE_MS);
-    shop.stripe.failingReads = 0;
+    await shop.engine.advance(3 * DAY_MS);
+    shop.stripe.isDown = false;
     for (const kind of ["replay", "lookup"]) {
       await shop.onLetter(kind);
       expect(await shop.books()).toEqual({ ...UNPAID, charges: 1, letters: ["unknown_outcome"] });

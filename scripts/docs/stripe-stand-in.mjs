@@ -23,7 +23,7 @@ const invalid = (code) => failure(400, "invalid_request_error", code);
 
 /**
  * - `faults` holds the fault of the next new key, by collection. While `isDown`, every connection is reset.
- * - `failingReads` is the number of GET requests that will get the status `readFailure`. `reads` counts those requests.
+ * - `failingReads` is the number of GET requests that will get a 500. `reads` counts those requests.
  * - `refundStatus` is the first status of a refund.
  * - `events` holds the webhooks, which the test delivers. `beforeResponse` runs when a POST has taken effect.
  */
@@ -40,7 +40,6 @@ export function createStripe(nowMs) {
     posts: { payment_intents: 0, refunds: 0 },
     reads: { list: 0, retrieve: 0 },
     failingReads: 0,
-    readFailure: 500,
     beforeResponse: async () => {},
   };
 
@@ -122,7 +121,7 @@ export function createStripe(nowMs) {
     standIn.reads[id ? "retrieve" : "list"] += 1;
     if (standIn.failingReads === 0) return id ? retrieve(id, query) : list(collection, query);
     standIn.failingReads -= 1;
-    return failure(standIn.readFailure, "api_error");
+    return failure(500, "api_error");
   }
 
   const findPayment = (id) => books.payment_intents.find((one) => one.id === id);

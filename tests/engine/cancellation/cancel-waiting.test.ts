@@ -4,7 +4,7 @@ import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { RetryPolicy } from "../../../packages/core/src/sagas/retry-policy.ts";
 import { memoryGateStore } from "../../../packages/core/src/stores/memory/effects/memory-gate-store.ts";
 import { sagaBench } from "../../../packages/core/src/testing/fixtures/sagas/saga-bench.ts";
-import { createProviders, HOUR_MS, lostAnswer, outage, refusal } from "../sagas/forward-shop.ts";
+import { createProviders, HOUR_MS, outage, refusal } from "../sagas/forward-shop.ts";
 
 const MINUTE_MS = 60_000;
 const bare503 = Object.assign(new Error("hotel answered 503"), { status: 503 });
@@ -118,93 +118,22 @@ describe("a cancelled pivot", () => {
     await shop.advance(HOUR_MS);
     expect([await shop.status(), shop.books()]).toEqual(["paused", ["charge"]]);
   });
-
-  it("goes forward if its lookup finds that it took effect", async () => {
-    const shop = await cancelDuringOutage(pivot);
-    await shop.recover("applied");
-    const reasons = (await shop.openLetters()).map(({ reason }) => reason);
-    expect([await shop.status(), reasons]).toEqual(["completed", ["too_late"]]);
-  });
 });
 
-/** An order whose hotel fails and whose lookup gets 503s, and which was cancelled a quarter of an hour ago. */
-async function cancelDuringOutage(options: object = {}, error: Error = bare503) {
-  let found: string | Error = bare503;
+it("a lookup does not prevent the dead letter, but settles it when an operator asks", async () => {
+  let isAnswering = false;
   const shop = openShop({
-    ...options,
-    lookup: async () => (found instanceof Error ? Promise.reject(found) : { found, result: {} }),
+    lookup: async () => (isAnswering ? { found: "refused" } : Promise.reject(bare503)),
   });
-  shop.errors.set("hotel", error);
+  shop.errors.set("hotel", bare503);
   await shop.start();
+  await shop.advance(HOUR_MS / 2);
   await shop.client.cancel("order", "o-1", { waitMs: 0 });
-  await shop.advance(15 * MINUTE_MS);
-  const recover = (finding: string | Error) => {
-    found = finding;
-    shop.errors.clear();
-    return shop.advance(2 * MINUTE_MS);
-  };
-  return { ...shop, recover };
-}
-
-describe("a cancelled step with a lookup", () => {
-  it.each([
-    ["applied", lostAnswer, "undone"],
-    ["refused", bare503, "refused"],
-  ])("waits for its provider, and ends when it is found %s", async (found, error, state) => {
-    const shop = await cancelDuringOutage({}, error);
-    expect([await shop.status(), await shop.reported()]).toEqual(["retrying", []]);
-    await shop.recover(found);
-    expect((await shop.ledger())?.map((entry) => entry.state)).toEqual(["undone", state]);
-    expect([await shop.status(), await shop.reported()]).toEqual(["cancelled", []]);
-    expect([shop.books(), shop.calls]).toEqual([[], ["charge", "hotel"]]);
-  });
-
-  it.each([
-    [undefined, 23 * HOUR_MS],
-    [3 * HOUR_MS, 3 * HOUR_MS],
-  ])(
-    "had no effect once nothing is found for a lifetime (keyLifetimeMs: %s)",
-    async (keyLifetimeMs, waitMs) => {
-      const shop = await cancelDuringOutage({ keyLifetimeMs });
-      await shop.recover("nothing");
-      await shop.advance(waitMs - 3 * MINUTE_MS);
-      expect((await shop.ledger())?.map(({ state }) => state)).toEqual(["applied", "unknown"]);
-      await shop.advance(3 * MINUTE_MS);
-      expect((await shop.ledger())?.map(({ state }) => state)).toEqual(["undone", "refused"]);
-      expect([await shop.status(), await shop.reported()]).toEqual(["cancelled", []]);
-      expect(shop.calls).toEqual(["charge", "hotel"]);
-    },
-  );
-
-  it("is compensated if a lagging lookup finds it later", async () => {
-    const shop = await cancelDuringOutage({}, lostAnswer);
-    await shop.recover("nothing");
-    await shop.recover("applied");
-    expect([await shop.status(), await shop.reported(), shop.books()]).toEqual([
-      "cancelled",
-      [],
-      [],
-    ]);
-  });
-
-  it.each([
-    ["its lookup keeps throwing", {}, new Error("no such field")],
-    ["its lookup may lag for more than a day", { keyLifetimeMs: Infinity }, "nothing"],
-  ])("is an unknown outcome if %s", async (_what, options, finding) => {
-    const shop = await cancelDuringOutage(options);
-    await shop.recover(finding);
-    await shop.advance(15 * MINUTE_MS);
-    expect((await shop.openLetters()).map(({ reason }) => reason)).toEqual(["unknown_outcome"]);
-    expect([shop.books(), shop.calls]).toEqual([[], ["charge", "hotel"]]);
-  });
-
-  it("is predicted by the dry run", async () => {
-    const shop = openShop({ lookup: () => Promise.reject(bare503) });
-    shop.errors.set("hotel", bare503);
-    await shop.start();
-    await shop.advance(5 * MINUTE_MS);
-    const report = JSON.stringify(await shop.act({ kind: "compensate" }, { dryRun: true }));
-    expect(report).toContain("compensation starts once its lookup has decided");
-    expect(report).not.toContain("is not compensated");
-  });
+  isAnswering = true;
+  await shop.advance(HOUR_MS);
+  const [letter] = await shop.openLetters();
+  expect(letter?.reason).toBe("unknown_outcome");
+  shop.request({ kind: "lookup", letterId: letter?.id ?? "", dryRun: false, reason: "it is back" });
+  await shop.advance(1_000);
+  expect(await shop.reported()).toEqual([]);
 });

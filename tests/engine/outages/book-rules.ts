@@ -1,6 +1,6 @@
 // The rules for money and dead letters.
 import { MINUTE, TIMEOUT_MS } from "./faults.ts";
-import { LATE_SUCCESS, type Run, type SeenLetter } from "./play.ts";
+import type { Run, SeenLetter } from "./play.ts";
 import { type Request, standingBookingsOf } from "./providers.ts";
 import {
   allowedFromMs,
@@ -26,8 +26,6 @@ const RETRY_TIME_MIN_MS = 9 * MINUTE;
 /** How long an answer to another order counts against one that fails. */
 const ANSWER_COUNTS_MS = 2 * MINUTE;
 const BROKEN_ORDER_MS = 13 * MINUTE;
-/** The default lifetime of a key, which is also the longest that a lookup may lag. */
-const LOOKUP_LAG_MS = 23 * 60 * MINUTE;
 
 export const BOOK_RULES: readonly Rule[] = [
   noEffectRepeats,
@@ -35,7 +33,6 @@ export const BOOK_RULES: readonly Rule[] = [
   ordersEndAsTheBooksSay,
   deadLettersHaveACause,
   ledgersKnowWhatStands,
-  nothingIsTrustedOnlyLate,
   brokenOrdersPause,
   eventsKeepTheirOrder,
 ];
@@ -108,6 +105,9 @@ function* deadLettersHaveACause(run: Run): Iterable<string> {
     const metCrash = run.crashesMs.some((ms) => ms >= order.startMs && ms <= letter.atMs);
     const { waits: isPatient, attempts = 0, keyLifetimeMs = Infinity } = SHAPES[order.shape];
 
+    const hasGivenUp =
+      !isPatient || order.fate === "declined" || (order.cancelMs ?? Infinity) <= letter.atMs;
+    const isUnknown = hasGivenUp && (metCrash || calls.some(isInDoubt));
     const hasRunOut = (last: Request): boolean => {
       const same = calls.filter(({ key }) => key === last.key);
       if (!waits(last)) return metCrash || same.length >= attempts;
@@ -123,18 +123,11 @@ function* deadLettersHaveACause(run: Run): Iterable<string> {
     };
     const attempted = calls.filter(({ path, fault }) => path !== "lookup" || fault);
     const lastOfEachKey = [...new Map(attempted.map((one) => [one.key, one])).values()];
-    const isExhausted = lastOfEachKey.some((last) => last.fault && hasRunOut(last));
-    // A cancelled order waits for its lookup, but a response that arrives after its compensation is still reported.
-    const isUnasked =
-      !SHAPES[order.shape].hasLookup || isExhausted || letter.error.startsWith(LATE_SUCCESS);
-    const hasGivenUp =
-      !isPatient ||
-      order.fate === "declined" ||
-      ((order.cancelMs ?? Infinity) <= letter.atMs && isUnasked);
-    const isUnknown = hasGivenUp && (metCrash || calls.some(isInDoubt));
     const hasCause =
       letter.consumer !== run.scenario.relay?.name &&
-      (letter.reason === "unknown_outcome" ? isUnknown : isExhausted);
+      (letter.reason === "unknown_outcome"
+        ? isUnknown
+        : lastOfEachKey.some((last) => last.fault && hasRunOut(last)));
     if (!hasCause)
       yield `${order.subject} (${order.shape}) got ${describeLetter(letter)}, after ${describe(calls.at(-1) as Request)}`;
   }
@@ -153,22 +146,6 @@ function* ledgersKnowWhatStands(run: Run): Iterable<string> {
       !run.crashesMs.some((ms) => ms >= order.startMs && ms <= atMs);
     if (state === "applied" ? undos.some(({ isApplied }) => isApplied) : stands)
       yield `${order.subject} (${order.shape}) has a booking that is ${state} at ${secondsOf(atMs)}`;
-  }
-}
-
-/** A lookup may lag, so a cancelled order ends without a dead letter only if it found nothing a key lifetime after a request in doubt. */
-function* nothingIsTrustedOnlyLate(run: Run): Iterable<string> {
-  for (const order of run.scenario.orders) {
-    const { subject, shape } = order;
-    if (!SHAPES[shape].hasLookup || run.statuses.get(subject) !== "cancelled") continue;
-    if (run.letters.some((one) => one.subject === subject)) continue;
-    const calls = callsOf(run, order);
-    for (const request of calls.filter((one) => one.path === "book" && isInDoubt(one))) {
-      const settles = ({ key, path, fault, isApplied, atMs }: Request): boolean =>
-        key === request.key &&
-        (isApplied || (path === "lookup" && !fault && atMs >= request.atMs + LOOKUP_LAG_MS));
-      if (!calls.some(settles)) yield `${describe(request)} was never settled`;
-    }
   }
 }
 

@@ -105,7 +105,6 @@ const CANCELLED = { 0: { cancelMs: 10 * SECOND } };
 const BROKEN = { 0: { broken: { fault: "http503", untilMs: Infinity } } } as const;
 const RELEASE = { path: "release" } as const;
 const UNDO = { path: "undo", bookings: ["book-0"] } as const;
-const LOOKUP = { path: "lookup", key: "book-0", isApplied: false } as const;
 const backlog = (interval: number): Line[] => [
   ...times(20, (at): Line => [0, at, "http503"]),
   [3, 0, "http503"],
@@ -239,12 +238,6 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
     { crash: 20 },
   ],
   [
-    "deadLettersHaveACause",
-    "an unknown outcome that a lookup could settle",
-    { lines: [[0, 0, "http503"]], orders: CANCELLED, letter: [10, "unknown_outcome"] },
-    { shape: "lookedUp" },
-  ],
-  [
     "ledgersKnowWhatStands",
     "a doubt although no compensation has connected",
     {
@@ -272,24 +265,6 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
       reading: [20, "applied"],
     },
     { reading: [60, "applied"] },
-  ],
-  [
-    "nothingIsTrustedOnlyLate",
-    "a cancelled order that trusts a lookup too early",
-    {
-      shape: "lookedUp",
-      lines: [
-        [0, 0, "http503"],
-        [23 * 3_600, 0, undefined, LOOKUP],
-      ],
-      status: "cancelled",
-    },
-    {
-      lines: [
-        [0, 0, "http503"],
-        [3_600, 0, undefined, LOOKUP],
-      ],
-    },
   ],
   [
     "brokenOrdersPause",
@@ -407,24 +382,6 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
         [0, 0, "http503"],
         [30, 1, "http503"],
         [160, 0],
-      ],
-    },
-  ],
-  [
-    "noCallStaysParked",
-    "a cancelled order that repeats its lookup late",
-    {
-      shape: "lookedUp",
-      lines: [
-        [300, 0, undefined, LOOKUP],
-        [600, 0, undefined, LOOKUP],
-      ],
-      orders: CANCELLED,
-    },
-    {
-      lines: [
-        [300, 0, undefined, LOOKUP],
-        [700, 0, undefined, LOOKUP],
       ],
     },
   ],

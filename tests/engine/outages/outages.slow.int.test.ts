@@ -51,7 +51,7 @@ describe("outages on PostgreSQL", { timeout: 600_000 }, () => {
   );
 
   it.for(times(sized(0, 2), (at) => FIRST_SEED + at))(
-    "orders that are cancelled during an outage need no operator (seed %i)",
+    "orders that are cancelled while connections are refused need no operator (seed %i)",
     async (seed) => {
       const { letters } = await check(drawCancellations(seed), onPostgres(await openBackend()));
       expect(letters).toEqual([]);

@@ -27,7 +27,7 @@ describe("outages in memory", { timeout: 300_000 }, () => {
   );
 
   it.for(times(sized(1, 20), (at) => FIRST_SEED + at))(
-    "orders that are cancelled during an outage need no operator (seed %i)",
+    "orders that are cancelled while connections are refused need no operator (seed %i)",
     async (seed) => {
       const { letters } = await check(drawCancellations(seed), await openInMemory());
       expect(letters).toEqual([]);

@@ -16,14 +16,12 @@ const POLLING_MS = 2 * SECOND;
 const SKIP_MAX_MS = MINUTE;
 /** How long after the scenario's last event the run may last. It exceeds the longest `Retry-After`. */
 const OVERTIME_MS = 80 * MINUTE;
-/** A cancelled order may wait for another key lifetime, until its lookup's `nothing` is final. The run skips hours of that. */
-const LOOKUP_OVERTIME_MS = 24 * 60 * MINUTE;
 /** How long an operator takes to replay a dead letter, and to try that again. */
 const REPLAY_DELAY_MS = 2 * MINUTE;
 /** The replays of one dead letter after the scenario's last event. */
 const LAST_REPLAYS_MAX = 4;
 /** The error of an attempt that succeeded after its step had ended. The operator checks the books, and replays it only if a booking stands. */
-export const LATE_SUCCESS = "LateSuccess";
+const LATE_SUCCESS = "LateSuccess";
 const OPERATOR = { project: PROJECT, actor: "operator", reason: "checked", dryRun: false };
 
 export interface SeenLetter extends Pick<Letter, "subject" | "consumer" | "reason"> {
@@ -164,9 +162,7 @@ export async function play(
   };
 
   const crashes = [...scenario.crashes];
-  const endMs = lastEventMs + OVERTIME_MS;
-  const mayAsk = scenario.orders.some((one) => one.cancelMs && SHAPES[one.shape].hasLookup);
-  for (let activeMs = 0; nowMs() < endMs + (mayAsk ? LOOKUP_OVERTIME_MS : 0); ) {
+  for (let activeMs = 0; nowMs() < lastEventMs + OVERTIME_MS; ) {
     for (; (agenda[0]?.atMs ?? Infinity) <= nowMs(); activeMs = nowMs())
       await agenda.shift()?.run();
     const crash = (crashes[0]?.atMs ?? Infinity) <= nowMs() ? crashes.shift() : undefined;
@@ -188,8 +184,7 @@ export async function play(
         .filter((ms) => ms > nowMs()),
       isPolling ? nowMs() : (agenda[0]?.atMs ?? Infinity),
     );
-    const skipMaxMs = nowMs() < endMs ? SKIP_MAX_MS : LOOKUP_OVERTIME_MS;
-    const nextMs = Math.min(Math.max(dueMs, nowMs() + 1), nowMs() + skipMaxMs);
+    const nextMs = Math.min(Math.max(dueMs, nowMs() + 1), nowMs() + SKIP_MAX_MS);
     await backend.advance(Math.ceil(nextMs / SECOND) * SECOND - nowMs());
   }
 

@@ -100,22 +100,11 @@ export function scriptOneHour(fault: Fault): Scenario {
   return { providers: [provider], orders, crashes: [] };
 }
 
-/**
- * Most orders are cancelled during one outage of their provider. A pivot gets only faults that provably had no effect, because
- * any other pauses it or makes its cancellation too late.
- */
+/** Orders are cancelled or rolled back while their providers refuse connections, which provably has no effect. */
 export function drawCancellations(seed: number): Scenario {
   const dice = createDice(seed, "cancellations");
-  const inDoubt = ["http503", "resets", "hangs", "http504", "http502"] as const;
-  const plots: readonly (readonly [ShapeName, readonly Fault[]])[] = [
-    ["lookedUp", inDoubt],
-    ["lookedUpItems", inDoubt],
-    ["lookedUpPerTenant", inDoubt],
-    ["lookedUpPivot", inDoubt.filter((fault) => !FAULTS[fault].takesEffect)],
-    ["pivot", ["refusesConnections"]],
-  ];
-  const providers = plots.map(([shape, faults], at): Provider => {
-    const fault = faults[(seed + at) % faults.length] as Fault;
+  const fault = "refusesConnections";
+  const providers = (["pivot", "plain", "lookedUp"] as const).map((shape, at): Provider => {
     const untilMs = drawTime(dice, 12 * MINUTE, 15 * MINUTE);
     const pauses = dice.chance(0.5) ? [drawPause(dice, 10 * MINUTE)] : [];
     return {
@@ -135,9 +124,7 @@ export function drawCancellations(seed: number): Scenario {
     }),
   );
   // Only this provider's compensations fail, because its orders are rolled back as soon as they are booked.
-  const outages = [
-    { fromMs: 0, untilMs: 5 * MINUTE, fault: "refusesConnections", path: "undo" } as const,
-  ];
+  const outages = [{ fromMs: 0, untilMs: 5 * MINUTE, fault, path: "undo" } as const];
   const refunding: Provider = { name: "refunds", shapes: ["plain"], outages, pauses: [] };
   const rolledBack = times(
     5,

@@ -67,16 +67,12 @@ const ALL = {
   },
 } as const satisfies Record<string, Shape>;
 
-/** These differ from the others only when their order is cancelled. */
-const CANCELLED = {
-  lookedUpItems: { kind: "forEach", waits: true, hasLookup: true },
-  lookedUpPerTenant: { ...WAITING, hasLookup: true, isPerTenant: true },
-  lookedUpPivot: { ...WAITING, hasLookup: true, isPivot: true },
+export type ShapeName = keyof typeof ALL | "pivot";
+export const SHAPES: Readonly<Record<ShapeName, Shape>> = {
+  ...ALL,
   pivot: { ...WAITING, isPivot: true },
-} as const satisfies Record<string, Shape>;
-
-export type ShapeName = keyof typeof ALL | keyof typeof CANCELLED;
-export const SHAPES: Readonly<Record<ShapeName, Shape>> = { ...ALL, ...CANCELLED };
+};
+/** Without the pivot, which differs from a plain step only when its order is cancelled. */
 export const SHAPE_NAMES = Object.keys(ALL) as ShapeName[];
 
 /** The items of each `forEach`. Two run at a time. */

@@ -232,10 +232,6 @@ const readyTimesOf = cached((run: Run): ReadonlyMap<Request, number> => {
         one.order === order && one.kind !== "retry" ? one.atMs : [],
       ),
     ];
-    // A cancelled order repeats a lookup that has found nothing at doubling intervals.
-    const cancelledMs = (previous?.atMs ?? 0) - (order.cancelMs ?? Infinity);
-    if (previous?.path === "lookup" && !previous.fault && cancelledMs >= 0)
-      times.push(Math.min(atMs, previous.atMs + Math.max(MINUTE, cancelledMs)));
     const passed = times.filter((ms) => ms <= atMs);
     return [request, previous && allowedFromMs(previous) > atMs ? atMs : Math.max(...passed)];
   });

@@ -92,7 +92,7 @@ export function createCallAdmission(deps: CallAdmissionDependencies): CallAdmiss
         permits.set(permitId, { effectId: id, hasBegun: false, state: "held", reported: "held" });
       }
       const limit = findLimit(machines, effect);
-      if (limit === undefined || endsWithoutAttempt(machines, effect)) return true;
+      if (limit === undefined || endsWithoutAttempt(effect)) return true;
       if (permitId !== undefined && !hasGainedKey(limit, effect)) return true;
       unqueued.set(id, { effect, limit });
       onChange();

@@ -1,12 +1,10 @@
 import { isCancelling } from "../instances/cancel-saga.ts";
 import { wasTurnedAway } from "../ledger/key-statements.ts";
-import { type MachineCatalog, versionOf } from "../planner/machines/machine-runtime.ts";
-import { mustStop } from "../planner/saga/stop-steps.ts";
+import { versionOf } from "../planner/machines/machine-runtime.ts";
 import { isWithdrawn } from "../ports/call-limits.ts";
 import { awaitedChildOf } from "../ports/child-calls.ts";
 import { isEnding } from "../ports/ending-calls.ts";
 import type { EffectRecord } from "../ports/records.ts";
-import { asksBeforeEnding } from "./ask-before-ending.ts";
 import type { LateSuccessDependencies } from "./report-late-success.ts";
 
 /**
@@ -29,9 +27,8 @@ export function repeatsAttempt({
 }
 
 /** Whether a call must end without an attempt, and therefore needs no permit. */
-export function endsWithoutAttempt(machines: MachineCatalog, effect: EffectRecord): boolean {
-  if (!isEnding(effect))
-    return isWithdrawn(effect) && !repeatsAttempt(effect) && !asksBeforeEnding(machines, effect);
+export function endsWithoutAttempt(effect: EffectRecord): boolean {
+  if (!isEnding(effect)) return isWithdrawn(effect) && !repeatsAttempt(effect);
   const { call, errors, deaths } = effect;
   // Its lookup counts against the limit.
   const isInDoubt =
@@ -41,7 +38,7 @@ export function endsWithoutAttempt(machines: MachineCatalog, effect: EffectRecor
 
 /**
  * Whether the call belongs to a step of a saga that has since been cancelled. Such a saga must not start any further
- * step. A call that waits for its lookup also stays stopped if a failed branch has stopped it.
+ * step.
  */
 export async function isStepCancelled(
   { env, lanes }: LateSuccessDependencies,
@@ -50,8 +47,5 @@ export async function isStepCancelled(
   const lookup = versionOf(env.machines, effect);
   if (lookup.kind === "missing" || !lookup.runtime.saga?.calls.has(effect.ref)) return false;
   const instance = (await lanes.load([effect], [])).instance(effect);
-  if (instance === undefined) return false;
-  return asksBeforeEnding(env.machines, effect)
-    ? mustStop(lookup.runtime, instance, effect.ref)
-    : isCancelling(lookup.runtime.compiled, instance.snapshot);
+  return instance !== undefined && isCancelling(lookup.runtime.compiled, instance.snapshot);
 }

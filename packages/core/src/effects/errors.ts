@@ -108,21 +108,6 @@ export class ChildSagaError extends SagascopeError {
   }
 }
 
-/** The lookup of a stopped call has found nothing, but it may lag behind a request that took effect. */
-export class LookupUnsettledError extends SagascopeError {
-  readonly code = "LOOKUP_UNSETTLED";
-  readonly fault = "message";
-  readonly outcomeUnknown = true;
-  readonly retryAfterMs: number;
-
-  constructor(service: string, finalAt: Date, retryAfterMs: number) {
-    super(
-      `the lookup of '${callLabel(service)}' found nothing; it may lag, so the saga asks again until ${finalAt.toISOString()} before it compensates`,
-    );
-    this.retryAfterMs = retryAfterMs;
-  }
-}
-
 /** A lookup found the call pending. Nothing was sent, and an earlier attempt may still take effect. */
 export class LookupPendingError extends SagascopeError {
   readonly code = "LOOKUP_PENDING";

@@ -5,7 +5,7 @@ import type { ErrorRecord } from "../dead-letters/letter.ts";
 import { SagascopeError } from "../kernel/errors.ts";
 import { isPendingError } from "../kernel/pending-error.ts";
 import { describeThrown } from "../kernel/thrown.ts";
-import { type Asked, decideEnding, decideKey, lookupLagMs } from "../ledger/key-decision.ts";
+import { type Asked, decideEnding, decideKey } from "../ledger/key-decision.ts";
 import { type KeyHistory, keyHistoryOf } from "../ledger/key-history.ts";
 import { wasTurnedAway, wasUnsent } from "../ledger/key-statements.ts";
 import { effectError, isUnstorable } from "../planner/effect-error.ts";
@@ -27,7 +27,6 @@ import type { KeyNote } from "../ports/key-notes.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { type KeyFacts, keyFactsOf, UNLIMITED_LIFETIME_MS } from "../projects/declared-keys.ts";
 import { DEFAULT_KEY_LIFETIME_MS } from "../sagas/key-lifetime.ts";
-import { errorAfterNothing } from "./ask-before-ending.ts";
 import { askProvider, type Question, type Reply, recordReply } from "./ask-provider.ts";
 import type { CallControl } from "./call-control.ts";
 import { CallNotMadeError, LookupFailedError, LookupPendingError } from "./errors.ts";
@@ -45,8 +44,6 @@ const UNSENT_FRACTION_MAX = 0.05;
 export interface GuardedAttempt extends Omit<Question, "lookup">, KeyPolicy {
   /** Undefined if this is the key's first attempt. */
   readonly history: KeyHistory | undefined;
-  /** Set if the call `asksBeforeEnding`, and its saga no longer needs it. */
-  readonly isStopped?: boolean;
   /** Call the service. */
   readonly send: (control: CallControl) => Promise<EffectOutcome>;
   /** Whether the retry policy allows no attempt after this failure. */
@@ -127,10 +124,9 @@ export async function attemptWithKey(
   control: CallControl,
 ): Promise<EffectOutcome | StillPending> {
   const { history, pending: policy } = attempt;
-  const settled =
-    isEnding(attempt.effect) || attempt.isStopped
-      ? await endByHistory(deps, attempt, control)
-      : history && (await settleWithoutSending(deps, attempt, history, control));
+  const settled = isEnding(attempt.effect)
+    ? await endByHistory(deps, attempt, control)
+    : history && (await settleWithoutSending(deps, attempt, history, control));
   const outcome = settled ?? (await sendAndAsk(deps, attempt, control));
   if (outcome.kind !== "failed" || policy === undefined) return outcome;
   const { error } = outcome;
@@ -203,7 +199,7 @@ async function settleWithoutSending(
   return { kind: "failed", error: new KeyExpiredError(src, isOfRepair) };
 }
 
-/** End a call as `decideEnding` says. If its lookup settles nothing, a revived call ends in doubt, and a stopped one asks again. */
+/** End a call as `decideEnding` says. A lookup that settles nothing leaves the key in doubt. */
 async function endByHistory(
   deps: CallRunDependencies,
   attempt: GuardedAttempt,
@@ -218,15 +214,7 @@ async function endByHistory(
   if (decision === "follow" && history)
     return (await settleWithoutSending(deps, attempt, history, control)) ?? notMade;
   if (decision !== "ask" || lookup === undefined) return notMade;
-  const askedAtMs = deps.env.clock.now().getTime();
   const reply = await ask(deps, { ...attempt, lookup }, effect.errors.length, control);
-  if (attempt.isStopped && history) {
-    if (reply.found !== "nothing") return reply.outcome;
-    const lagMs = lookupLagMs(history, keyFactsOf(attempt));
-    return lagMs === undefined
-      ? notMade
-      : { kind: "failed", error: errorAfterNothing(effect, askedAtMs, lagMs) };
-  }
   if (reply.found === "nothing" || reply.found === "failure") return notMade;
   return reply.found === "pending" && !pending ? notMade : reply.outcome;
 }

@@ -16,7 +16,6 @@ import { CommitConflictError } from "../ports/errors.ts";
 import type { ItemOfGroup, ItemStore } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import type { EffectCall } from "../ports/step-commit.ts";
-import { asksBeforeEnding } from "./ask-before-ending.ts";
 import type { CallControl } from "./call-control.ts";
 import { endsWithoutAttempt, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { findService } from "./find-service.ts";
@@ -74,13 +73,11 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
 
   const prepareItem = async (effect: EffectRecord, item: ItemOfGroup, control: CallControl) => {
     const context = await whenAvailable(control.signal, () => contexts.get(item.groupId));
-    const hasStopped =
-      endsWithoutAttempt(deps.env.machines, effect) || (await isStopped(effect, control));
+    const hasStopped = endsWithoutAttempt(effect) || (await isStopped(effect, control));
     const forEach = { ...item, isStopped: hasStopped, context };
     if (control.reason !== undefined) return undefined;
     const prepared = { ...effect, call: { ...effect.call, forEach } };
     if (!forEach.isStopped || repeatsAttempt(effect) || isEnding(effect)) return prepared;
-    if (asksBeforeEnding(deps.env.machines, effect)) return prepared;
     deps.onResult(prepared, { kind: "failed", error: new ItemStoppedError() });
     return undefined;
   };

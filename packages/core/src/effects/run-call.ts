@@ -7,30 +7,33 @@ import { inSpan } from "../kernel/tracing.ts";
 import { decideKey } from "../ledger/key-decision.ts";
 import { effectError } from "../planner/effect-error.ts";
 import { endsAttempts } from "../planner/errors.ts";
-import { versionOf } from "../planner/machines/machine-runtime.ts";
+import { handlesError, versionOf } from "../planner/machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../planner/plan-environment.ts";
-import { keyFactsOfEffect, keyPolicyOfCall } from "../planner/saga/key-policy.ts";
-import { ItemStoppedError } from "../planner/saga/plan-item-result.ts";
+import { itemGroupOf } from "../planner/saga/item-groups.ts";
+import { keyFactsOfEffect, keyPolicyOf, keyPolicyOfCall } from "../planner/saga/key-policy.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
-import { isWithdrawn } from "../ports/call-limits.ts";
-import { type EffectPolicy, ISOLATED_CRASHES_MIN } from "../ports/effect-policy.ts";
+import {
+  type EffectPolicy,
+  effectPolicyOf,
+  ISOLATED_CRASHES_MIN,
+  REQUESTS_WITH_LOOKUP,
+} from "../ports/effect-policy.ts";
 import { isEnding } from "../ports/ending-calls.ts";
 import { WORKER_DIED } from "../ports/errors.ts";
+import { groupRefOf } from "../ports/item-groups.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { DEFAULT_KEY_LIFETIME_MS } from "../sagas/key-lifetime.ts";
-import { asksBeforeEnding, backoffLeftMs } from "./ask-before-ending.ts";
+import { hasOneCall } from "../sagas/step-facts.ts";
 import type { CallControl } from "./call-control.ts";
-import { policyOf } from "./call-policy.ts";
 import { AttemptProgress, continuesStep, withEarlierProgress } from "./call-progress.ts";
 import { callService, errorOf, spanOf } from "./call-service.ts";
-import { isStepCancelled, repeatsAttempt } from "./cancelled-while-queued.ts";
+import { endsWithoutAttempt, isStepCancelled, repeatsAttempt } from "./cancelled-while-queued.ts";
 import { childCallOf, runChildCall } from "./child-calls.ts";
 import { createCallHost } from "./create-call-host.ts";
 import { checkEnding, wasDead } from "./ending-calls.ts";
 import {
   CallKillsWorkerError,
   CallNotMadeError,
-  LookupUnsettledError,
   SagaTooLargeError,
   StateLeftError,
   WorkerStoppingError,
@@ -81,19 +84,18 @@ export async function runCall(
     return deps.onResult({ ...effect, attempts: effect.attempts - 1 }, { kind: "failed", error });
   }
   // Check the saga itself too, because a call that got its permit just before the cancellation is not marked as
-  // withdrawn, and one that needs a permit for its lookup loses that mark.
-  const asksFirst = asksBeforeEnding(deps.env.machines, effect);
+  // withdrawn.
+  const mayBeCancelled = effect.permitId !== undefined && !repeatsAttempt(effect);
   const isCancelled =
     !ends &&
-    (asksFirst || !repeatsAttempt(effect)) &&
-    ((isWithdrawn(effect) && effect.call.forEach === undefined) ||
-      ((asksFirst || effect.permitId !== undefined) &&
+    ((endsWithoutAttempt(effect) && effect.call.forEach === undefined) ||
+      (mayBeCancelled &&
         (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)))));
   const resumed = continuesStep(effect)
     ? await withEarlierProgress(deps.store, effect, controller)
     : effect;
   if (controller.reason !== undefined) return; // the call was ended or released during one of the reads above
-  if (isCancelled && !asksFirst) {
+  if (isCancelled) {
     const status = serviceStatusOf(deps.gates, gateOfCall(deps.env.machines, effect, policy));
     const error = new CallNotMadeError(effect.src, status);
     return deps.onResult(effect, { kind: "failed", error });
@@ -111,12 +113,6 @@ export async function runCall(
   if (ready === undefined) return;
   const child = childCallOf(deps.env, ready);
   if (child !== undefined) return runChildCall(deps, ready, child, controller);
-  const isStopped = asksFirst && (isCancelled || ready.call.forEach?.isStopped === true);
-  const delayMs = isStopped ? backoffLeftMs(policy, ready, deps.env.clock.now().getTime()) : 0;
-  if (delayMs > 0) {
-    await whenAvailable(controller.signal, () => deps.store.releaseEffects([ready.id], delayMs));
-    return deps.onRescheduled(delayMs);
-  }
   const keys = keyPolicyOfCall(deps.env.machines, ready);
   const facts = keyFactsOfEffect(deps.env.machines, ready);
   const history = needsHistory(ready, facts, deps.env.clock.now().getTime())
@@ -128,10 +124,7 @@ export async function runCall(
   const attempt = { effect: ready, firstSentAtMs, timeoutMs: policy.timeoutMs };
   const { asks, hasLookup } = ready.call;
   const decision = history ? decideKey(history, facts) : "send";
-  const own = gateOfCall(deps.env.machines, ready, policy);
-  // A stopped call only runs its lookup, which cannot probe the service if it works during the outage.
-  const gate =
-    own && isStopped && history?.finding === "nothing" ? { ...own, waitsOutOutage: false } : own;
+  const gate = gateOfCall(deps.env.machines, ready, policy);
   // An operator's lookup and the poll of a pending call never wait, nor does an attempt whose outcome its key's history decides.
   const mayWait = !ends && !asks && !ready.pending && (decision === "send" || decision === "ask");
   if (gate && mayWait && isHeldBack(deps.gates, ready, gate)) {
@@ -142,7 +135,7 @@ export async function runCall(
   }
   const isUndecided = history?.finding || decision !== "send";
   if (ends || keys?.lookup || asks || hasLookup || isUndecided) {
-    const guarded = { ...attempt, ...keys, lifetimeMs: facts.lifetimeMs, history, isStopped };
+    const guarded = { ...attempt, ...keys, lifetimeMs: facts.lifetimeMs, history };
     return runGuarded(deps, guarded, policy, controller);
   }
   const progress = new AttemptProgress(deps.store, ready, controller);
@@ -202,15 +195,8 @@ async function runGuarded(
       return;
     return startFollowUp(deps, effect, { after: effect.errors.length, data: outcome.data });
   }
-  // Only a lookup that was down shows by its answer that the outage is over.
-  if (gate && isUnsettled(outcome) && attempt.history?.finding === "failure")
-    deps.gates.note(gate, ANSWER);
   if (!isAsked) return settleAttempt(deps, effect, policy, controller, outcome);
   if (controller.reason === undefined) deps.onResult(effect, outcome);
-}
-
-function isUnsettled(outcome: EffectOutcome): boolean {
-  return errorOf(outcome) instanceof LookupUnsettledError;
 }
 
 /** Whether a call is that of a saga's step, and the saga's results have reached their limit. Compensations always run. */
@@ -266,8 +252,7 @@ async function settleAttempt(
     if (!isCallback(effect.call)) deps.onResult(effect, outcome);
     return;
   }
-  if (isEnding(effect) || outcome.error instanceof ItemStoppedError)
-    return deps.onResult(effect, outcome);
+  if (isEnding(effect)) return deps.onResult(effect, outcome);
   const failure = effectError(deps.env, effect, outcome.error);
   const health = healthOf(deps, gate);
   const record = withExemption(effect, failure, health);
@@ -283,16 +268,7 @@ async function settleAttempt(
   if (delayMs === undefined || endsAttempts(outcome.error)) {
     return deps.onResult(effect, outcome);
   }
-  const errors = withError(
-    effect.errors,
-    isUnsettled(outcome) ? { ...record, precedesWait: true } : record,
-  );
-  const endsIfStopped = !asksBeforeEnding(deps.env.machines, { ...effect, errors });
-  if (
-    endsIfStopped &&
-    effect.call.forEach !== undefined &&
-    (await deps.items.isStopped(effect, controller))
-  ) {
+  if (effect.call.forEach !== undefined && (await deps.items.isStopped(effect, controller))) {
     return deps.onResult(withStoppedGroup(effect), outcome);
   }
   // Do not retry if the saga was cancelled. Check the saga itself, because a call is not marked as withdrawn if it was
@@ -300,10 +276,9 @@ async function settleAttempt(
   const mayBeCancelled =
     effect.commandId !== undefined || (effect.permitId !== undefined && repeatsAttempt(effect));
   const isLast =
-    endsIfStopped &&
-    mayBeCancelled &&
-    (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
+    mayBeCancelled && (await whenAvailable(controller.signal, () => isStepCancelled(deps, effect)));
   if (isLast) return deps.onResult(effect, outcome);
+  const errors = withError(effect.errors, record);
   const awaitsService = health && (health.isClosed || (record.isOutage && record.retryAfterMs));
   const waitsAt = gate && awaitsService ? { target: gate.target, part: gate.part } : undefined;
   await whenAvailable(controller.signal, () =>
@@ -381,4 +356,38 @@ export function unknownVersionOf(
 ) {
   const isKnown = chartId === undefined || machines.version(machineId, chartId).kind === "found";
   return isKnown ? undefined : chartId;
+}
+
+/**
+ * The call's retry and timeout policy, taken from its instance's version. An error that this version does not handle is
+ * retried, even if a newer version handles it.
+ */
+export function policyOf({ machines }: PlanEnvironment, effect: EffectRecord): EffectPolicy {
+  const lookup = versionOf(machines, effect);
+  if (lookup.kind === "missing") return effectPolicyOf({}, false);
+  const { definition, saga } = lookup.runtime;
+  const ref = effect.call.asks?.ref ?? effect.ref;
+  const step = saga?.calls.get(groupRefOf(ref));
+  // Treat replayed compensations and `forEach` items as having their errors handled, so that a replayed compensation
+  // gets the same number of attempts as it has in its saga.
+  const answered =
+    (effect.call.replays ?? effect.call.forEach) !== undefined ||
+    handlesError(lookup.runtime, effect);
+  const src = itemGroupOf(lookup.runtime, effect.src)?.src ?? effect.src;
+  const declared = definition.services?.[src];
+  const retry = definition.logic.retries?.[src];
+  const timeoutMs = definition.logic.timeouts?.[src];
+  const own = step?.kind === "call" && hasOneCall(step) && definition.logic.steps?.[step.name];
+  const policy = effectPolicyOf(
+    { declared, retry, timeoutMs, ...own },
+    answered && !step?.isAfterPivot,
+  );
+  if (keyPolicyOf(lookup.runtime, ref)?.lookup === undefined) return policy;
+  // See `timersToSet`.
+  const ofStep = step?.timer?.delayMs ?? Infinity;
+  return {
+    ...policy,
+    timeoutMs: Math.min(policy.timeoutMs, ofStep),
+    requestsMax: REQUESTS_WITH_LOOKUP,
+  };
 }

@@ -69,19 +69,6 @@ export function decideEnding(history: KeyHistory | undefined, hasLookup: boolean
   return hasLookup && history.mayHaveTakenEffect ? "ask" : "not-made";
 }
 
-/** The longest that a saga delays its compensation for a lookup that finds nothing. */
-const LOOKUP_LAG_MAX_MS = 24 * 60 * 60 * 1_000;
-
-/**
- * For how long a lookup must find nothing before a key that is not sent again counts as refused. A lookup may lag by up to the
- * key's lifetime. Undefined if only an operator can decide.
- */
-export function lookupLagMs(history: KeyHistory, policy: KeyFacts): number | undefined {
-  const { lifetimeMs = DEFAULT_KEY_LIFETIME_MS } = policy;
-  const canDecide = isNothingTrusted(history) && !history.isKept && lifetimeMs <= LOOKUP_LAG_MAX_MS;
-  return canDecide ? lifetimeMs : undefined;
-}
-
 function isFinal(found: Asked["found"]): boolean {
   return found === "applied" || found === "refused";
 }

@@ -1,4 +1,4 @@
-import { policyOf } from "../effects/call-policy.ts";
+import { policyOf } from "../effects/run-call.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import type { EffectRecord } from "../ports/records.ts";
 import { findStep } from "../sagas/saga-model.ts";

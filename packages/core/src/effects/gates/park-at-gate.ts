@@ -1,7 +1,6 @@
 import { isWithdrawn } from "../../ports/call-limits.ts";
 import type { EffectRecord } from "../../ports/records.ts";
 import type { CallControl } from "../call-control.ts";
-import { repeatsAttempt } from "../cancelled-while-queued.ts";
 import { whenAvailable } from "../when-available.ts";
 import type { GateKeeper } from "./gate-keeper.ts";
 import type { CallGate } from "./gate-of-call.ts";
@@ -54,8 +53,8 @@ export async function parkAtGate(
   return (await whenAvailable(signal, () => gates.park(call))) !== false;
 }
 
-/** A closed gate delays neither an operator's replay nor the repeat of a cancelled call's interrupted attempt. */
+/** A closed gate delays neither an operator's replay nor the attempt that settles a cancelled call. */
 function waitsAtGate(effect: EffectRecord, { waitsOutOutage }: CallGate): boolean {
   const isReplayed = effect.commandId !== undefined && effect.attempts === 1;
-  return waitsOutOutage && !isReplayed && !(isWithdrawn(effect) && repeatsAttempt(effect));
+  return waitsOutOutage && !isReplayed && !isWithdrawn(effect);
 }

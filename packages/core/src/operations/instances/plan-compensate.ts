@@ -8,7 +8,7 @@ import { standingOf } from "../../ledger/ledger-standing.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import { takesEvent } from "../../planner/machines/machine-runtime.ts";
-import { endsInRefusal, neverConnected } from "../../ports/ending-calls.ts";
+import { endsInRefusal } from "../../ports/ending-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { OpenCall } from "../../ports/records.ts";
 import { callLabel } from "../../sagas/call-labels.ts";
@@ -64,12 +64,10 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
   );
   const endings = new Map(
     situation.work.calls.flatMap((call) => {
-      const isRevived =
-        call.status === "dead" &&
-        (call.ref !== pivot?.name || endsInRefusal(call) || neverConnected(call));
+      const isRevived = call.status === "dead" && (call.ref !== pivot?.name || endsInRefusal(call));
       const ending = isRevived
         ? predictEnding(runtime, read, call)
-        : predictWithdrawal(situation.env.machines, runtime, call);
+        : predictWithdrawal(runtime, call);
       return ending ? [[call.ref, ending] as const] : [];
     }),
   );

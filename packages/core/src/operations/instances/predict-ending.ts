@@ -1,9 +1,8 @@
-import { asksBeforeEnding } from "../../effects/ask-before-ending.ts";
 import { repeatsAttempt } from "../../effects/cancelled-while-queued.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { decideEnding, type EndingDecision } from "../../ledger/key-decision.ts";
 import { findKeyHistory } from "../../ledger/key-history.ts";
-import type { MachineCatalog, MachineRuntime } from "../../planner/machines/machine-runtime.ts";
+import type { MachineRuntime } from "../../planner/machines/machine-runtime.ts";
 import { canEndDeadCall, staysDead } from "../../planner/saga/end-dead-calls.ts";
 import { itemGroupOf, stepOfItem } from "../../planner/saga/item-groups.ts";
 import { keyPolicyOf } from "../../planner/saga/key-policy.ts";
@@ -59,14 +58,9 @@ export function predictEnding(
 
 /** Predict how a cancellation ends a step's call that waits for its next attempt; undefined if the saga waits for that attempt. */
 export function predictWithdrawal(
-  machines: MachineCatalog,
   { saga }: MachineRuntime,
   call: OpenCall,
 ): PredictedEnding | undefined {
-  if (call.isInBackoff && asksBeforeEnding(machines, call)) {
-    const detail = `${endsText(call)}: compensation starts once its lookup has decided, which takes a key lifetime if that finds nothing`;
-    return { finding: finding("Running call", "fine", detail), maySucceed: true };
-  }
   const step = saga?.calls.get(call.ref);
   if (!call.isInBackoff || step?.kind !== "call" || step.isPivot || step.child) return undefined;
   if (repeatsAttempt({ ...call, attempts: call.attempts + 1 })) return undefined;
