@@ -129,7 +129,7 @@ export function planFaults(seed: number, faults: readonly Fault[]): Plan {
   };
 }
 
-/** Workers claim calls with other statements while one has a priority, so some waves have none. */
+/** Workers use different claim statements while any call has a priority. Some waves have no priorities, to test both kinds. */
 function withSomePriorities(wave: Wave, at: number): Wave {
   if (at % 2 === 0 && wave.fault !== "deploy") return wave;
   const { fault, orders, familyOrders } = wave;

@@ -55,7 +55,7 @@ export function secondStartsContract(open: () => Promise<Backend>): void {
       expect(shop.paid).toEqual([1]);
     });
 
-    it("a start that was dropped as a duplicate is one again if it is redelivered with other data", async () => {
+    it("a start that was dropped as a duplicate is dropped again if it is redelivered with other data", async () => {
       const shop = await openPayouts(await open(), { startEvent });
       await shop.publish({ cents: 1, deliveries: 1 }, "first");
       for (const deliveries of [1, 2]) await shop.publish({ cents: 1, deliveries }, "second");

@@ -40,7 +40,7 @@ it("late payments are one incident, and a bulk replay refunds each once", async 
   ]);
 });
 
-it("a failed order with a second payment is listed, counted and diagnosed as owing it", async () => {
+it("a failed order with a second payment is listed, counted and diagnosed as owing a refund", async () => {
   const backend = await open();
   const sql = fromPgPool(backend.pool);
   const provider = createProvider();

@@ -133,7 +133,7 @@ function* deadLettersHaveACause(run: Run): Iterable<string> {
   }
 }
 
-/** A booking that was answered at once is `applied` until a compensation has connected, and never after one has succeeded. */
+/** A booking whose first request succeeded must be `applied` until a compensation reaches the provider, and not after one succeeds. */
 function* ledgersKnowWhatStands(run: Run): Iterable<string> {
   for (const { order, key, state, atMs } of run.readings) {
     const calls = callsOf(run, order).filter((one) => one.atMs < atMs);

@@ -154,7 +154,7 @@ export async function openStage(
       const overlaps = ++runCount > 1;
       let replies = remote.takeReplies();
       let writesBefore: number;
-      // An earlier call that is still running can take the due work, so a quiet round does not show that none is left.
+      // An overlapping earlier run can claim the due work, so an idle round does not prove that no work is left.
       do {
         writesBefore = gate.writeCount();
         if (replies.length > 0) await backend.publish(`${PROJECT}.commands`, replies);

@@ -89,7 +89,7 @@ export interface ErrorRecord {
   readonly exempt?: { readonly ms: number; readonly attempts: number };
   /** For a second start: the fields in which its input differs from the first. Never their values. */
   readonly differingFields?: readonly string[];
-  /** Set on the last error of an event's dead letter, if a saga's wait would compensate that event, as it would a payment. */
+  /** Set on the last error of an event's dead letter, if the event belongs to a saga's wait that has a compensation, such as a payment. */
   readonly isOfCompensatedWait?: true;
   /** Set if the call read the outcome of a child saga that had ended, or found that it was never started. */
   readonly child?: ChildReport;

@@ -19,8 +19,8 @@ const ACTION_MS = 2;
 /**
  * Runs the side-effect actions of each instance one at a time, in order. Only the store knows whether an earlier action
  * is still pending, so it decides which is next. An action waits here, under its lease, only while this worker holds its
- * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits. So are the latest actions
- * of the fullest mailboxes, if events arrive faster than their actions end.
+ * predecessor. Otherwise it is released, so that an outage holds no memory, leases or permits. If events arrive
+ * faster than their actions finish, the newest actions of the fullest mailboxes are released too.
  */
 export interface ActionMailboxes {
   /** Queue a call if it is an action that must wait for its turn. Call this for every leased call. @returns whether it was queued */
@@ -39,7 +39,7 @@ export interface ActionMailboxes {
 
 interface ActionMailboxDependencies {
   readonly store: Pick<EffectStore, "findNextActions">;
-  /** The memory for the actions in all mailboxes. */
+  /** The limit on the total size of the actions in all mailboxes. */
   readonly bytesMax: number;
   /** The calls that run on this worker, wait for one of its slots, or have an uncommitted result. */
   readonly listHeldIds: () => readonly string[];
@@ -73,7 +73,10 @@ export function createActionMailboxes(deps: ActionMailboxDependencies): ActionMa
     return action;
   };
 
-  /** Call it only after the next actions have been taken out, or one of them might be released each time it is claimed. */
+  /**
+   * Release the newest actions until the mailboxes are within their limits. Remove the actions that are ready to run first,
+   * or one of them might be released each time it is claimed, and never run.
+   */
   const releaseExcess = (): void => {
     while (isOverfull())
       for (const box of [...boxes.values()].sort((one, other) => other.size - one.size)) {

@@ -52,7 +52,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
 
   const destination = watchDestination(logger, "a feed's sink", { ...partition });
   const lookAhead = createLookAhead(options.readAfter, options.nowMs);
-  /** Set during the first attempt after a leader's crash, which a look-ahead may have caused and would cause again. */
+  /** Set during the first attempt after a leader's crash. If a look-ahead caused that crash, repeating it would crash this leader too. */
   let skipsLookAhead = false;
 
   const moveTo = async (tally: Tally, move: Omit<CursorMove, "fence">): Promise<boolean> => {
@@ -144,7 +144,7 @@ export function createFeedBatchDelivery(options: FeedBatchDeliveryOptions): Feed
     return refusal.counts ? { record, error: refusal.error } : failCycle(refusal.error, [record]);
   };
 
-  /** Dead-letter the event after the cursor, unless it has got an HTTP 500 that an outage may have caused. */
+  /** Dead-letter the first event after the cursor. After an HTTP 500, look ahead first, and back off if it may be an outage. */
   const skipEvent = async (
     record: FeedRecord,
     { error, failure }: Refusal,

@@ -1,14 +1,14 @@
-// HTTP 500 comes from a broken event as well as from an outage. To distinguish them, a feed sends the following events one
-// at a time before it skips any. It never returns to an event once a later one has been accepted, because a sink may
-// deduplicate by position, and would then drop that event silently.
+// HTTP 500 can mean a broken event or an outage. To distinguish them, a feed looks ahead: it sends later events one
+// at a time before it skips the failing one. It never resends an event once a later one has been accepted, because
+// a sink may deduplicate by position, and would then drop that event silently.
 import { SERVER_ERROR_SUBJECTS_MIN } from "../kernel/send-gate.ts";
 import type { FeedRecord } from "../projects/feed.ts";
 
-/** A longer run of failing events always counts as an outage. */
+/** The most events that one look-ahead sends. A longer run of failing events always counts as an outage. */
 const DEPTH_MAX = 128;
 /**
- * A look-ahead lasts at most this long per event of its depth. If an outage ends during one, the events that it has sent are
- * skipped, so it must take only a small part of the time.
+ * A look-ahead's time limit is its depth times this. If an outage ends during a look-ahead, the events that have already
+ * failed in it are wrongly dead-lettered, so look-aheads must cover only a small fraction of an outage.
  */
 const PER_EVENT_MS = 250;
 
@@ -48,7 +48,7 @@ export function createLookAhead(readAfter: ReadAfter, nowMs: () => number): Look
 
   return {
     async judge(first, round, send) {
-      // The depth and the interval double together, which adds two to four requests per round.
+      // The depth and the number of rounds between look-aheads double together, so a round averages two to four extra requests.
       const depth = Math.min(DEPTH_MAX, 2 ** Math.floor(Math.log2(round) + 1));
       const following = await readAfter(first.record, depth);
       if (round % Math.max(1, Math.ceil(following.length / 2)) !== 0) return "wait";

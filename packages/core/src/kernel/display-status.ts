@@ -123,7 +123,7 @@ export const FAILED_START_REASONS: readonly string[] = [
   "causation_depth",
 ];
 
-/** The reasons for which an event that a wait would compensate, such as a payment, is dead-lettered without being used. */
+/** The dead-letter reasons that mean a payment was not used. Any event of a wait with a compensation counts as a payment. */
 export const UNUSED_PAYMENT_REASONS: readonly string[] = [
   "unused_event",
   "no_instance",

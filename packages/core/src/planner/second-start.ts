@@ -30,7 +30,7 @@ export function planSecondStart(handling: StartHandling, event: MachineEvent): P
   return { outcome: "duplicate", commit, answer: { status: "taken" } };
 }
 
-/** Without a receipt, a redelivery whose data differs, as by a delivery counter, would conflict with the first start. */
+/** The receipt of a dropped start. Without it, a redelivery with changed data, such as a delivery counter, would be a conflict. */
 function receiptOfDuplicate(handling: StartHandling, event: MachineEvent): Receipt | undefined {
   const { work, runtime, envelope } = handling;
   const { dedupKey = "id", secondStart } = runtime.definition;

@@ -19,7 +19,7 @@ export function endsInRefusal({
   return coversAll || (deaths === 0 && !errors.some(({ outcomeUnknown }) => outcomeUnknown));
 }
 
-/** Whether a call was attempted, and each attempt failed to connect. Unlike a 429, that hides no request that took effect. */
+/** Whether a call was attempted, and each attempt failed to connect. Unlike a 429, that proves that no request took effect. */
 export function neverConnected({
   errors,
   deaths,

@@ -76,7 +76,7 @@ export interface GateStore {
   read(): Promise<{ readonly gates: readonly StoredGate[]; readonly paused: readonly string[] }>;
   /**
    * Replace each gate's state, and atomically make `releases` of its parked calls due, those parked longest first. A change
-   * is skipped if another worker has replaced its `before` meanwhile.
+   * is skipped if the stored state is no longer its `before`, because another worker has changed the gate.
    *
    * @param changes - at most one for each gate
    * @returns the gates whose change was stored

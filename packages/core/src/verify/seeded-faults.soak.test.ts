@@ -101,7 +101,7 @@ describe("verify", () => {
     );
   });
 
-  it("would fail if the dead letter of an event after the instance's end were not predicted", async () => {
+  it("the comparison fails if a finding omits the dead letter of an event that arrives after the instance's end", async () => {
     const project = projectOf(
       sagaBuilder("m").waitFor("approval", { event: "APPROVE", timeoutMs: 60_000 }).machine(),
     );

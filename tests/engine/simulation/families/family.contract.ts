@@ -19,7 +19,7 @@ interface Size {
   readonly scenarios: number;
   readonly families: number;
   readonly hasShares?: boolean;
-  /** The first seed outside the soak test. */
+  /** The seed to start from, except in the soak tier. */
   readonly sample?: { readonly seed: number };
 }
 

@@ -66,7 +66,8 @@ export function createGateKeeper(deps: GateKeeperDependencies): GateKeeper {
   };
 
   /**
-   * Store the next step of every gate. A report is deleted from `reports`, unless another worker has changed its gate first.
+   * Store the next state of every gate, and delete the applied reports from `reports`. If another worker has changed a gate
+   * first, its report remains for a retry.
    *
    * @returns whether calls were released
    */

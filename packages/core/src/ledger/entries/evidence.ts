@@ -8,7 +8,7 @@ export interface Attempts extends Pick<LedgerEntry, "attempts" | "error" | "sour
   readonly outcome: "succeeded" | "skipped" | "refused" | "assumed" | "unknown";
   readonly isPending?: boolean;
   readonly isUnsent?: true;
-  /** Set while it waits for an attempt, and every earlier one failed to connect. */
+  /** Set while the call waits for a retry, if all its attempts so far failed to connect. */
   readonly isUnconnected?: true;
 }
 
@@ -82,7 +82,7 @@ export function verdictOf(evidence: Evidence): Verdict {
     : { state: "applied" };
 }
 
-/** A compensation that has not reached its provider leaves no doubt, however long it waits. */
+/** Whether a compensation with an unknown outcome may have reached its provider, and so may have undone the step. */
 function mayHaveUndone(compensation: Attempts | undefined): boolean {
   return (
     compensation?.outcome === "unknown" && !compensation.isUnsent && !compensation.isUnconnected

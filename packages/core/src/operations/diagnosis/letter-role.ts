@@ -41,7 +41,7 @@ function isMoneyInDoubt(facts: Facts, letter: LetterFacts, instance: InstanceFac
 
 /**
  * The wait of an ended saga that would have compensated a dead letter's event, such as a payment, but has not taken it.
- * If it has taken one, a further event counts only if its data differs and the saga has not completed.
+ * A wait that has already taken an event is returned only if this event's data differs and the saga did not complete.
  */
 export function findUnpaidWait(
   letter: LetterFacts,

@@ -11,7 +11,7 @@ export function receiptOf(
   const { scope, key } = work.dedup.key;
   const { dedupKey = "id", receiptTtlMs: ttlMs = env.receiptTtlMs } = runtime.definition;
   if (ttlMs !== undefined) return { scope, key, fingerprint, result, ttlMs };
-  // An id names one event forever, whereas a project's own key may be meant to recur.
+  // An id identifies one event forever, whereas a project may reuse a custom `dedupKey` on purpose.
   const lastsWithInstance = dedupKey === "id";
   return { scope, key, fingerprint, result, ttlMs: DEFAULT_RECEIPT_TTL_MS, lastsWithInstance };
 }

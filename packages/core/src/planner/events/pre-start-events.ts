@@ -47,7 +47,7 @@ export function receivePreStartEvents(
   return { ...step, snapshot: { ...(step.snapshot as JsonObject), preStartEvents } };
 }
 
-/** The receipts of the events that an instance's first step has received. Those of the events that it reports say so. */
+/** The receipts of the events that arrived before the start. `reportedAs` is set for those that the first step reports as unused. */
 export function preStartReceiptsOf(
   waiting: readonly PreStartEvent[],
   { unusedEvents }: StepResult,

@@ -41,7 +41,7 @@ export function findRepeatQuery(
 
 /**
  * The receipt of the event that this one repeats. An event with an id can repeat only the latest of its type, because an
- * older one belongs to an earlier pass through a cycle. No event repeats one that was reported as unused.
+ * older one belongs to an earlier pass through a cycle. An event that was reported as unused never counts as the original.
  *
  * @param recent - the result of {@link findRepeatQuery}, newest first
  */

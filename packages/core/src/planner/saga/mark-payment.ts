@@ -2,8 +2,8 @@ import type { ErrorRecord } from "../../dead-letters/letter.ts";
 import { hasCompensatedWait, type SagaModel } from "../../sagas/saga-model.ts";
 
 /**
- * The errors of an event's dead letter, marked if a wait would compensate the event. A status is computed without the
- * charts of child sagas, so the dead letter itself must say that it may stand for money.
+ * Set `isOfCompensatedWait` on a dead letter's last error if its event belongs to a wait with a compensation. Statuses are
+ * computed without the charts of child sagas, so the dead letter itself must record that its event may be a payment.
  */
 export function markPayment(
   errors: readonly ErrorRecord[],

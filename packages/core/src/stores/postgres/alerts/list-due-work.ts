@@ -25,8 +25,8 @@ const BLOCKED_SINCE = `(
 const DEFINITION = escapedJson("s.definition");
 
 /**
- * Until when the latest run of the schedule `s`, or one of its children, has waited for a paused or unavailable service. That
- * time does not make the next run late: a pause raises no alert, and an outage has its own.
+ * The last time at which the latest run of the schedule `s`, or one of its children, waited for a paused or unavailable service.
+ * Such a wait does not make the next run late: a pause raises no alert, and an outage raises a separate one.
  */
 const RUN_WAITED_UNTIL = `(
   SELECT coalesce(max(CASE WHEN e.status = 'pending' THEN coalesce(e.accepted_at, ${NOW}) ELSE e.finished_at END), '-infinity')

@@ -34,7 +34,7 @@ const READ = `
 
 const IS_GATE = "project = $1 AND target = $2 AND part = $3";
 
-/** The gates per statement. It bounds the time for which rows are locked, and the lookups in `changes`, which has no index. */
+/** The most gates per statement. It bounds how long rows are locked, and the cost of scanning `changes`, which has no index. */
 const CHANGES_MAX = 200;
 
 /** The `GateChange`s in $2. */

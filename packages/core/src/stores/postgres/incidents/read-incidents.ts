@@ -111,7 +111,7 @@ function isReportedAsService(finding: Finding, services: readonly AwaitedService
   );
 }
 
-/** Work that only waits for its service raises no alert until five minutes after that service's pause. It stays listed. */
+/** Retries and failing lookups stay listed, but raise no alert while their service is paused or for five minutes afterwards. */
 async function withPauses(sql: Sql, findings: readonly Finding[]): Promise<readonly Finding[]> {
   const isWaiting = ({ isUrgent, part }: Finding): boolean =>
     isUrgent && (part.kind === "retrying" || part.kind === "lookups");

@@ -69,7 +69,10 @@ export const stopSql = (traits: string): string => `
         WHEN ${IS_PAUSED} THEN CASE WHEN NOT (${HAS_LATE_WORK}) THEN 'paused' END
         WHEN (${traits} -> 'parents') @> to_jsonb(i.chart_id) THEN (SELECT min(${STOP_OF_CHILD}) ${OWN_CALLS}) END)`;
 
-/** Whether a family has open unknown outcomes, all of which are known to have taken effect, and no other doubt. Null without any doubt. */
+/**
+ * True if a family's open `unknown_outcome` dead letters are all late successes, and no member is failed or compensating.
+ * Null if it has neither such a dead letter nor such a member.
+ */
 export const needsDecision = (traits: string): string => `(
   SELECT bool_and(CASE WHEN member.phase IN ('failed', 'compensating') THEN false ELSE (
     SELECT bool_and(l.errors -> -1 ->> 'name' = 'LateSuccess') ${openLetters("member", "unknown_outcome")}) END)

@@ -2,7 +2,7 @@ import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import type { Sql } from "../sql.ts";
 import { RETRY_NAME, RETRYING_WORK } from "./retry-sql.ts";
 
-/** Failures page once they have lasted since this time. */
+/** Failures that began before this time, and still continue, raise an alert. */
 export const LASTING_SINCE = "statement_timestamp() - interval '5 minutes'";
 const ATTEMPTS_MIN = 3;
 /** The most retrying calls that are read of each machine. */

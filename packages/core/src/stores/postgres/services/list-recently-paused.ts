@@ -9,7 +9,7 @@ const LIST = `
   UNION
   SELECT r.target FROM (${REGISTERED}) r WHERE EXISTS (TABLE paused) AND (r.project, r.limit_target) IN (TABLE paused)`;
 
-/** The targets that are paused, by themselves or with their named limit, or whose pause has ended within five minutes. */
+/** The targets that are paused, directly or through their named limit, or whose pause ended in the last five minutes. */
 export async function listRecentlyPaused(sql: Sql): Promise<readonly string[]> {
   const rows = await sql.query<{ target: string }>("list recently paused services", LIST);
   return rows.map(({ target }) => target);
