@@ -117,7 +117,11 @@ it("a call in its backoff waits only while its gate is closed, and a probe in fl
   expect(await readStep()).not.toHaveProperty("dueAt");
   await run(`
     UPDATE sagascope.effect SET gate = NULL WHERE subject = 'b-1';
-    UPDATE sagascope.service_gate SET state = state || '{"probeExpiresAtMs": 1}'`);
+    UPDATE sagascope.service_gate SET state = state || '{"probeExpiresAtMs": 1}',
+      probe_id = (SELECT id FROM sagascope.effect WHERE subject = 'b-1' AND status = 'pending')`);
+  expect(await listRows()).toEqual(["none: booking › hotel is unavailable · 5 waiting"]);
+  // The probe has failed and waits again, but the gate's state does not say so yet.
+  await run("UPDATE sagascope.effect SET gate = $1 WHERE subject = 'b-1'", HOTEL);
   expect(await listRows()).toEqual(["none: booking › hotel is unavailable · 5 waiting"]);
   await run("UPDATE sagascope.effect SET gate = NULL");
   expect(await listRows()).toEqual(["none: booking › hotel is unavailable · 1 waiting"]);

@@ -18,14 +18,16 @@ const CALLS = `
 
 /**
  * An outage counts from no earlier than the end of the last pause, because no call could detect a recovery during it. A probe
- * in flight counts as waiting, so that an outage with only one call stays listed while that call probes.
+ * in flight counts as waiting, so that an outage with only one call stays listed while that call probes. Its row
+ * shows whether it is in flight, because the gate's state records a probe's failure only after the call waits again.
  */
 const LIST = `
   WITH closed AS MATERIALIZED (SELECT * FROM sagascope.service_gate g WHERE ${IS_CLOSED_GATE}),
   paused AS MATERIALIZED (SELECT * FROM sagascope.service_pause p WHERE ${PAUSE_IS_ACTIVE}),
   outages AS (
     SELECT project, target, to_timestamp(min((state ->> 'closedAtMs')::float8) / 1000) AS since,
-           min((state ->> 'nextProbeAtMs')::float8) AS probe_ms, count(state ->> 'probeExpiresAtMs')::int AS probes
+           min((state ->> 'nextProbeAtMs')::float8) AS probe_ms,
+           count((SELECT 1 FROM sagascope.effect e WHERE e.id = probe_id AND e.status = 'pending' AND e.gate IS NULL))::int AS probes
     FROM closed GROUP BY 1, 2),
   calls AS (
     SELECT project, target, count(*)::int AS count, min(coalesce(parked_at, due_at)) AS ready_at,
