@@ -32,7 +32,7 @@ export const BOOK_RULES: readonly Rule[] = [
   noExpiredKeyInDoubtIsSent,
   ordersEndAsTheBooksSay,
   deadLettersHaveACause,
-  ledgersKnowWhatStands,
+  ledgerStatesMatchTheBooks,
   brokenOrdersPause,
   eventsKeepTheirOrder,
 ];
@@ -134,7 +134,7 @@ function* deadLettersHaveACause(run: Run): Iterable<string> {
 }
 
 /** A booking whose first request succeeded must be `applied` until a compensation reaches the provider, and not after one succeeds. */
-function* ledgersKnowWhatStands(run: Run): Iterable<string> {
+function* ledgerStatesMatchTheBooks(run: Run): Iterable<string> {
   for (const { order, key, state, atMs } of run.readings) {
     const calls = callsOf(run, order).filter((one) => one.atMs < atMs);
     const bookings = calls.filter((one) => one.key === key);

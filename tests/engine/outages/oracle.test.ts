@@ -238,7 +238,7 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
     { crash: 20 },
   ],
   [
-    "ledgersKnowWhatStands",
+    "ledgerStatesMatchTheBooks",
     "a doubt although no compensation has connected",
     {
       lines: [
@@ -255,7 +255,7 @@ const CASES: readonly (readonly [string, string, Story, Partial<Story>])[] = [
     },
   ],
   [
-    "ledgersKnowWhatStands",
+    "ledgerStatesMatchTheBooks",
     "a compensated booking that is still applied",
     {
       lines: [

@@ -269,7 +269,7 @@ function* lostEvent(scope: Scope, event: string, sender: Sender): Pausable<reado
     if (!isWaiting(to) || !takes(to)) return next;
     return report(visit, edge, {
       severity: isSentOnce && (next === "missed" || isPeers) ? "silent" : "warning",
-      message: `'${event}' is ignored or dead-lettered if it arrives early without an id or is kept too long, and ${quoted(statesOf(to))} then waits for it`,
+      message: `'${event}' is ignored or dead-lettered if it arrives early and has no id or expires, and ${quoted(statesOf(to))} then waits for it`,
       fix: lostEventFix(sender, "early"),
     });
   };
