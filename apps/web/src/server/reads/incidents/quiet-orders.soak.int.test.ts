@@ -40,7 +40,11 @@ const order = fc.constantFrom(...STORIES).chain((story) =>
 );
 
 function watchOf(tag: string): Pick<Parameters<typeof defineProject>[0], "machines" | "routes"> {
-  const source = readFileSync(CHART, "utf8").replace(OVERDUE, tag);
+  // The changelog's upgrade step for a chart that only follows a process. Without it, late events become dead letters.
+  const ignored = JSON.stringify(Object.fromEntries(STORIES.flat().map((type) => [type, {}])));
+  const source = readFileSync(CHART, "utf8")
+    .replace(OVERDUE, tag)
+    .replace('id: "order",', `$& on: ${ignored},`);
   const module = { exports: { watch: {} } };
   new Function("module", transformSync(source, { loader: "ts", format: "cjs" }).code)(module);
   return module.exports.watch;
