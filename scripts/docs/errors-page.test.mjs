@@ -40,7 +40,7 @@ const GUIDANCE = {
   start_conflict:
     "If it is a new request, send it again under another subject. See [second starts](../how-to/use-the-client.md#second-starts).",
   too_late:
-    "The instance had ended, or the saga had passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return). Handle the request another way, for example as a return.",
+    "A saga had completed or passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return), or an instance that is not a saga had ended. Handle the request another way, for example as a return.",
   unused_event:
     "It came [late, or far too early](project.md#early-late-and-repeated-events). If the instance can still reach a state that takes it, replay it in that state. Otherwise handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have moved on, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
   unknown_outcome:
