@@ -184,7 +184,8 @@ export function missedEventsContract(open: () => Promise<Backend>): void {
     async (when) => {
       const provider = createProvider();
       provider.faults.set("ship", "refused");
-      const shop = await openOrder(await open(), orderOf(provider, { hasApproval: true }));
+      const backend = await open();
+      const shop = await openOrder(backend, orderOf(provider, { hasApproval: true }));
       if (when === "long before the start") await shop.pay("p-2");
       await shop.pass(WAIT_MS);
       await shop.start();
@@ -193,6 +194,9 @@ export function missedEventsContract(open: () => Promise<Backend>): void {
       await shop.send({ type: "APPROVED" });
       if (when === "after the end") await shop.pay("p-2");
       expect([provider.refunded(), await shop.status()]).toEqual([["p-1"], "needs_decision"]);
+      await shop.pass(1_000);
+      await backend.purgeLetters();
+      expect(await shop.status()).toBe("needs_decision");
       await shop.onLetter("resolve");
       await shop.send({ type: "APPROVED" }, "late");
       expect([await shop.letters(), await shop.status()]).toEqual([

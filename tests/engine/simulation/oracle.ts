@@ -104,10 +104,11 @@ export function restartedCases({
     if (at >= afterOperator.length) return caseOf(report); // a child of the second run
     if ((restarts.get(report.order.subject)?.actual ?? "refused") === "refused") return [];
     const { events, letters } = afterOperator[at] as Report;
+    const added = report.letters.filter(({ id }) => !letters.some((one) => one.id === id));
     return caseOf({
       ...report,
       events: report.events.slice(events.length),
-      letters: [...letters, ...report.letters],
+      letters: [...letters, ...added],
     });
   });
 }

@@ -4,6 +4,7 @@ import type { LetterRetention } from "../../../projects/project.ts";
 import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { letterKey } from "../commit/write-letters.ts";
+import { isUnusedPayment } from "../lanes/read-state.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
 import type { LetterRow } from "../rows.ts";
 import { keyOf } from "../table.ts";
@@ -44,6 +45,7 @@ function isEvidence(db: MemoryDatabase, letter: LetterRow): boolean {
   const instance = db.instances.get(keyOf(machineId, subject));
   if (instance === undefined) return false;
   if (reason === "unknown_outcome") return true;
+  if (resolvedAtMs === undefined && isUnusedPayment(letter)) return true;
   if (instance.status === "cancelled" || !instance.states[0]?.match(UNFINISHED_STATE)) return false;
   return resolvedAtMs === undefined || (source === "state" && revision === instance.revision);
 }

@@ -178,7 +178,8 @@ function isUnknownOutcome({ reason }: LetterRow): boolean {
   return reason === "unknown_outcome";
 }
 
-function isUnusedPayment({ reason, errors }: LetterRow): boolean {
+/** Whether a dead letter holds an unused event of a wait with a compensation. */
+export function isUnusedPayment({ reason, errors }: LetterRow): boolean {
   return UNUSED_PAYMENT_REASONS.includes(reason) && errors.some((one) => one.isOfCompensatedWait);
 }
 

@@ -3,6 +3,7 @@ import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { UNFINISHED_STATE } from "../../../sagas/saga-state.ts";
 import { appendAudit } from "../audit/append-audit.ts";
+import { IS_UNUSED_PAYMENT } from "../instances/display-status-sql.ts";
 import { AWAITED_CHILDREN } from "../instances/family-sql.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 
@@ -27,10 +28,10 @@ const OLD_OPEN = {
 
 /**
  * Whether the ledger, status or diagnosis of an existing saga depends on dead letter `l`: it records an unknown
- * outcome or a failed compensation, or it is open and the saga has work left.
+ * outcome, an unused payment or a failed compensation, or it is open and the saga has work left.
  */
 const IS_EVIDENCE = `coalesce((
-  SELECT l.reason = 'unknown_outcome' OR (i.status <> 'cancelled' AND i.states[1] ~ '${UNFINISHED_STATE}'
+  SELECT l.reason = 'unknown_outcome' OR (${IS_UNUSED_PAYMENT}) OR (i.status <> 'cancelled' AND i.states[1] ~ '${UNFINISHED_STATE}'
            AND (l.resolved_at IS NULL OR (l.source = 'state' AND l.revision = i.revision)))
   FROM sagascope.instance i WHERE i.machine_id = l.machine_id AND i.subject = l.subject), false)`;
 /**

@@ -245,7 +245,8 @@ export const UNKNOWN_OUTCOME_KEYS: string = withAncestors(
   `${UNKNOWN_OUTCOME_OWNERS} UNION ${parentsOfChildrenIn("'failed', 'compensating'")}`,
 );
 
-const IS_UNUSED_PAYMENT = `l.resolved_at IS NULL AND l.reason IN ('${UNUSED_PAYMENT_REASONS.join("', '")}')
+/** Whether dead letter `l` is open and holds an unused event of a wait with a compensation. */
+export const IS_UNUSED_PAYMENT: string = `l.resolved_at IS NULL AND l.reason IN ('${UNUSED_PAYMENT_REASONS.join("', '")}')
   AND CASE WHEN l.source = 'envelope' THEN strpos(l.errors::text, '"isOfCompensatedWait":true') > 0 END`;
 
 const hasOwnUnusedPayment = (row: string): string => `EXISTS (
