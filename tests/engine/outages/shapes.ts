@@ -72,7 +72,7 @@ export const SHAPES: Readonly<Record<ShapeName, Shape>> = {
   ...ALL,
   pivot: { ...WAITING, isPivot: true },
 };
-/** Without the pivot, which differs from a plain step only when its order is cancelled. */
+/** The shapes of random scenarios. `pivot` is left out, because only a cancellation distinguishes it from a plain step. */
 export const SHAPE_NAMES = Object.keys(ALL) as ShapeName[];
 
 /** The items of each `forEach`. Two run at a time. */

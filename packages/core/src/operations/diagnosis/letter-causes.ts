@@ -60,7 +60,7 @@ export function asideStanding(
   return step === undefined ? {} : { step, isUncompensated: true };
 }
 
-/** What a note adds if its instance has taken an event of the same type. */
+/** The end of an unused event's note, by whether its data equals that of an earlier event of its type. */
 const REPEAT_CLAUSES: Partial<Record<string, string>> = {
   equal: "; it is probably a repeat, because the instance has taken one with equal data",
   different: "; it is not a repeat, because the instance has taken one with other data",

@@ -55,7 +55,7 @@ import { withEndReasons } from "./read-end-reasons.ts";
 import { type FailedRow, readLetterOwners, withSagaFacts } from "./read-saga-facts.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
-/** How many unused events are compared with those that their instances have taken. Each costs two queries. */
+/** The most unused events that one diagnosis checks for being repeats. Each check costs two queries. */
 const COMPARED_EVENTS_MAX = 10;
 
 /** The type of `Facts` after a JSON round trip. */
