@@ -156,6 +156,13 @@ const ACTIONS = {
     onStep: ["cancel {saga}", "cancelling {saga}"],
     inBulk: ["Cancel and compensate {instance}", "asked to cancel"],
   },
+  undo: {
+    label: "Undo",
+    verb: "Undo the saga",
+    description:
+      "Runs the compensations of a completed saga in reverse, with its original input and results. It ends as cancelled.",
+    onStep: ["undo {saga}", "undoing {saga}"],
+  },
   "abandon-pivot": {
     label: "Cancel and compensate",
     onStep: ["undo the steps before {step}", "cancelling {saga} at {step}"],

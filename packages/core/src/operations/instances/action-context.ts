@@ -151,7 +151,7 @@ export function reportOf(
     before: { revision: instance.revision, states: instance.states },
     ...summarizeFindings(
       isDescendant ? [finding("Child", "fine", passedOn), ...findings] : findings,
-      action.kind === "restart" && action.force === true,
+      (action.kind === "restart" || action.kind === "undo") && action.force === true,
     ),
   };
 }

@@ -16,6 +16,7 @@ export const INSTANCE_ACTIONS = [
   "compensate",
   "restart",
   "retry",
+  "undo",
 ] as const;
 
 export type InstanceActionKind = (typeof INSTANCE_ACTIONS)[number];
@@ -34,6 +35,8 @@ export type InstanceAction =
   | CancelAction
   /** Cancel the instance with compensation. */
   | CompensateAction
+  /** Run the compensations of a saga that has completed, or cancel one that is still running. */
+  | UndoAction
   /** Restore the instance's snapshot from an earlier step. */
   | RewindAction
   /** Run a failed saga again from its first step. */
@@ -90,6 +93,12 @@ export interface CompensateAction extends Guarded {
   readonly answer?: Answer;
 }
 
+export interface UndoAction extends Guarded {
+  readonly kind: "undo";
+  /** Undo the saga although its `undoWithinMs` has passed. */
+  readonly force?: boolean;
+}
+
 export interface RewindAction extends Guarded {
   readonly kind: "rewind";
   readonly revision: number;
@@ -124,6 +133,7 @@ const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   cancel: [],
   retry: [],
   compensate: ["abandonPivot", "answer"],
+  undo: ["force"],
   rewind: ["revision"],
   restart: ["repeat", "force"],
   migrate: ["version", "states", "force"],
@@ -184,6 +194,8 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         ...optional("answer", readAnswer),
         ...guarded,
       };
+    case "undo":
+      return { kind, ...optional("force", readFlag), ...guarded };
     case "rewind":
       return { kind, revision: readRevision(kind, "revision", fields.revision), ...guarded };
     case "restart":

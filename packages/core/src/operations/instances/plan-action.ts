@@ -28,6 +28,7 @@ import { keysOfRetry, planRetry } from "./plan-retry.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
 import { planSend } from "./plan-send.ts";
 import { planSkip } from "./plan-skip.ts";
+import { planUndo } from "./plan-undo.ts";
 import { type ResumeTarget, resumeTarget } from "./resume-target.ts";
 import { unknownVersion } from "./unknown-version.ts";
 
@@ -83,6 +84,8 @@ async function planKindOfAction(
       return planCancel({ ...situation, action });
     case "compensate":
       return now(() => planCompensate({ ...situation, action }));
+    case "undo":
+      return now(() => planUndo({ ...situation, action }));
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step, facts));
