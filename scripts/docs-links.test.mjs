@@ -26,13 +26,11 @@ it("Markdown pages shipped in the npm package link only to files in the package"
   expect(dead).toEqual([]);
 });
 
-it("docs/README.md lists every page under docs/, except the one that only the upgrade steps link to", () => {
+it("docs/README.md lists every page under docs/", () => {
   const listed = ["README.md", ...linksIn(read("docs/README.md"))].map((link) => `docs/${link}`);
   expect(PAGES).toContain("docs/tutorial.md");
   const pages = PAGES.filter((page) => page.startsWith("docs/"));
-  expect(pages.filter((page) => !listed.includes(page))).toEqual([
-    "docs/how-to/check-for-past-harm.md",
-  ]);
+  expect(pages.filter((page) => !listed.includes(page))).toEqual([]);
 });
 
 it("the link check detects missing files and anchors, and ignores code and external links", () => {

@@ -3,10 +3,9 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { fromRoot } from "./steps/paths.mjs";
 
-const UPGRADE_PAGES = ["upgrade.md", "check-for-past-harm.md"];
 const PAGES = ["README.md", "SECURITY.md", "bench/README.md", "packages/core/README.md"].concat(
   readdirSync(fromRoot("docs"), { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".md") && !UPGRADE_PAGES.includes(path.basename(file)))
+    .filter((file) => file.endsWith(".md") && path.basename(file) !== "upgrade.md")
     .map((file) => path.join("docs", file)),
 );
 /** The changelog's releases as `major.minor`, without the current one. */

@@ -8,7 +8,7 @@ import { installRelease } from "../compatibility/install-release.ts";
 import { SETTINGS } from "../compatibility/released-database.ts";
 
 const PROJECT = new URL("./serial-project.ts", import.meta.url);
-const PAGE = new URL("../../docs/how-to/check-for-past-harm.md", import.meta.url);
+const PAGE = new URL("../../UPGRADING.md", import.meta.url);
 const ILSE = ["--field", "input.customer", "--value", "Ilse Varnow"];
 
 it.for(["0.9.0", "0.10.0"] as const)(

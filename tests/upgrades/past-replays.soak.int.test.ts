@@ -14,7 +14,7 @@ import { installRelease } from "../compatibility/install-release.ts";
 import { FOR_REAL } from "../compatibility/released-database.ts";
 
 const PROJECT = new URL("../../e2e/fixtures/payout-desk.ts", import.meta.url);
-const PAGE = new URL("../../docs/how-to/check-for-past-harm.md", import.meta.url);
+const PAGE = new URL("../../UPGRADING.md", import.meta.url);
 const EDIT = ["--edit", '[{"op":"replace","path":"/data/cents","value":5000}]'];
 const WAIT_MS = 120_000;
 

@@ -220,10 +220,7 @@ it("a resume refunds the current customer", async () => {
 });
 
 it("the manual's query lists the repair", async () => {
-  const page = readFileSync(
-    new URL("../../../../../../docs/how-to/check-for-past-harm.md", import.meta.url),
-    "utf8",
-  );
+  const page = readFileSync(new URL("../../../../../../UPGRADING.md", import.meta.url), "utf8");
   const [, query = ""] = /### Subjects that are used again.*?```sql(.*?)```/s.exec(page) ?? [];
   expect(await rows(query)).toMatchObject([{ subject: "unrefunded", what: "operator.resume" }]);
 });
