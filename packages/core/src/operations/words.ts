@@ -141,6 +141,12 @@ const ACTIONS = {
     description: "Passes over the failed compensation, and runs the remaining ones.",
     onStep: ["skip the compensation of {step}", "skipping the compensation of {step}"],
   },
+  record: {
+    label: "Record as undone by hand",
+    description:
+      "Records that you have undone the step yourself. No service is called, its compensation never runs, and a running saga starts no further step.",
+    onStep: ["record that {step}", "the record that {step}"],
+  },
   "supply-result": {
     label: "Continue with its result",
     onStep: ["continue as if {step} had returned this result", "supplying the result of {step}"],
@@ -305,7 +311,7 @@ export function stepPhrases(
 ): readonly [string, string] {
   const { label, onStep = [label, label] } = actionWords(action);
   const finding = answer
-    ? `${action === "answer" ? "" : ", which"} ${ANSWER_WORDS[answer].finding}`
+    ? `${action === "answer" || action === "record" ? "" : ", which"} ${ANSWER_WORDS[answer].finding}`
     : "";
   const fill = (phrase: string): string =>
     phrase.replace(/\{(step|saga)\}/g, (_, name) => (name === "step" ? step : saga)) + finding;

@@ -9,6 +9,7 @@ import { OperationRefusedError } from "../errors.ts";
 export const INSTANCE_ACTIONS = [
   "send",
   "skip",
+  "record",
   "resume",
   "cancel",
   "rewind",
@@ -27,6 +28,8 @@ export type InstanceAction =
   | SendAction
   /** Supply the result of the service call that the instance is waiting for. */
   | SkipAction
+  /** Record that the effect of a ledger entry was undone by hand. */
+  | RecordAction
   /** Retry the work that failed. */
   | ResumeAction
   /** End the backoff of every step and call that waits for its next attempt. */
@@ -63,6 +66,13 @@ export interface SkipAction extends Guarded {
   readonly output?: JsonValue;
   /** For a compensation: what became of the step's effect. A restart needs it to choose the step's key. */
   readonly answer?: Answer;
+}
+
+export interface RecordAction extends Guarded {
+  readonly kind: "record";
+  /** The ledger entry's key, or its step (`charge`, `pay[2]`) if that names one entry in effect. */
+  readonly entry: string;
+  readonly answer: "undone";
 }
 
 export interface ResumeAction extends Guarded {
@@ -129,6 +139,7 @@ export interface MigrateAction extends Guarded {
 const FIELDS: Readonly<Record<InstanceActionKind, readonly string[]>> = {
   send: ["event", "payload"],
   skip: ["call", "output", "answer"],
+  record: ["entry", "answer"],
   resume: ["letterId", "call", "revision", "answer"],
   cancel: [],
   retry: [],
@@ -173,6 +184,10 @@ export function parseInstanceAction(kind: InstanceActionKind, source: unknown): 
         ...optional("answer", readAnswer),
         ...guarded,
       };
+    case "record":
+      if (fields.answer !== "undone")
+        throw new OperationRefusedError(`${kind}: answer must be 'undone'`);
+      return { kind, entry: readName(kind, "entry", fields.entry), answer: "undone", ...guarded };
     case "resume":
       return {
         kind,

@@ -23,6 +23,7 @@ import { emptyInstanceReport } from "./instance-report.ts";
 import { planCancel } from "./plan-cancel.ts";
 import { planCompensate } from "./plan-compensate.ts";
 import { type Migration, planMigrate } from "./plan-migrate.ts";
+import { planRecord } from "./plan-record.ts";
 import { planResume } from "./plan-resume.ts";
 import { keysOfRetry, planRetry } from "./plan-retry.ts";
 import { type EarlierStep, planRewind } from "./plan-rewind.ts";
@@ -75,6 +76,8 @@ async function planKindOfAction(
       const step = hasFailed ? await loadStep(deps, situation, instance.revision - 1) : undefined;
       return now(() => planSkip({ ...situation, action }, step));
     }
+    case "record":
+      return now(() => planRecord({ ...situation, action }));
     case "retry": {
       const keys = keysOfRetry({ ...situation, action });
       const ofKeys = checkKeys(facts, [{ ...instance, keys }], { by: "retry" });
