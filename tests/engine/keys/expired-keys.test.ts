@@ -149,7 +149,9 @@ describe.each([
     );
     const advised = advice("resume");
     expect(advised).toMatchObject({ isKeyExpired: true });
-    const { request } = advised as typeof advised & { request: { kind: "instance" } };
+    const { request } = advised as typeof advised & {
+      request: { kind: "instance"; action: { kind: "resume" } };
+    };
     const unanswered = { ...request, action: { ...request.action, answer: undefined } };
     const refused = await run({ ...advised, request: unanswered });
     expect(refused.refusals).toEqual([expect.stringContaining("has expired")]);

@@ -165,6 +165,7 @@ function drawAction(dice: Dice): InstanceAction {
   const frequent = ["send", "compensate", "restart", "rewind"] as const;
   const kind = dice.pick([...INSTANCE_ACTIONS, ...frequent, ...frequent]);
   if (kind === "send") return { kind, event: "DONE" };
+  if (kind === "record") return { kind, entry: "book", answer: "undone" };
   return kind === "rewind" ? { kind, revision: dice.int(1, 2) } : { kind };
 }
 

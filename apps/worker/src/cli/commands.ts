@@ -21,6 +21,7 @@ import { init } from "./commands/init.ts";
 import {
   instancesCompensate,
   instancesMigrate,
+  instancesRecord,
   instancesRestart,
   instancesResume,
   instancesRetry,
@@ -86,6 +87,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances send": instancesSend,
   "instances resume": instancesResume,
   "instances skip": instancesSkip,
+  "instances record": instancesRecord,
   "instances retries": instancesRetries,
   "instances retry": instancesRetry,
   "instances failures": instancesFailures,

@@ -100,6 +100,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.resume": ofInstance,
   "operations.retry": ofInstance,
   "operations.skip": ofInstance,
+  "operations.record": ofInstance,
   "operations.compensate": ofInstance,
   "operations.terminate": ofInstance,
   "operations.cancel": ofInstance,

@@ -153,6 +153,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "operations.terminate": "operate",
   "operations.command": "view",
   "operations.migrate": "operate",
+  "operations.record": "operate",
   "operations.restart": "operate",
   "operations.retry": "operate",
   "operations.resume": "operate",

@@ -15,7 +15,7 @@ import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { findByKey } from "../find-key.ts";
-import { commaList, flag, type Option, parsed, text } from "../options.ts";
+import { choice, commaList, flag, type Option, parsed, text } from "../options.ts";
 import { instanceReportText } from "../report-text.ts";
 import { readStepNamesOf } from "../step-names.ts";
 
@@ -57,6 +57,23 @@ export const instancesSkip = defineCommand({
   run: async (invocation) => {
     const { call, output, answer } = invocation.options;
     await act(invocation, { kind: "skip", call, output, answer });
+  },
+});
+
+export const instancesRecord = defineCommand({
+  summary: "Record that a saga's step was undone by hand, so that its compensation never runs.",
+  usage: `KEY --entry ENTRY --answer undone ${CONSENT}`,
+  arguments: ["KEY"],
+  options: {
+    ...OPTIONS,
+    entry: text("the ledger entry's key, or its step if that names one entry: charge, pay[2]"),
+    answer: choice("undone: you have undone the step in its service", ["undone"] as const),
+  },
+  run: async (invocation) => {
+    const { entry, answer } = invocation.options;
+    if (entry === undefined || answer === undefined)
+      throw new UsageError("give --entry ENTRY and --answer undone");
+    await act(invocation, { kind: "record", entry, answer });
   },
 });
 

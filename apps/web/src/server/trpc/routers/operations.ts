@@ -103,6 +103,16 @@ export const operationsRouter = router({
       }),
     ),
 
+  /** Record that the effect of a ledger entry was undone by hand. */
+  record: protectedProcedure("operate")
+    .input(orderInput.extend({ entry: name, answer: z.literal("undone") }))
+    .mutation(({ ctx, input: { entry, answer, ifRevision, ...order } }) =>
+      runInstanceCommand(ctx, ctx.actor, {
+        ...order,
+        action: { kind: "record", entry, answer, ifRevision },
+      }),
+    ),
+
   /** End the backoff of the steps and calls that wait for their next attempt. */
   retry: protectedProcedure("operate")
     .input(orderInput)
