@@ -8,10 +8,9 @@ const PAGES = ["README.md", "SECURITY.md", "bench/README.md", "packages/core/REA
     .filter((file) => file.endsWith(".md") && path.basename(file) !== "upgrade.md")
     .map((file) => path.join("docs", file)),
 );
-/** The changelog's releases as `major.minor`, without the current one. */
-const EARLIER = [...read("CHANGELOG.md").matchAll(/^## (\d+\.\d+)\./gm)]
-  .map(([, release]) => release)
-  .filter((release, _, [current]) => release !== current);
+const CURRENT_MINOR = Number(JSON.parse(read("package.json")).version.split(".")[1]);
+/** The releases before the current one, as `major.minor`. */
+const EARLIER = Array.from({ length: CURRENT_MINOR - 1 }, (_, index) => `0.${index + 1}`);
 /** Code blocks, table cells of figures, quantities, and the versions of other packages. */
 const NO_RELEASE =
   /^ *```.*?^ *```|\|[\d\s.,()→to]+(?=\|)|[\d.]+ ?(?:%|(?:ms|s|[kMG]B|to)\b)|(?:faststream-outbox|absurd-sdk`) [\d.]+/gms;

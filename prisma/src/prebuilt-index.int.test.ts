@@ -1,8 +1,12 @@
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import { createTestDatabase } from "@sagascope/core/internal/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { MIGRATIONS_DIR, readMigrations } from "./migrate.ts";
 import { checkSchema } from "./schema/check-schema.ts";
+
+const UPGRADE_STEPS = ["CHANGELOG.md", "UPGRADING.md"]
+  .map((page) => readFileSync(new URL(`../../${page}`, import.meta.url), "utf8"))
+  .join("\n");
 
 const MIGRATIONS = [
   {
@@ -41,7 +45,7 @@ it.each(
   MIGRATIONS.flatMap(
     (one) =>
       [
-        [one.migration, "keeps the index that the changelog's statement has built", true, one],
+        [one.migration, "keeps the index that the documented statement has built", true, one],
         [one.migration, "replaces that index if its build was interrupted", false, one],
       ] as const,
   ),
@@ -52,10 +56,9 @@ it.each(
   const run = async (text = "") => (await database.pool.query(text)).rows;
   const readIndex = () =>
     run(`SELECT indexrelid, indisvalid FROM pg_index WHERE indexrelid = ${id}`);
-  const changelog = await readFile(new URL("../../CHANGELOG.md", import.meta.url), "utf8");
   const migrations = await readMigrations(MIGRATIONS_DIR);
   await run(undo);
-  await run(new RegExp(`^CREATE INDEX CONCURRENTLY ${index}[^;]+`, "m").exec(changelog)?.[0]);
+  await run(new RegExp(`^CREATE INDEX CONCURRENTLY ${index}[^;]+`, "m").exec(UPGRADE_STEPS)?.[0]);
   await run(`UPDATE pg_index SET indisvalid = ${isValid} WHERE indexrelid = ${id}`);
   const [before] = await readIndex();
 
