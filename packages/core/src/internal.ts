@@ -191,6 +191,7 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
+export { checkedNote, type OperatorNote } from "./operations/notes.ts";
 export {
   type DifferenceGroup,
   type HistoryReport,
@@ -487,6 +488,11 @@ export {
   parentOfRow,
 } from "./stores/postgres/instances/family-sql.ts";
 export { findInstance } from "./stores/postgres/instances/find-instance.ts";
+export {
+  type InstanceNoteRequest,
+  listInstanceNotes,
+  noteInstance,
+} from "./stores/postgres/instances/instance-notes.ts";
 export {
   isInLife,
   isOfEarlierLife,

@@ -28,6 +28,7 @@ const REACHED = [
   "instance",
   "instance_address",
   "instance_field",
+  "instance_note",
   "letter_field",
   "letter_note",
   "letter_selection",
@@ -39,6 +40,7 @@ const REACHED = [
 
 const OPERATOR_TABLES = [
   "audit_value",
+  "instance_note",
   "letter_note",
   "letter_selection",
   "operator_command",
@@ -156,6 +158,8 @@ function placeOf({ columns }: StoredRow): string {
 
 function isOthers(row: StoredRow, customer: Customer, owners: Owners): boolean {
   if (row.table === "erasure") return false;
+  // A note is also the data of each customer whom it names, whoever has the order.
+  if (row.table === "instance_note" && hasMarker(row.text, customer)) return false;
   const owner = owners.get(
     row.table === "inbox" ? String(row.columns.scope).replace(/^[^/]*\//, "") : placeOf(row),
   );

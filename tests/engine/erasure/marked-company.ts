@@ -8,6 +8,7 @@ import { NonRetryableError } from "../../../packages/core/src/kernel/retry-error
 import { defineProject, type Project } from "../../../packages/core/src/projects/define-project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { writeDeadLetters } from "../../../packages/core/src/stores/postgres/commit/write-dead-letters.ts";
+import { noteInstance } from "../../../packages/core/src/stores/postgres/instances/instance-notes.ts";
 import { requestCommand } from "../../../packages/core/src/stores/postgres/operations/request-command.ts";
 import { scheduleEvents } from "../../../packages/core/src/stores/postgres/outbox/schedule-events.ts";
 import { freezeInstances } from "../../../packages/core/src/stores/postgres/replay-jobs/freeze-instances.ts";
@@ -154,6 +155,14 @@ export async function runMarkedCompany(
       const data = { seller: customer.name, street: customer.street, note };
       await publish(database.pool, "desk", "payout.due", subject, data);
       await signUp(database, customer, `signup-${index}`);
+      const order = { machineId: "refund", subject: idOf("refund", 0), actor };
+      const neighbour = getCustomer(group + ((index + 1) % 3));
+      for (const text of [
+        `Left at ${customer.street}`,
+        `Called ${customer.name}`,
+        `Ask ${neighbour.name}`,
+      ])
+        await noteInstance(fromPgPool(database.pool), { ...order, note: text });
     }
     while (await indexFields(fromPgPool(database.pool), PROJECT));
   } finally {

@@ -30,7 +30,7 @@ import {
   instancesSkip,
   instancesTerminate,
 } from "./commands/instance-actions.ts";
-import { instancesList, instancesShow } from "./commands/instances.ts";
+import { instancesList, instancesNote, instancesShow } from "./commands/instances.ts";
 import { instancesFailures } from "./commands/instances-failures.ts";
 import { instancesRetries } from "./commands/instances-retries.ts";
 import { instancesSelect } from "./commands/instances-select.ts";
@@ -84,6 +84,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   diagnose,
   "instances list": instancesList,
   "instances show": instancesShow,
+  "instances note": instancesNote,
   "instances send": instancesSend,
   "instances resume": instancesResume,
   "instances skip": instancesSkip,

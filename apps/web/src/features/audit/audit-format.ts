@@ -26,6 +26,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   erase: "erase a customer",
   "feed forget": "delete a feed",
   "feed move": "move a feed",
+  note: "add a note to an instance",
   "replay-job": "run a bulk job",
   reseal: "reseal",
   "accept-key-loss": "accept the loss of a seal key",

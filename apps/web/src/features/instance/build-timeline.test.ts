@@ -6,7 +6,9 @@ const timelineLines = (moment: ReturnType<typeof makeMoment>) =>
   buildTimeline(moment, at(30)).map((entry) =>
     entry.kind === "step"
       ? `step ${entry.step.revision}${entry.failed ? " failed" : ""}`
-      : `${entry.call.src} ${entry.attempt} ${entry.state}`,
+      : entry.kind === "call"
+        ? `${entry.call.src} ${entry.attempt} ${entry.state}`
+        : entry.note.note,
   );
 
 describe("buildTimeline", () => {

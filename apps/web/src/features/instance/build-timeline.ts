@@ -3,11 +3,13 @@ import {
   type Call,
   type CallState,
   callStateOf,
+  type Instance,
   type Moment,
   type Step,
 } from "./instance.ts";
 
 export type TimelineEntry =
+  | { readonly kind: "note"; readonly at: Date; readonly note: Instance["notes"][number] }
   | {
       readonly kind: "step";
       readonly at: Date;
@@ -38,7 +40,7 @@ export interface NextEntry {
 }
 
 /**
- * Steps and service call attempts in chronological order. If older steps exist but are not loaded, calls from before
+ * Steps, service call attempts and notes in chronological order. If older steps exist but are not loaded, calls from before
  * the first loaded step are omitted, because they would appear to have caused that step.
  */
 export function buildTimeline(
@@ -52,6 +54,7 @@ export function buildTimeline(
     ...instance.calls
       .filter(({ revision }) => revision >= from)
       .flatMap((call) => callEntries(call, now)),
+    ...instance.notes.map((note) => ({ kind: "note" as const, at: note.at, note })),
   ];
   return entries.sort(
     (one, other) => one.at.getTime() - other.at.getTime() || rank(one) - rank(other),
@@ -61,6 +64,7 @@ export function buildTimeline(
 /** Tie-breaker for equal timestamps: a call's result causes the step, and the step starts the next call. */
 function rank(entry: TimelineEntry): number {
   if (entry.kind === "step") return 1;
+  if (entry.kind === "note") return 3;
   return ["running", "waiting", "accepted"].includes(entry.state) ? 2 : 0;
 }
 

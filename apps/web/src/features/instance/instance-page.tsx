@@ -27,6 +27,7 @@ import {
   InstanceDiagnosis,
   useInstanceDiagnosis,
 } from "./components/instance-diagnosis.tsx";
+import { NotesCard } from "./components/instance-notes.tsx";
 import { InstanceNotices } from "./components/instance-notices.tsx";
 import { InstanceTabs } from "./components/instance-tabs.tsx";
 import { InstanceTitle } from "./components/instance-title.tsx";
@@ -228,6 +229,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
             <NewerVersionNote instance={instance} newer={instance.newerVersion} />
           )}
         </SagaView>
+        <NotesCard instance={instance} />
       </>
     );
   return (

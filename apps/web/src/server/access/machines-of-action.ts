@@ -107,6 +107,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.restart": ofInstance,
   "operations.rewind": ofInstance,
   "operations.migrate": ofInstance,
+  "instances.note": ofInstance,
   "deadLetters.dryRun": ofLetter,
   "deadLetters.replay": ofLetter,
   "deadLetters.dryRunLookup": ofLetter,

@@ -42,6 +42,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   instance: "machine_id = ANY($M)",
   instance_address: "machine_id = ANY($M)",
   instance_field: "machine_id = ANY($M)",
+  instance_note: "machine_id = ANY($M)",
   saga_failure: "machine_id = ANY($M)",
   left_effect: "machine_id = ANY($M)",
   left_effect_change: "machine_id = ANY($M)",

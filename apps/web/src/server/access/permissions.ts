@@ -2,7 +2,7 @@ export const PERMISSIONS = [
   "view", // see every page: instances, conversations, dead letters, documents
   "dryRun", // preview a replay
   "replay", // replay for real
-  "resolve", // close a dead letter without a replay
+  "resolve", // close a dead letter without a replay, and add notes to causes and instances
   "operate", // act on an instance (send, retry, resume, skip, compensate, terminate, restart, rewind, migrate), including dry runs
   "readAudit",
   "unseal", // see the original values of a dead letter's masked fields

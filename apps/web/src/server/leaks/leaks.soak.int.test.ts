@@ -117,7 +117,12 @@ async function plant(): Promise<void> {
 /** A target for each instance, dead letter, event and bulk job. */
 async function findTargets(): Promise<Target[]> {
   const { prisma, pool } = database;
-  const operator = { reason: OPERATOR_TEXT, note: OPERATOR_TEXT, "--reason": OPERATOR_TEXT };
+  const operator = {
+    reason: OPERATOR_TEXT,
+    note: OPERATOR_TEXT,
+    NOTE: OPERATOR_TEXT,
+    "--reason": OPERATOR_TEXT,
+  };
   const common = { dryRun: true, limit: 50, after: "0", format: "csv", ...operator };
   const instances = (await prisma.instance.findMany()).map((row) => {
     const { machineId, subject, chartId, correlationId } = row;
@@ -173,6 +178,7 @@ async function operate(): Promise<void> {
     where: { subject: "customer-1" },
   });
   await deadLetters.note({ cause: fingerprint, note: reason });
+  await admin().instances.note({ machineId: "crm", subject: "customer-1", note: reason, reason });
   await deadLetters.replay({ id, reason });
   const edit = [{ op: "replace", path: "/data/recipient", value: "zq.reason@customers.test" }];
   await deadLetters.editAndReplay({ id, edit, dryRun: false, reason });

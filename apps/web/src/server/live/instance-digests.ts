@@ -53,6 +53,7 @@ const TIMERS = `SELECT ref, due_at, due_at < ${NOW}, due_at < ${LATE} FROM sagas
 const INSTANCES = `
   SELECT i.xmin, i.machine_id, i.revision, ${heldBecause("i")}, ${digest(CALLS)}, ${digest(TIMERS)}, ${WAITS_OF_INSTANCE}::text AS waits,
     (SELECT min(revision) FROM sagascope.history WHERE ${OF_INSTANCE}),
+    ${digest(`SELECT id FROM sagascope.instance_note WHERE ${OF_INSTANCE}`)} AS notes,
     (SELECT time_budget_ms < extract(epoch FROM ${LATE} - ${BUDGET_START}) * 1000
      FROM sagascope.machine_version WHERE id = i.chart_id AND i.status = 'active')
   FROM sagascope.instance i WHERE i.subject = s.subject`;
@@ -112,7 +113,7 @@ const READ_DIGESTS = `
 
 /**
  * For each `<machine>/<subject>`, a digest that changes when anything on that instance's page changes: the instance,
- * its history, events, dead letters and diagnosis, or a status that depends on the time. Runs one statement for any
+ * its history, notes, events, dead letters and diagnosis, or a status that depends on the time. Runs one statement for any
  * number of names. When you add a query to the instance page, cover its data here, or the page will not refresh when
  * that data changes.
  *

@@ -103,6 +103,13 @@ const CHANGES: Record<string, (one: Instance) => (() => Promise<unknown>)[]> = {
     () => seedHistory(database.prisma, { ...key, chartId, revision: 1 }),
     () => run("DELETE FROM sagascope.history WHERE subject = $1", subject),
   ],
+  "its notes": ({ key, subject }) => [
+    () =>
+      database.prisma.instanceNote.create({
+        data: { ...key, id: subject, author: "ada", note: "rang" },
+      }),
+    () => run("DELETE FROM sagascope.instance_note WHERE subject = $1", subject),
+  ],
   "its dead letter": ({ subject }) => [
     () => seedLetter(database.prisma, { ...LETTER, id: subject, subject }),
     () => run("UPDATE sagascope.dead_letter SET attempts = 9 WHERE id = $1", subject),

@@ -137,6 +137,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "instances.letters": "view",
   "instances.list": "view",
   "instances.machines": "view",
+  "instances.note": "resolve",
   "instances.saga": "view",
   "instances.sagaStep": "view",
   "instances.step": "view",

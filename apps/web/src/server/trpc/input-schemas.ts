@@ -31,3 +31,6 @@ export const optionalSeen = z
 
 /** The answer that lets a repair send an expired idempotency key again. */
 export const noEffect = z.literal("no-effect").optional();
+
+/** An operator's note on a cause or an instance. */
+export const note = z.string().max(4_000);

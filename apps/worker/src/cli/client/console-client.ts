@@ -32,6 +32,7 @@ export function consoleClient(api: ConsoleApi, signal?: AbortSignal): OperatorCl
     listInstancesOfSubject: (subject) => commandLine.instancesOfSubject.query({ subject }),
     findInstance: async (machineId, subject) =>
       (await commandLine.instance.query({ machineId, subject })) ?? undefined,
+    noteInstance: (request) => api.instances.note.mutate(request),
     findShare: () =>
       api.shares.own.query().then(
         ({ share }) => readShare(share),

@@ -19,7 +19,7 @@ const LIMITS: readonly (readonly [number, readonly string[]])[] = [
   [1_000, ["--reason", "--state"]],
   [1_024, ["--cause", "--project", "--text", "--value", "NAME"]],
   [2_048, ["SUBJECT"]],
-  [4_000, ["--note"]],
+  [4_000, ["--note", "NOTE"]],
 ];
 
 /**

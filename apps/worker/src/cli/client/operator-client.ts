@@ -17,6 +17,7 @@ import type {
   FailureGroups,
   FeedHolder,
   FeedView,
+  InstanceNoteRequest,
   InstanceSelection,
   InstanceSummary,
   InstanceTargetFilter,
@@ -149,6 +150,7 @@ export interface OperatorClient {
   }): Promise<readonly ListedInstance[]>;
   listInstancesOfSubject(subject: string): Promise<readonly InstanceSummary[]>;
   findInstance(machineId: string, subject: string): Promise<ShownInstance | undefined>;
+  noteInstance(request: InstanceNoteRequest): Promise<void>;
   /** Undefined if the database has no share, or cannot report one. */
   findShare(): Promise<Share | undefined>;
   listCharts(ids: readonly number[]): Promise<readonly StoredChart[]>;

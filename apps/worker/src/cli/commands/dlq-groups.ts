@@ -3,6 +3,7 @@ import { CONSENT_OPTIONS, readConsent } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { UsageError } from "../errors.ts";
+import { noteLines } from "../note-lines.ts";
 import { flag, rowLimit, text } from "../options.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
 
@@ -97,6 +98,5 @@ function groupsText(groups: readonly LetterGroup[]): string {
 }
 
 function triageText({ assignee, notes }: CauseTriage): string {
-  const lines = notes.map(({ at, author, note }) => `${timeText(at)} ${author}: ${note}`);
-  return [fieldsText([["assignee", assignee ?? "-"]]), ...lines].join("\n");
+  return [fieldsText([["assignee", assignee ?? "-"]]), ...noteLines(notes)].join("\n");
 }

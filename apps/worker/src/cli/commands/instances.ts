@@ -6,11 +6,13 @@ import {
   retriedName,
 } from "@sagascope/core/internal/status";
 import { argumentsOf } from "../arguments.ts";
+import { CONSENT_OPTIONS, HOW_TO_APPLY, readConsent } from "../ask-worker.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand } from "../command.ts";
 import { NotFoundError } from "../errors.ts";
 import { findByKey, ownerHint } from "../find-key.ts";
 import { ledgerText } from "../ledger-text.ts";
+import { noteLines } from "../note-lines.ts";
 import { choice, rowLimit, text } from "../options.ts";
 import { readStepNames, type StepNames } from "../step-names.ts";
 import { fieldsText, tableText, timeText } from "../table-text.ts";
@@ -31,7 +33,7 @@ export const PHASES = [
 
 export const instancesShow = defineCommand({
   summary:
-    "Show an instance's current state, its diagnosis and a saga's ledger; secrets are masked.",
+    "Show an instance's current state, its diagnosis, its notes and a saga's ledger; secrets are masked.",
   usage: "KEY | MACHINE SUBJECT",
   arguments: "any",
   options: CLIENT_OPTIONS,
@@ -56,6 +58,35 @@ export const instancesShow = defineCommand({
     const shown = toShown(found.instance, found.own);
     const why = diagnosis === undefined ? "" : `\n${diagnosisText(diagnosis)}`;
     invocation.output.result({ ...shown, diagnosis }, `${instanceText(shown, found.names)}${why}`);
+  },
+});
+
+export const instancesNote = defineCommand({
+  summary: "Add a note to an instance; secrets in it are masked. instances show lists the notes.",
+  usage: "KEY NOTE [--no-dry-run --yes --reason TEXT]",
+  arguments: ["KEY", "NOTE"],
+  options: { ...CLIENT_OPTIONS, ...CONSENT_OPTIONS },
+  run: async (invocation) => {
+    const { options, args, output } = invocation;
+    const { dryRun, reason } = readConsent(options);
+    const { checkedNote } = await import("@sagascope/core/internal");
+    const note = checkedNote(args.NOTE);
+    const { machineId, subject } = await withClient(invocation, async (client) => {
+      const found = await findByKey(client, args.KEY);
+      if (!dryRun)
+        await client.noteInstance({
+          machineId: found.machineId,
+          subject: found.subject,
+          note,
+          reason,
+        });
+      return found;
+    });
+    const key = `${machineId}/${subject}`;
+    output.result(
+      { machine: machineId, subject, dryRun },
+      dryRun ? `would add the note to ${key}; ${HOW_TO_APPLY}` : `added the note to ${key}`,
+    );
   },
 });
 
@@ -125,6 +156,7 @@ function toShown(
     revision: instance.revision,
     context: instance.context,
     ledger: instance.ledger,
+    notes: instance.notes ?? [],
     phase: instance.phase,
     correlationId: instance.correlationId,
     startedAt: instance.startedAt,
@@ -149,7 +181,8 @@ function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): stri
     ["finished", timeText(shown.finishedAt)],
   ]);
   const ledger = shown.ledger === undefined ? "" : `\n\n${ledgerText(shown.ledger)}\n`;
-  return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}${ledger}`;
+  const notes = shown.notes.length === 0 ? "" : `\nnotes\n${noteLines(shown.notes).join("\n")}\n`;
+  return `${fields}\ncontext ${JSON.stringify(shown.context, undefined, 2)}${ledger}${notes}`;
 }
 
 function listText(

@@ -1,8 +1,8 @@
 import { type FormEvent, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { NoteForm, NoteList } from "@/components/operator-notes.tsx";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import { sentence } from "@/lib/sentence.ts";
-import { useHydrated } from "@/lib/use-hydrated.ts";
 import { messageOf, QueryView } from "@/trpc/query-view.tsx";
 import { type RouterOutputs, useTRPC } from "@/trpc/react.tsx";
 import { useReadAgain } from "@/trpc/read-again.ts";
@@ -11,12 +11,10 @@ import { useHasPermission } from "@/trpc/use-me.ts";
 import { useMutation } from "@/trpc/use-mutation.ts";
 import { Button } from "@/ui/button.tsx";
 import { Glyph } from "@/ui/glyph.tsx";
-import { Time } from "@/ui/time.tsx";
 
 type CauseDetails = RouterOutputs["deadLetters"]["care"];
 
 const NAME_MAX = 200;
-const NOTE_MAX = 4_000;
 
 /** A cause's assignee and notes, editable in place. */
 export function CauseAssigneeAndNotes({ cause }: { readonly cause: string }) {
@@ -57,19 +55,10 @@ function CauseDetails({ cause, care }: { readonly cause: string; readonly care: 
           onChange={(assignee) => assign.mutateAsync({ cause, assignee })}
         />
       </div>
-      <ol aria-label="Notes" className="mt-1.5 text-12">
-        {care.notes.map(({ id, at, author, note: text }) => (
-          <li key={id} className="flex items-start gap-2 py-0.5">
-            <Glyph name="note" size="sm" className="mt-0.5 text-ink-3" />
-            <span className="min-w-0 flex-1 break-words whitespace-pre-wrap">
-              <b className="font-strong">{author}</b> {text}
-            </span>
-            <Time at={at} className="flex-none text-ink-3" />
-          </li>
-        ))}
-      </ol>
+      <NoteList notes={care.notes} className="mt-1.5" />
       {mayEdit && (
         <NoteForm
+          label="Note about this cause"
           isPending={note.isPending}
           onAdd={(text) => note.mutateAsync({ cause, note: text })}
         />
@@ -145,38 +134,6 @@ function Assignee(props: {
       />
       <Button size="sm" type="submit" disabled={isPending}>
         Save assignee
-      </Button>
-    </form>
-  );
-}
-
-function NoteForm(props: {
-  readonly isPending: boolean;
-  readonly onAdd: (text: string) => Promise<unknown>;
-}) {
-  const [text, setText] = useState("");
-  const hydrated = useHydrated();
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    void props.onAdd(text).then(
-      () => setText((now) => (now === text ? "" : now)), // keep any text typed since submitting
-      () => undefined, // the error is rendered below
-    );
-  };
-  return (
-    <form onSubmit={submit} className="mt-1.5 flex gap-1.5">
-      <textarea
-        aria-label="Note about this cause"
-        placeholder="Note about this cause…"
-        rows={1}
-        value={text}
-        maxLength={NOTE_MAX}
-        onChange={(event) => setText(event.target.value)}
-        readOnly={!hydrated}
-        className="min-h-6.5 min-w-0 flex-1 rounded-2 border border-line-control bg-surface px-2 py-[3px] text-12"
-      />
-      <Button size="sm" type="submit" disabled={text.trim() === "" || props.isPending}>
-        Add note
       </Button>
     </form>
   );

@@ -1,4 +1,5 @@
 import { guardWords } from "@sagascope/core/internal/sagas";
+import { NoteLine } from "@/components/operator-notes.tsx";
 import { eventWords } from "@/lib/event-words.ts";
 import type { Steps } from "@/trpc/story/use-steps.ts";
 import { Button } from "@/ui/button.tsx";
@@ -8,10 +9,11 @@ import { buildNext, buildTimeline, type NextEntry, type TimelineEntry } from "..
 import type { Moment } from "../instance.ts";
 import { useOlderCalls } from "../use-older-calls.ts";
 import { CallEntry } from "./call-entry.tsx";
+import { InstanceNoteForm } from "./instance-notes.tsx";
 import { RisksList } from "./risks-list.tsx";
 import { StepEntry } from "./step-entry.tsx";
 
-/** Past steps and call attempts, oldest first, followed by the possible next transitions. */
+/** Past steps, call attempts and notes, oldest first, followed by the possible next transitions. */
 export function TimelinePanel(props: {
   readonly moment: Moment;
   readonly story: Steps;
@@ -58,12 +60,19 @@ export function TimelinePanel(props: {
                 isSelected={entry.step.revision === moment.step?.revision}
                 onSelect={() => onSelect(entry.step.revision)}
               />
-            ) : (
+            ) : entry.kind === "call" ? (
               <CallEntry entry={entry} />
+            ) : (
+              <div className="px-3.5 py-0.5">
+                <NoteLine note={entry.note} />
+              </div>
             )}
           </li>
         ))}
       </ol>
+      <div className="px-3.5 pb-1.5 empty:hidden">
+        <InstanceNoteForm instance={instance} />
+      </div>
       {next.length > 0 && <Next entries={next} />}
       <RisksList moment={moment} />
     </div>
@@ -105,6 +114,7 @@ function Next({ entries }: { readonly entries: readonly NextEntry[] }) {
 }
 
 function keyOf(entry: TimelineEntry): string {
+  if (entry.kind === "note") return `note ${entry.note.id}`;
   return entry.kind === "step"
     ? `step ${entry.step.revision}`
     : `call ${entry.call.id} ${entry.attempt} ${entry.state}`;

@@ -116,6 +116,7 @@ export function makeInstance(more: Partial<Instance> = {}): Instance {
     moreLetters: false,
     waiting: [],
     moreWaiting: false,
+    notes: [],
     chain: { envelopes: 1, envelopesMax: 10_000 },
     ...more,
   };

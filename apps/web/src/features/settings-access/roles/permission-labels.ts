@@ -4,7 +4,7 @@ export const PERMISSION_LABELS = {
   view: "view every page",
   dryRun: "run dry runs",
   replay: "replay dead letters",
-  resolve: "resolve, archive and assign dead letters",
+  resolve: "resolve, archive and assign dead letters, and add notes",
   operate: "act on instances",
   readAudit: "read the audit",
   unseal: "see masked fields",

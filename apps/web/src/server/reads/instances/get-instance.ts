@@ -6,6 +6,8 @@ import {
   hasHeldTimerSql,
   heldBecause,
   KEPT_TIMER_EVENT,
+  listInstanceNotes,
+  type OperatorNote,
   PAUSED_DUE_AT,
   parentOf,
   withShownStatus,
@@ -93,6 +95,7 @@ export interface InstanceView {
   /** Pending deliveries from and to this instance; `moreWaiting` if there are more. */
   readonly waiting: readonly WaitingRow[];
   readonly moreWaiting: boolean;
+  readonly notes: readonly OperatorNote[];
   readonly chain: { readonly envelopes: number; readonly envelopesMax: number };
 }
 
@@ -198,6 +201,7 @@ export async function getInstance(
     moreLetters: letters.more,
     waiting: waiting.rows,
     moreWaiting: waiting.more,
+    notes: await listInstanceNotes(fromPrisma(prisma), machineId, subject),
     chain: {
       envelopes,
       // A cut story's count is a lower bound, unless its conversation supplies the rest.

@@ -24,6 +24,7 @@ import {
   filterText,
   id,
   noEffect,
+  note,
   optionalAnswer,
   optionalReason,
   optionalSeen,
@@ -34,7 +35,6 @@ const PAGE_MAX = 100;
 const GROUPS_MAX = 1_000;
 const IDS_MAX = 10_000;
 const NAME_MAX = 200;
-const NOTE_MAX = 4_000;
 
 const idInput = z.object({ id });
 const commandInput = idInput.extend({ seen: optionalSeen });
@@ -208,7 +208,7 @@ export const deadLettersRouter = router({
 
   /** Add a note to a cause. */
   note: protectedProcedure("resolve")
-    .input(triageInput.extend({ note: z.string().max(NOTE_MAX) }))
+    .input(triageInput.extend({ note }))
     .mutation(({ ctx, input: { cause: fingerprint, ...triage } }) =>
       noteLetterGroup(fromPgPool(ctx.pool), { fingerprint, ...triage, actor: ctx.actor.email }),
     ),

@@ -1,5 +1,5 @@
-import { findSavedPreview } from "@sagascope/core/internal";
-import { fromPg } from "@sagascope/core/postgres";
+import { findSavedPreview, noteInstance } from "@sagascope/core/internal";
+import { fromPg, fromPgPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getChart } from "../../reads/charts/get-chart.ts";
 import { listMachines } from "../../reads/charts/list-machines.ts";
@@ -17,8 +17,8 @@ import { listLetters } from "../../reads/instances/list-letters.ts";
 import { listSearchableFields } from "../../reads/instances/searchable-fields.ts";
 import { getSagaRun } from "../../reads/sagas/get-saga-run.ts";
 import { getSagaStep } from "../../reads/sagas/get-saga-step.ts";
-import { readProcedure, router } from "../init.ts";
-import { id } from "../input-schemas.ts";
+import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { id, note, optionalReason } from "../input-schemas.ts";
 
 const PAGE_MAX = 100;
 const SKIP_MAX = 10_000;
@@ -63,6 +63,13 @@ export const instancesRouter = router({
   get: readProcedure()
     .input(keySchema)
     .query(({ ctx, input }) => getInstance(ctx.prisma, input.machineId, input.subject)),
+
+  /** Add a note to an instance. It needs the same permission as a note on a cause. */
+  note: protectedProcedure("resolve")
+    .input(keySchema.extend({ note, reason: optionalReason }))
+    .mutation(({ ctx, input }) =>
+      noteInstance(fromPgPool(ctx.pool), { ...input, actor: ctx.actor.email }),
+    ),
 
   /** A saga by its declared steps: their statuses, effects and times. */
   saga: readProcedure()

@@ -1,14 +1,13 @@
 import { newId } from "../../../kernel/ids.ts";
-import { redact } from "../../../kernel/redaction/redactor.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
+import { checkedNote, type OperatorNote, trimmedText } from "../../../operations/notes.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import { LONG_STATEMENT } from "../replay-jobs/long-statement.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { selectsFingerprintSql, withFamily } from "./cause-sql.ts";
 import { maskTexts } from "./mask-texts.ts";
 
-const NOTE_CHARACTERS_MAX = 4_000;
 const NAME_CHARACTERS_MAX = 200;
 
 const FIND_ASSIGNMENT = `
@@ -37,12 +36,7 @@ export interface CauseTriage {
   readonly assignee: string | null;
   readonly assignedBy: string | null;
   readonly assignedAt: Date | null;
-  readonly notes: readonly {
-    readonly id: string;
-    readonly at: Date;
-    readonly author: string;
-    readonly note: string;
-  }[];
+  readonly notes: readonly OperatorNote[];
 }
 
 export async function findCauseTriage(sql: Sql, fingerprint: string): Promise<CauseTriage> {
@@ -50,7 +44,7 @@ export async function findCauseTriage(sql: Sql, fingerprint: string): Promise<Ca
     sql.query<Omit<CauseTriage, "notes">>("find assignment of group", FIND_ASSIGNMENT, [
       fingerprint,
     ]),
-    sql.query<CauseTriage["notes"][number]>("list notes of group", LIST_NOTES, [fingerprint]),
+    sql.query<OperatorNote>("list notes of group", LIST_NOTES, [fingerprint]),
   ]);
   return {
     ...(care ?? { assignee: null, assignedBy: null, assignedAt: null }),
@@ -73,7 +67,7 @@ export function assignLetterGroup(
   },
 ): Promise<void> {
   const { fingerprint } = request;
-  const assignee = textOf("assignee", request.assignee ?? "", NAME_CHARACTERS_MAX);
+  const assignee = trimmedText("assignee", request.assignee ?? "", NAME_CHARACTERS_MAX);
   return care(sql, request, assignee === "" ? "unassigned" : "assigned", { assignee }, (tx) =>
     tx.query("assign group", ASSIGN, [
       fingerprint,
@@ -100,7 +94,7 @@ export async function assignSelection(
   },
 ): Promise<readonly string[]> {
   const { selectionId, hash, actor } = request;
-  const assignee = textOf("assignee", request.assignee ?? "", NAME_CHARACTERS_MAX);
+  const assignee = trimmedText("assignee", request.assignee ?? "", NAME_CHARACTERS_MAX);
   const reason = checkedReason("assign", request.reason);
   return sql.transaction("assign selection", async (tx) => {
     await tx.query("allow a long statement", LONG_STATEMENT);
@@ -154,9 +148,7 @@ export function noteLetterGroup(
   },
 ): Promise<void> {
   const { fingerprint, actor } = request;
-  const given = textOf("note", request.note, NOTE_CHARACTERS_MAX);
-  if (given === "") throw new OperationRefusedError("note: must not be empty");
-  const note = String(redact(given).value);
+  const note = checkedNote(request.note);
   return care(sql, request, "noted", { note }, (tx) =>
     tx.query("add note to group", ADD_NOTE, [newId(), fingerprint, actor, note]),
   );
@@ -179,11 +171,4 @@ async function care(
     await appendAudit(tx, [{ actor, action: "group", target, ...reason, outcome, detail }]);
     await tx.query("notify of changes", NOTIFY_CHANGE);
   });
-}
-
-function textOf(name: string, text: string, charactersMax: number): string {
-  const trimmed = text.trim();
-  if (trimmed.length <= charactersMax) return trimmed;
-  const found = `got ${trimmed.length}`;
-  throw new OperationRefusedError(`${name} must be at most ${charactersMax} characters, ${found}`);
 }

@@ -195,6 +195,7 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     kind: "notes",
     where: `${mentions("note")} OR fingerprint IN (${OWN_CAUSES})`,
   },
+  { table: "instance_note", kind: "notes", where: `(${OF_INSTANCE}) OR ${mentions("note")}` },
   { table: "letter_group", where: `fingerprint IN (${OWN_CAUSES})` },
   { table: "saved_view", kind: "notes", where: mentions("name, query") },
   {

@@ -95,6 +95,7 @@ const isListed = (columns: string): string => mentions(columns, ":listedPatterns
 const COUNT_KEPT_TEXTS = `
   SELECT ${count("audit_value", `${isListed("target, reason, detail")} AND ${IS_AUDIT_ENTRY} IS NOT TRUE`)}
     + ${count("letter_note", `${isListed("note")} AND NOT ${mentions("note")}`)}
+    + ${count("instance_note", `${isListed("note")} AND NOT ${mentions("note")} AND NOT (${OF_INSTANCE})`)}
     + ${count("saved_view", `${isListed("name, query")} AND NOT ${mentions("name, query")}`)} AS n`;
 
 const INSERT = `

@@ -47,7 +47,7 @@ afterAll(() => database.drop());
 beforeEach(async () => {
   await run(`TRUNCATE sagascope.event, sagascope.history, sagascope.delivery, sagascope.inbox, sagascope.effect,
     sagascope.instance, sagascope.instance_field, sagascope.instance_address, sagascope.saga_failure,
-    sagascope.left_effect, sagascope.left_effect_change,
+    sagascope.left_effect, sagascope.left_effect_change, sagascope.instance_note,
     sagascope.dead_letter, sagascope.dead_letter_occurrence, sagascope.letter_field, sagascope.feed, sagascope.feed_cursor,
     sagascope.feed_stream, sagascope.feed_pending, sagascope.feed_position`);
   for (const { name } of (await run(OLD_PARTITIONS)).rows) {
