@@ -11,7 +11,7 @@ type Field = readonly [name: string, value: string];
 /** Format the report of a replay or its dry run. */
 export function reportText(kind: string, report: ReplayReport, names = STORED_NAMES): string {
   const isCompensation = report.checks.some((check) => checkCodeOf(check) === "compensation");
-  const replay = report.delivery ? "resend" : isCompensation ? "undo" : kind;
+  const replay = report.delivery ? "resend" : isCompensation ? "undo-step" : kind;
   const outcome = outcomeText(report.outcome, kind === "replay" ? replay : kind, report.dryRun);
   return fieldsText([...commonFields(kind, report, outcome, names), ...deliveryFields(report)]);
 }

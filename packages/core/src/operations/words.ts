@@ -228,7 +228,7 @@ const ACTIONS = {
     onStep: ["retry the compensation of {step}", "retrying the compensation of {step}"],
     inBulk: ["Retry {compensation}", "retried"],
   },
-  undo: {
+  "undo-step": {
     label: "Undo the step",
     description: "Runs the step’s compensation, whose success resolves the dead letter.",
     onStep: ["undo {step}", "undoing {step}"],
@@ -323,7 +323,7 @@ export function replayActionOf(letter: {
   readonly source?: string | null;
   readonly reason?: string | null;
 }): OperatorAction {
-  if (letter.reason === "unknown_outcome") return "undo";
+  if (letter.reason === "unknown_outcome") return "undo-step";
   if (letter.source === "external") return "resend";
   return letter.source === "effect" ? "retry-call" : "replay";
 }
@@ -376,8 +376,8 @@ const SPECIFIC: Readonly<Record<string, Outcome>> = {
   "ask-now processed": ["success", "asked the provider", "would ask the provider"],
   "lookup retrying": ["progress", "asking the provider", "would ask the provider"],
   "lookup refused": ["warning", "cannot be looked up"],
-  "undo retrying": ["progress", "undoing the step", "would undo the step"],
-  "undo processed": ["success", "undone", "would be undone"],
+  "undo-step retrying": ["progress", "undoing the step", "would undo the step"],
+  "undo-step processed": ["success", "undone", "would be undone"],
   "answer processed": ["success", "answer recorded", "would record the answer"],
   "resolve processed": ["success", "resolved", "would be resolved"],
   // The broker's confirmation does not mean that the other service has handled the message.

@@ -108,7 +108,7 @@ function actionOf(report: Report): OperatorAction | "instance" {
   if (delivery) return delivery.kind === "put-back" ? "put-back" : "resend";
   // The answer about an expired key comes with a call.
   if (effects.length === 0 && checks.some((one) => checkCodeOf(one) === "answer")) return "answer";
-  return runsCompensation(report) ? "undo" : "replay";
+  return runsCompensation(report) ? "undo-step" : "replay";
 }
 
 function detailOf(report: Report, action: ReturnType<typeof actionOf>): string {
@@ -120,7 +120,7 @@ function detailOf(report: Report, action: ReturnType<typeof actionOf>): string {
   if (outcome === "retrying" && effects.length === 0 && isEnded)
     return "The step ends without being sent again, and the saga compensates.";
   if (outcome === "retrying")
-    return action === "undo"
+    return action === "undo-step"
       ? `${called} to undo the step. The step itself is not retried.`
       : `${called}. The next step depends on its result.`;
   if (outcome === "requested")

@@ -215,7 +215,7 @@ function wordsOf(
     case "replay":
       if (!unknown) return [kind, "Replay the dead letter"];
       return onlyIf || unknown.replayError === undefined
-        ? ["undo", undoLabelOf(unknown)]
+        ? ["undo-step", undoLabelOf(unknown)]
         : ["retry-undo"];
     case "resolve":
       return [kind, "Resolve the dead letter"];

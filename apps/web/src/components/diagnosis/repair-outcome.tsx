@@ -31,7 +31,7 @@ export function RepairOutcome({ repair: { run, intent } }: { readonly repair: Re
       />
       {status === "failed" &&
         !isLeftOpen &&
-        (intent?.kind === "undo" || intent?.kind === "retry-undo") &&
+        (intent?.kind === "undo-step" || intent?.kind === "retry-undo") &&
         hasCalled && (
           <p className="text-12 text-ink-2">
             The service may have undone the step despite this error. A retry has the same key, which

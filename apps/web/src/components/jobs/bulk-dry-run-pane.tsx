@@ -72,7 +72,7 @@ export function SelectionWarnings({ selection }: { readonly selection: JobSelect
   const deliveryWarning = relayDeliveryWarning(selection);
   return (
     <>
-      {actionOf(selection) !== "undo" &&
+      {actionOf(selection) !== "undo-step" &&
         reasonWarnings(selection).map((warning) => (
           <Note key={warning} kind={selection.reasons ? "warn" : "info"} className="mt-3">
             {warning}

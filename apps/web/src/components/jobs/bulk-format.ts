@@ -87,7 +87,7 @@ export function outcomeLines(
   const lines = [
     // The stored outcomes count a sent imported message as processed.
     ...Object.entries({ ...outcomes, processed: processed - sent }).map(([outcome, count]) => ({
-      ...line(outcome, count, undoes && !isMixed ? "undo" : undefined),
+      ...line(outcome, count, undoes && !isMixed ? "undo-step" : undefined),
       ...(isMixed && outcome === "retrying" && { text: "would be undone or retried" }),
     })),
     line("processed", Math.min(sent, processed), "resend"),

@@ -60,7 +60,7 @@ export function ReplayCard({
   const advised = advice.actions.map(({ kind }) => kind);
   const isSpent = advised[0] === "resolve";
   // Only the operator can tell whether a call took effect, or a message was sent twice.
-  const mustChoose = isUnadvised || main === "undo" || (isSpent && advised.includes("replay"));
+  const mustChoose = isUnadvised || main === "undo-step" || (isSpent && advised.includes("replay"));
   const usual = isSpent && may("resolve") ? "resolve" : main;
   const action = chosen ?? (mustChoose ? undefined : usual);
   const [force, setForce] = useState(false);
@@ -189,7 +189,7 @@ export function ReplayCard({
               {action === main && !isState && (
                 <ForceField report={report} value={force} onChange={setForce} />
               )}
-              {action === "resolve" && main === "undo" && (
+              {action === "resolve" && main === "undo-step" && (
                 <AnswerField value={found} onChange={setFound} />
               )}
               {warning && <Note kind="warn">{warning}</Note>}

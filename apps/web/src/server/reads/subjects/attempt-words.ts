@@ -133,7 +133,7 @@ export function actionOf(
   if (kind === "resume" && called) return on("retry-step", called);
   if (kind === "resolve" || kind === "lookup") return on(answer ? "answer" : kind);
   const replay = replayActionOf(letter ?? {});
-  if (kind === "replay") return on(replay, replay === "undo" ? undefined : called);
+  if (kind === "replay") return on(replay, replay === "undo-step" ? undefined : called);
   const isAsking = kind === "retry" && report?.checks?.some(({ code }) => code === "pending_call");
   return actionWords(isAsking ? "ask-now" : kind).label;
 }
