@@ -83,13 +83,13 @@ export interface SendOptions extends WriteOptions {
    */
   readonly id?: string;
   /**
-   * How long to wait for a worker's answer; default 0 for `send` and 5,000 ms for `cancel`. Over HTTP, at most 25,000 ms.
+   * How long to wait for a worker's answer; default 0 for `send` and 5,000 ms for `cancel` and `undo`. Over HTTP, at most 25,000 ms.
    * The call does not wait if it is given a `transaction`, or if no worker is running.
    */
   readonly waitMs?: number;
 }
 
-/** What `send` and `cancel` report. */
+/** What `send`, `cancel` and `undo` report. */
 export interface SendResult {
   /**
    * `taken`: the instance has used the event, or an earlier copy of it. `pending`: the event is stored, and its outcome is not
@@ -99,7 +99,7 @@ export interface SendResult {
   readonly status: "taken" | "pending";
 }
 
-/** Options of `cancel`. */
+/** Options of `cancel` and `undo`. */
 export interface CancelOptions extends SendOptions {
   /**
    * Why the instance is being cancelled. A saga keeps the reason in `context.cancellation`; any other machine receives
@@ -223,6 +223,16 @@ export interface Client {
     options?: CancelOptions,
     // biome-ignore lint/suspicious/noConfusingVoidType: callers may return this promise as a Promise<void>
   ): Promise<SendResult & void>;
+  /**
+   * Undo a saga. One that has completed runs its compensations in reverse, with its original input and results, and ends as
+   * cancelled. One that is still running is cancelled. Resolves once a worker has answered, or after `waitMs`. Repeating it,
+   * or undoing a saga that has failed or was cancelled, runs nothing twice.
+   *
+   * @throws {EventRefusedError} if a worker finds within `waitMs` that the saga does not exist or is a child, that its pivot has
+   *   begun, that a step has no compensation and does not declare that, that `undoWithinMs` has passed, or that its code is gone
+   * @throws {UnknownMachineError} if no worker has registered the machine
+   */
+  undo(machine: MachineRef, subject: string, options?: CancelOptions): Promise<SendResult>;
   /** The committed state of an instance; undefined until a worker has started it. */
   get<Ref extends MachineRef = string>(
     machine: Ref | string,
@@ -276,6 +286,6 @@ export interface Client {
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   wake(machine: MachineRef, subject: string, options?: WakeOptions): Promise<void>;
-  /** Release the connections. A waiting `result`, `step` or `watch` is rejected, and a waiting `send` or `cancel` resolves as `pending`. */
+  /** Release the connections. A waiting `result`, `step` or `watch` is rejected, and a waiting `send`, `cancel` or `undo` resolves as `pending`. */
   close(): Promise<void>;
 }

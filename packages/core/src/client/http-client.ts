@@ -261,6 +261,12 @@ export function createHttpClient(options: HttpClientOptions, listed?: Share): Cl
       return sendEvent({ machine, subject, path: "/cancel", body }, options);
     },
 
+    async undo(machine, subject, options) {
+      requireOptions("undo", options);
+      const body = cancelJson(options?.reason);
+      return sendEvent({ machine, subject, path: "/undo", body }, options);
+    },
+
     async get(machine, subject) {
       // Not copied, because a copy would read an `output` that is masked as a whole.
       const state = await request({ machine, subject, path: "" });

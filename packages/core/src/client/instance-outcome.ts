@@ -16,7 +16,12 @@ import { progressText } from "../ports/item-groups.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SagaModel } from "../sagas/saga-model.ts";
 import { serviceOfGroup, stepOfCompensation } from "../sagas/saga-names.ts";
-import { hasRolledBack, isTerminated, overdueReasonOf } from "../sagas/saga-state.ts";
+import {
+  hasRolledBack,
+  isTerminated,
+  isUndoneAfterCompletion,
+  overdueReasonOf,
+} from "../sagas/saga-state.ts";
 import type { SagaFailure } from "../sagas/saga-types.ts";
 import type { InstanceState } from "./client.ts";
 import type {
@@ -120,7 +125,10 @@ export function failureOf(
     const how = isTerminated(instance, isSaga(instance.snapshot))
       ? " by an operator, without compensation"
       : ` with compensation${overdue ? ` (${overdue})` : ""}${skippedText(ledger) || leftText}`;
-    const message = `${nameOf(key)} was cancelled${how}${openOutcomeOf(blocker)}${childText}`;
+    const what = isUndoneAfterCompletion(instance.snapshot)
+      ? "completed, and then undone"
+      : "cancelled";
+    const message = `${nameOf(key)} was ${what}${how}${openOutcomeOf(blocker)}${childText}`;
     return new NoResultError(message, { reason: "cancelled", ...facts });
   }
   if (instance?.status === "done") {

@@ -28,6 +28,7 @@ const OPTIONS = {
   start: fieldsOf<StartOptions>({ ...WRITE_OPTIONS, priority: true }),
   send: fieldsOf<SendOptions>(SEND_OPTIONS),
   cancel: fieldsOf<CancelOptions>({ ...SEND_OPTIONS, reason: true }),
+  undo: fieldsOf<CancelOptions>({ ...SEND_OPTIONS, reason: true }),
   wake: fieldsOf<WakeOptions>({ key: true }),
   result: WAIT_OPTIONS,
   step: WAIT_OPTIONS,

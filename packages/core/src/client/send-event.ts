@@ -1,6 +1,6 @@
 import { replaceEnvelope } from "../envelope/create-envelope.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, isCancelOrUndo, UNDO_EVENT } from "../envelope/event-names.ts";
 import { newId } from "../kernel/ids.ts";
 import type { InstanceKey } from "../ports/engine-store.ts";
 import { ANSWER_ID_EXTENSION } from "../ports/stored-answer.ts";
@@ -33,7 +33,7 @@ interface Sender {
   readonly inTurn: InTurn;
 }
 
-/** See `Client.send` and `Client.cancel`. */
+/** See `Client.send`, `Client.cancel` and `Client.undo`. */
 export async function sendEvent(
   { store, settling, inTurn }: Sender,
   key: InstanceKey,
@@ -42,7 +42,7 @@ export async function sendEvent(
 ): Promise<SendResult> {
   const isCancellation = envelope.type === CANCEL_EVENT;
   const { transaction, [SERVED_REQUEST]: served } = options;
-  const { waitMs = isCancellation ? DEFAULT_CANCEL_WAIT_MS : 0 } = options;
+  const { waitMs = isCancelOrUndo(envelope.type) ? DEFAULT_CANCEL_WAIT_MS : 0 } = options;
   const publish = (sent: Envelope): Promise<void> =>
     served?.inTransaction?.((own) => store.publish(key.machineId, sent, own)) ??
     store.publish(key.machineId, sent, transaction);
@@ -73,6 +73,11 @@ function refusalOf(
   { type }: Envelope,
   { reason, message }: Pick<EventRefusedError, "reason" | "message">,
 ): EventRefusedError {
-  const refused = type === CANCEL_EVENT ? "the cancellation" : `the event '${type}'`;
+  const refused =
+    type === CANCEL_EVENT
+      ? "the cancellation"
+      : type === UNDO_EVENT
+        ? "the undo"
+        : `the event '${type}'`;
   return new EventRefusedError(`machine '${machineId}' refused ${refused}: ${message}`, reason);
 }

@@ -78,6 +78,8 @@ export function createSharesClient<Database>(
       atOwner(subject, (client) => client.send(machine, subject, event, sending)),
     cancel: (machine, subject, cancelling) =>
       atOwner(subject, (client) => client.cancel(machine, subject, cancelling)),
+    undo: (machine, subject, undoing) =>
+      atOwner(subject, (client) => client.undo(machine, subject, undoing)),
     get: (machine, subject) => atOwner(subject, (client) => client.get(machine, subject)),
     result: (machine, subject, waiting) =>
       atOwner(subject, (client) => client.result(machine, subject, waiting)),

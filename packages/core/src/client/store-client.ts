@@ -1,7 +1,7 @@
 import { createEnvelope, type EnvelopeSources } from "../envelope/create-envelope.ts";
 import { keepingNumbers } from "../envelope/data-text.ts";
 import { type Envelope, MAX_ATTRIBUTE_CHARACTERS } from "../envelope/envelope.ts";
-import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, START_EVENT, UNDO_EVENT } from "../envelope/event-names.ts";
 import { GENERATED_ID_EXTENSION } from "../envelope/generated-id.ts";
 import { withTraceparent } from "../envelope/with-traceparent.ts";
 import { findActiveTraceparent } from "../kernel/caller-trace.ts";
@@ -140,6 +140,16 @@ export function createStoreClient(
       requireOptions("cancel", options);
       const event = { type: CANCEL_EVENT, data: cancelJson(options?.reason) };
       return send(machine, subject, event, options);
+    },
+
+    async undo(machine, subject, options) {
+      requireOptions("undo", options);
+      return send(
+        machine,
+        subject,
+        { type: UNDO_EVENT, data: cancelJson(options?.reason) },
+        options,
+      );
     },
 
     async get(machine, subject) {

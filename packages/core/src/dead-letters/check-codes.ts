@@ -52,6 +52,7 @@ const CHECK_CODES = {
   Store: "store",
   Structure: "structure",
   Target: "target",
+  "Undo window": "undo_window",
   "Unknown outcome": "unknown_outcome",
   Version: "version",
   Wait: "wait",

@@ -34,6 +34,7 @@ import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { EffectRecord, InstanceRecord, ReadMember } from "../ports/records.ts";
 import { type EventWrite, type StepCommit, settleOnly } from "../ports/step-commit.ts";
 import { pausesOnBugs } from "../sagas/error-policies.ts";
+import { hasAcceptedUndo } from "../sagas/saga-state.ts";
 import { DataMismatchError } from "../schemas/errors.ts";
 import type { CallControl } from "./call-control.ts";
 import { outcomeOfChild } from "./child-outcome.ts";
@@ -159,12 +160,15 @@ async function advance(
     priority: call.priority,
   };
   const parent = linkOf(env, effect);
+  const isRootUndo =
+    action !== "start" &&
+    hasAcceptedUndo((await lanes.load([effect], [])).instance(effect)?.snapshot);
   let command: EventWrite;
   try {
     command = childCommand(
       env,
       key,
-      { action, parent },
+      { action, parent, ...(isRootUndo && { isRootUndo }) },
       cause,
       action === "start" ? inputOf(env, effect, key.machineId) : undefined,
     );

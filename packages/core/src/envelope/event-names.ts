@@ -27,5 +27,13 @@ export const START_EVENT = "sagascope.start";
 /** The event of `client.cancel`. A saga compensates and ends as cancelled; any other machine needs a transition on it. */
 export const CANCEL_EVENT = "sagascope.cancel";
 
+/** The event of `client.undo`. It cancels a saga that is running, and compensates one that has completed. */
+export const UNDO_EVENT = "sagascope.undo";
+
+/** Whether an event asks for a cancellation or an undo. */
+export function isCancelOrUndo(type: string): boolean {
+  return type === CANCEL_EVENT || type === UNDO_EVENT;
+}
+
 /** The `source` of the envelope that represents an unused deferred event in its dead letter. */
 export const UNUSED_EVENT_SOURCE = "sagascope/unused-event";

@@ -1,5 +1,6 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
-import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { transitionEventType } from "../charts/graph.ts";
+import { CANCEL_EVENT, isCancelOrUndo, UNDO_EVENT } from "../envelope/event-names.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
@@ -9,12 +10,18 @@ import {
   type SagaModel,
   sagaOfMachine,
 } from "../sagas/saga-model.ts";
-import { SAGA_STATES } from "../sagas/saga-names.ts";
-import { activeStageOf, hasRolledBack, isStepState } from "../sagas/saga-state.ts";
+import { SAGA_STATES, UNDONE_ENDING } from "../sagas/saga-names.ts";
+import {
+  activeStageOf,
+  hasAcceptedUndo,
+  hasRolledBack,
+  isStepState,
+  isUndoneAfterCompletion,
+} from "../sagas/saga-state.ts";
 import { deferredEventsOf } from "./deferred-events.ts";
 import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
-import type { StepResult } from "./step-result.ts";
+import { joinSteps, type StepResult } from "./step-result.ts";
 
 type Step = (machine: CompiledMachine, snapshot: JsonValue, event: MachineEvent) => StepResult;
 
@@ -41,24 +48,39 @@ export function endsCancelled(machine: CompiledMachine, step: StepResult): boole
 /**
  * Why it is too late to cancel or undo a saga: it has passed its pivot, or has completed with an irreversible step.
  * Undefined if it is not.
+ *
+ * @param isUndo - whether `client.undo` or an operator asks, for whom a step with `compensate: false` may remain
  */
-export function whyTooLate({ pivot, steps }: SagaModel, snapshot: JsonValue): string | undefined {
-  const { value, context } = snapshot as JsonObject;
-  const results = valueAt(context, "/results");
-  const hasResult = ({ name }: ModelStep): boolean =>
-    isJsonObject(results) && Object.hasOwn(results, name);
-  const stage = activeStageOf(value);
-  // A migration can put a saga after the pivot without the pivot's result.
-  const isBeyond = steps.some((one) => one.isAfterPivot && (one.group ?? one.name) === stage);
-  if (pivot !== undefined && (isBeyond || hasResult(pivot)))
-    return `the saga has passed its pivot '${pivot.name}', so it only goes forward`;
-  if (value !== SAGA_STATES.completed) return undefined;
-  const done = steps.filter(hasResult);
+export function whyTooLate(
+  saga: SagaModel,
+  snapshot: JsonValue,
+  isUndo = false,
+): string | undefined {
+  if (saga.pivot && hasPassedPivot(saga, snapshot))
+    return `the saga has passed its pivot '${saga.pivot.name}', so it only goes forward`;
+  if ((snapshot as JsonObject).value !== SAGA_STATES.completed) return undefined;
+  const done = saga.steps.filter((one) => hasResult(snapshot, one));
   const last = done.at(-1);
   const kept = done.find(
-    (one) => isIrreversible(one) && (one.group ?? one.name) === (last?.group ?? last?.name),
+    (one) =>
+      isIrreversible(one) &&
+      !(isUndo && one.mayRemain) &&
+      (one.group ?? one.name) === (last?.group ?? last?.name),
   );
   return kept && `the saga has completed, and its last step '${kept.name}' has no compensation`;
+}
+
+/** Whether a saga's pivot has succeeded, or the saga is at a later step. */
+export function hasPassedPivot({ pivot, steps }: SagaModel, snapshot: JsonValue): boolean {
+  const stage = activeStageOf((snapshot as JsonObject).value);
+  // A migration can put a saga after the pivot without the pivot's result.
+  const isBeyond = steps.some((one) => one.isAfterPivot && (one.group ?? one.name) === stage);
+  return pivot !== undefined && (isBeyond || hasResult(snapshot, pivot));
+}
+
+function hasResult(snapshot: JsonValue, { name }: ModelStep): boolean {
+  const results = valueAt((snapshot as JsonObject).context, "/results");
+  return isJsonObject(results) && Object.hasOwn(results, name);
 }
 
 /** Whether the success of a running step would pass the pivot or complete the saga, in spite of its cancellation. */
@@ -89,23 +111,39 @@ export function stepCancelling(
   event: MachineEvent,
   step: Step,
 ): StepResult | undefined {
-  const isRequest = event.type === CANCEL_EVENT;
-  if (isRequest === isCancelling(machine, snapshot) && event.scope !== "abandon-pivot")
-    return undefined;
+  const isRequest = isCancelOrUndo(event.type);
+  const isUndo = isUndoEvent(event);
+  const extendsCancellation =
+    event.scope === "abandon-pivot" || (isUndo && !hasAcceptedUndo(snapshot));
+  if (isRequest === isCancelling(machine, snapshot) && !extendsCancellation) return undefined;
   const saga = sagaOfMachine(machine);
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
-  if (isRequest && whyTooLate(saga, snapshot) !== undefined) return undefined;
+  // `decideUndo` has judged an undo by the ledger, which also knows what an operator has undone by hand.
+  if (event.type === CANCEL_EVENT && whyTooLate(saga, snapshot, isUndo) !== undefined)
+    return undefined;
   const from =
-    event.scope === "undo" ? { ...(snapshot as JsonObject), status: "active" } : snapshot;
-  const result = step(cancellingMachineOf(machine, saga), from, request);
+    isUndo || event.scope === "undo" ? { ...(snapshot as JsonObject), status: "active" } : snapshot;
+  const wasCompleted =
+    isUndoneAfterCompletion(snapshot) ||
+    (isUndo && (snapshot as JsonObject).value === SAGA_STATES.completed);
+  const result = step(cancellingMachineOf(machine, saga, wasCompleted), from, request);
+  if (wasCompleted) return withUndoneEnding(machine, result);
   if (saga.pivot && whyTooLate(saga, result.snapshot) !== undefined)
     return step(machine, withoutCancellation(snapshot), event);
   const completion =
     !isRequest &&
     endsIrreversibleStep(saga, result) &&
     completionOf(machine, snapshot, event, step);
-  if (completion) return completion;
+  if (completion) {
+    const isUndoDue = hasAcceptedUndo(snapshot) && !whyTooLate(saga, completion.snapshot, true);
+    const undo = {
+      type: UNDO_EVENT,
+      payload: valueAt(snapshot, "/context/cancellation") as JsonValue,
+    };
+    const undone = isUndoDue && stepCancelling(machine, completion.snapshot, undo, step);
+    return undone ? joinSteps(completion, undone) : completion;
+  }
   // Add a suffix to the ids of transitions that the cancellation redirected, because in the stored chart the same ids
   // have different targets.
   const transitions = result.transitions.map((taken) =>
@@ -114,6 +152,20 @@ export function stepCancelling(
       : taken,
   );
   return { ...result, transitions };
+}
+
+function isUndoEvent({ type, scope }: MachineEvent): boolean {
+  return type === UNDO_EVENT || scope === "root-undo";
+}
+
+/** The saga has already published `completed`, so the consumers of `failed` must not get a second ending. */
+function withUndoneEnding({ id }: CompiledMachine, step: StepResult): StepResult {
+  const publications = step.publications.map((one) =>
+    one.type === transitionEventType(id, SAGA_STATES.failed)
+      ? { ...one, type: transitionEventType(id, UNDONE_ENDING) }
+      : one,
+  );
+  return { ...step, publications };
 }
 
 /** Whether a step leaves an irreversible step that succeeded, or the parallel group of one. */
@@ -159,23 +211,29 @@ export function overruledCancellation(
   before: JsonValue,
   { entered, snapshot }: StepResult,
 ): MachineEvent | undefined {
-  const saga = isCancelling(machine, before) && sagaOfMachine(machine);
+  const saga =
+    isCancelling(machine, before) && !isUndoneAfterCompletion(snapshot) && sagaOfMachine(machine);
   if (!saga || !(entered.includes(SAGA_STATES.completed) || whyTooLate(saga, snapshot)))
     return undefined;
   const { cancellation } = (before as JsonObject).context as JsonObject;
-  const { step: _step, isOverdue: _isOverdue, ...payload } = cancellation as JsonObject;
+  const {
+    step: _step,
+    isOverdue: _isOverdue,
+    isUndo: _isUndo,
+    ...payload
+  } = cancellation as JsonObject;
   return { type: CANCEL_EVENT, payload };
 }
 
 /**
  * The cancel event, with the name of the saga's current step added; undefined if the saga has already left its steps.
  */
-function cancellationOf(
-  snapshot: JsonValue,
-  { payload, scope }: MachineEvent,
-): MachineEvent | undefined {
+function cancellationOf(snapshot: JsonValue, event: MachineEvent): MachineEvent | undefined {
+  const { payload, scope } = event;
   const { value } = snapshot as JsonObject;
-  const step = scope === "undo" && value === SAGA_STATES.completed ? value : activeStageOf(value);
+  const isUndo = isUndoEvent(event);
+  const isCompleted = (isUndo || scope === "undo") && value === SAGA_STATES.completed;
+  const step = isCompleted ? SAGA_STATES.completed : activeStageOf(value);
   if (step === undefined) return undefined;
   const reason = isJsonObject(payload) ? payload.reason : undefined;
   return {
@@ -185,6 +243,8 @@ function cancellationOf(
       ...(typeof reason === "string" && { reason }),
       ...(scope === "abandon-pivot" && { isPivotAbandoned: true }),
       ...(scope === "overdue" && { isOverdue: true }),
+      ...(isUndo && { isUndo: true }),
+      ...(isUndo && isCompleted && { wasCompleted: true }),
     },
   };
 }

@@ -9,8 +9,9 @@ export interface MachineEvent {
   /**
    * Extends a cancellation: a parent's `undo` also applies to a saga that has completed, and an operator's
    * `abandon-pivot` declares that the paused pivot had no effect. `overdue` marks the cancellation after `cancelAfterMs`.
+   * `root-undo` is any cancellation by a parent that is itself being undone.
    */
-  readonly scope?: "undo" | "abandon-pivot" | "overdue";
+  readonly scope?: "undo" | "root-undo" | "abandon-pivot" | "overdue";
   /** The actor that receives the event instead of the root. Only for XState machines. */
   readonly address?: ActorAddress;
   /** The id of the envelope that carried the event. Not visible to the chart. */

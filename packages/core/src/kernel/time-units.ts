@@ -9,3 +9,10 @@ export const TIME_UNITS = [
   ["minute", 60_000],
   ["second", 1_000],
 ] as const;
+
+/** A duration in the longest unit that divides it, such as "90 minutes". */
+export function exactDurationText(ms: number): string {
+  const [unit, unitMs] = TIME_UNITS.find(([, length]) => ms % length === 0) ?? ["millisecond", 1];
+  const count = ms / unitMs;
+  return `${count} ${unit}${count === 1 ? "" : "s"}`;
+}

@@ -1,6 +1,6 @@
 import type { DeadLetterReason } from "../dead-letters/letter.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { isCancelOrUndo } from "../envelope/event-names.ts";
 import { hasSenderId } from "../envelope/generated-id.ts";
 import {
   ANSWER_ID_EXTENSION,
@@ -57,7 +57,7 @@ function answerOfLetter(
   if (letter === undefined || reason === undefined) return PENDING;
   const message = letter.errors.at(-1)?.message ?? reason;
   const needsOperator =
-    envelope.type !== CANCEL_EVENT &&
+    !isCancelOrUndo(envelope.type) &&
     (hasSenderId(envelope) || endsCompensatedWait(env, work, envelope.type));
   if (needsOperator) return { status: "refused", reason, message };
   const { workKey, eventType } = letter;

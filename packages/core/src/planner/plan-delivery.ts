@@ -32,6 +32,7 @@ import { refuseCancellation, refuseEvent } from "./refuse-event.ts";
 import { type ParentCommand, parentCommandOf } from "./saga/child-commands.ts";
 import { isAwaitedSuccess, planUnawaitedReply, planUndeclaredReply } from "./saga/plan-reply.ts";
 import type { ResolvedHandling } from "./saga/reply.ts";
+import { lacksCodeForGood, planUntakenUndo } from "./saga/undo-request.ts";
 import { planSecondStart } from "./second-start.ts";
 import { toMachineEvent } from "./to-machine-event.ts";
 import {
@@ -81,6 +82,8 @@ export function planDelivery(
       ? env.machines.current(delivery.sink)
       : env.machines.version(delivery.sink, instance.chartId);
   if (lookup.kind === "missing") {
+    const undo = lacksCodeForGood(env, work) && planUntakenUndo({ ...handling, envelope });
+    if (undo) return undo;
     return { outcome: "held", why: lookup.why, isElsewhere: true };
   }
   return planResolved({ env, work, settlements, envelope, runtime: lookup.runtime });
@@ -138,6 +141,8 @@ function planResolved(handling: ResolvedHandling): Plan {
       ? plan
       : withOwnWorkKey(plan, fingerprint);
   }
+  const undo = planUntakenUndo(handling);
+  if (undo !== undefined) return undo;
   const unawaited = planUnawaitedReply(handling, mapped.event);
   if (unawaited !== undefined) return unawaited;
   const undoesChild = command?.action === "undo" && work.instance?.phase === "completed";
@@ -148,7 +153,9 @@ function planResolved(handling: ResolvedHandling): Plan {
   // An instance that has ended uses no event, so the event's data does not matter.
   const hasEnded = work.instance !== undefined && work.instance.status !== "active";
   const refusal =
-    (isUnobserved ? refuseCancellation(work, runtime, undoesChild) : undefined) ??
+    (isUnobserved
+      ? refuseCancellation(work, runtime, undoesChild, command?.isRootUndo)
+      : undefined) ??
     (isFromParent || hasEnded
       ? undefined
       : (refuseEvent(env, work, envelope, runtime) ?? refuseMasked(env, work, envelope)));
@@ -202,7 +209,7 @@ function withOwnWorkKey({ commit, ...plan }: Plan, fingerprint: string): Plan {
 /** Plan a parent's command that has nothing to act on, because the child has ended or was never started. */
 function planUnneededCommand(
   { work, settlements, runtime: { saga } }: ResolvedHandling,
-  { action, parent }: ParentCommand,
+  { action, parent, isRootUndo }: ParentCommand,
 ): Plan | undefined {
   const { instance } = work;
   const isAwaited = parent.effectIds.length > 0;
@@ -211,7 +218,8 @@ function planUnneededCommand(
   // An awaited cancellation is not ignored, because the child's start may be a dead letter that is replayed later.
   if (instance === undefined) return isAwaited && action !== "undo" ? undefined : ignored;
   if (instance.status === "active") return undefined;
-  const isTooLate = saga === undefined || whyTooLate(saga, instance.snapshot) !== undefined;
+  const isTooLate =
+    saga === undefined || whyTooLate(saga, instance.snapshot, isRootUndo) !== undefined;
   if (action === "undo" && instance.phase === "completed" && !(isTooLate && isAwaited))
     return undefined;
   return ignored;

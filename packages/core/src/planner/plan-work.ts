@@ -161,6 +161,7 @@ function deliveryWork(
     preStartEvents: instance ? undefined : loaded.preStartEvents(lane),
     recentReceipts: loaded.recentReceipts(lane),
     ledger: instance && loaded.ledger(instance),
+    undo: instance && loaded.undo(instance),
     isUndoneAbove: instance && loaded.isUndoneAbove(instance),
     pastLetters: instance && loaded.pastLetters(instance),
     undoneStep: prepared.undoneStep,

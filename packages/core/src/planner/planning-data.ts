@@ -3,6 +3,7 @@ import type { InstanceKey, LoadedWork } from "../ports/engine-store.ts";
 import type { FirstStart } from "../ports/first-start.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { PastLetter, ReadMember } from "../ports/records.ts";
+import type { UndoFacts } from "./saga/decide-undo.ts";
 
 /** What a batch is planned with: the store's load, and further reads for the lanes that need them. */
 export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
@@ -18,6 +19,8 @@ export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
   pastLetters(key: InstanceKey): readonly PastLetter[] | undefined;
   /** For such a saga: it and its ancestors, as they were before those reads. */
   line(key: InstanceKey): readonly ReadMember[] | undefined;
+  /** Loaded only for an instance that has received an undo. */
+  undo(key: InstanceKey): UndoFacts | undefined;
 }
 
 export const NOTHING_LOADED: PlanningData = {
@@ -31,4 +34,5 @@ export const NOTHING_LOADED: PlanningData = {
   isUndoneAbove: () => false,
   pastLetters: () => undefined,
   line: () => undefined,
+  undo: () => undefined,
 };

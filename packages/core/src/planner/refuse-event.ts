@@ -1,6 +1,6 @@
 import { roundedDataOf } from "../envelope/data-text.ts";
 import type { Envelope } from "../envelope/envelope.ts";
-import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, isCancelOrUndo, START_EVENT } from "../envelope/event-names.ts";
 import { whyTooLate } from "../instances/cancel-saga.ts";
 import { DEFERRED_MAX } from "../instances/deferred-events.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
@@ -54,7 +54,7 @@ export function unusedEventRefusal(
   isFull: boolean,
 ): Refusal {
   if (instance === undefined)
-    return type === CANCEL_EVENT
+    return isCancelOrUndo(type)
       ? {
           reason: "no_instance",
           error: new Error(
@@ -93,13 +93,16 @@ export function noInstanceRefusal(machineId: string, type: string): Refusal {
  * Why a cancellation is too late for a saga with a pivot, or for a completed child; undefined if it is not.
  *
  * @param isUndo - whether a parent asks to undo a child that has completed
+ * @param isRootUndo - see `ParentCommand.isRootUndo`
  */
 export function refuseCancellation(
   { instance }: DeliveryWork,
   { saga }: MachineRuntime,
   isUndo: boolean,
+  isRootUndo = false,
 ): Refusal | undefined {
-  const why = saga && instance && (isUndo || saga.pivot) && whyTooLate(saga, instance.snapshot);
+  const why =
+    saga && instance && (isUndo || saga.pivot) && whyTooLate(saga, instance.snapshot, isRootUndo);
   return why
     ? { reason: "too_late", error: new Error(`the cancellation came too late: ${why}`) }
     : undefined;

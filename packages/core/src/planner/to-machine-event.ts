@@ -1,5 +1,10 @@
 import type { Envelope } from "../envelope/envelope.ts";
-import { defaultEventName, isReservedEventName, START_EVENT } from "../envelope/event-names.ts";
+import {
+  defaultEventName,
+  isReservedEventName,
+  START_EVENT,
+  UNDO_EVENT,
+} from "../envelope/event-names.ts";
 import { toEvent } from "../envelope/to-event.ts";
 import { readActorExtensions } from "../instances/actors/actor-extensions.ts";
 import type { MachineEvent } from "../instances/machine-events.ts";
@@ -34,13 +39,16 @@ export function toMachineEvent(
   let event: MachineEvent;
   try {
     event = { ...toEvent(envelope, isOrdinary(type, machine) ? "event" : type), type };
-    if (parentCommandOf(envelope, topic)?.action === "undo") event = { ...event, scope: "undo" };
+    const command = parentCommandOf(envelope, topic);
+    if (command?.isRootUndo) event = { ...event, scope: "root-undo" };
+    else if (command?.action === "undo") event = { ...event, scope: "undo" };
     const addressed = isDirect ? readActorExtensions(envelope) : undefined;
     if (addressed !== undefined) return { kind: "event", event: { ...event, ...addressed } };
   } catch (error) {
     return { kind: "corrupt", error };
   }
-  if (!takesEvent(machine, type)) {
+  // Only a client may ask for an undo, and producers cannot publish to a direct topic.
+  if (!(type === UNDO_EVENT ? isDirect : takesEvent(machine, type))) {
     return {
       kind: "unknown_event",
       error: new Error(`machine '${machine.machineId}' has no transition on '${type}'`),

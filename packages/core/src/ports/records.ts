@@ -396,6 +396,8 @@ export interface SagaPast extends SagaRecords {
 export interface FamilyMember extends MemberKey {
   readonly instance: InstanceRecord | undefined;
   readonly work: InstanceWork;
+  /** The time since the instance ended, by the database's clock. Absent while it runs. */
+  readonly finishedMsAgo?: number | undefined;
   /** Without the children. */
   readonly past: SagaPast | undefined;
   /** The side effects, which `past` leaves out. */

@@ -61,6 +61,12 @@ export interface SagaOptions<Input = never, KeyInput = unknown> {
    */
   readonly cancelAfterMs?: number;
   /**
+   * How long after its completion `client.undo` may compensate the saga, in milliseconds. Retention keeps a completed saga for
+   * that long. An instance keeps the value that it started with. Default: the shortest `keyLifetimeMs` of the steps that have
+   * a compensation, at most 23 hours.
+   */
+  readonly undoWithinMs?: number;
+  /**
    * Whether to publish `<saga>.<step>.completed` and `.skipped`. With `false`, the saga writes one row fewer per step.
    * It still publishes its commands, failures, compensations and end, and its history records every step. Default:
    * `true`.

@@ -8,19 +8,27 @@ import type { SagaModel } from "./saga-model.ts";
 import { findStep } from "./saga-model.ts";
 import { maySurviveFailure } from "./step-facts.ts";
 
-const variants = new WeakMap<CompiledMachine, CompiledMachine>();
+const cancelling = new WeakMap<CompiledMachine, CompiledMachine>();
+const undoing = new WeakMap<CompiledMachine, CompiledMachine>();
 
 /**
  * The machine that steps a saga after its cancellation is requested. It has the same states, but every transition that
  * would start a step or an attempt goes to compensation instead. These transitions are kept out of the stored chart, so
  * that its structure hash is unchanged and sagas that are already running can be cancelled.
+ *
+ * @param wasCompleted - whether the saga is undone after its completion, so that `onFailure` does not run
  */
-export function cancellingMachineOf(machine: CompiledMachine, saga: SagaModel): CompiledMachine {
+export function cancellingMachineOf(
+  machine: CompiledMachine,
+  saga: SagaModel,
+  wasCompleted = false,
+): CompiledMachine {
+  const variants = wasCompleted ? undoing : cancelling;
   const known = variants.get(machine);
   if (known !== undefined) return known;
   const { chart, logic, internals } = machine;
   const variant = compileChart(
-    cancellingChart(chart, saga),
+    cancellingChart(chart, saga, wasCompleted),
     {
       ...logic,
       actions: {
@@ -42,12 +50,12 @@ export function cancellingMachineOf(machine: CompiledMachine, saga: SagaModel): 
 }
 
 function recordCancellation({ context }: LogicArgs): object {
-  const { step, reason } = context.cancellation;
-  const message = `the saga was cancelled${reason === undefined ? "" : `: ${reason}`}`;
+  const { step, reason, wasCompleted } = context.cancellation;
+  const message = `the saga was ${wasCompleted ? "undone" : "cancelled"}${reason === undefined ? "" : `: ${reason}`}`;
   return { error: { step, reason: "cancelled", type: "Cancelled", message } };
 }
 
-function cancellingChart(chart: Chart, saga: SagaModel): Chart {
+function cancellingChart(chart: Chart, saga: SagaModel, wasCompleted: boolean): Chart {
   const undo = (step: string) => [`#${chart.id}.compensating.${step}`];
   const undoLatest: readonly ChartTransition[] = [
     ...saga.compensations.map(({ step }) => ({
@@ -97,14 +105,15 @@ function cancellingChart(chart: Chart, saga: SagaModel): Chart {
 
   const redirect = (state: ChartState, path: string): ChartState => {
     if (path === "failed" || path === "compensating") {
-      return { ...state, entry: [{ type: "sagaFailCancelled" }, ...(state.entry ?? [])] };
+      const own = wasCompleted ? [] : (state.entry ?? []);
+      return { ...state, entry: [{ type: "sagaFailCancelled" }, ...own] };
     }
     if (steps.some(({ retryState }) => retryState === path)) {
       const [choices = []] = Object.values(state.after ?? {});
       return { ...state, always: choices.slice(-1) };
     }
     if (path === "idle") return { ...state, always: undoLatest };
-    // A parent can undo a child that has completed.
+    // An undo also applies to a saga that has completed.
     if (path === "completed") return { always: undoLatest };
     const request = requests.find(({ waiting, paused }) => waiting === path || paused === path);
     if (request !== undefined) return redirectRequest(state, path, request);

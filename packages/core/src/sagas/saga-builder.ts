@@ -10,7 +10,6 @@ import type {
   SagaBuilder,
   SagaOptions,
 } from "./builder-types.ts";
-import { cancelAfterLogic } from "./cancel-after-option.ts";
 import { childLogic, withChildCalls } from "./child-saga.ts";
 import { checkFromContext, type FromContext } from "./conditions.ts";
 import { refuseInParallel, withContinueOn } from "./continue-on.ts";
@@ -31,6 +30,7 @@ import { checkPublishedResults, PUBLISHED_RESULTS_LOGIC } from "./published-resu
 import { type RequestDeclaration, requestStage } from "./request-stage.ts";
 import { betweenOf } from "./rounds.ts";
 import { buildSagaChart } from "./saga-chart.ts";
+import { cancelAfterLogic, checkSagaDuration } from "./saga-durations.ts";
 import { sagaLogic } from "./saga-logic.ts";
 import { betweenStepsOf } from "./saga-names.ts";
 import { checkReplyTypes, checkStageNames, compensationsOf, type SagaStage } from "./saga-stage.ts";
@@ -59,6 +59,7 @@ const SAGA_OPTIONS = [
     pauseOn: true,
     unrecognizedErrors: true,
     cancelAfterMs: true,
+    undoWithinMs: true,
     stepEvents: true,
     publishResults: true,
     defaults: true,
@@ -148,7 +149,7 @@ function createBuilder(
   inherited: Declared,
 ): object {
   const { startEvent, version, stepEvents = true, defaults = {}, input } = sagaOptions;
-  const { publishResults } = sagaOptions;
+  const { publishResults, undoWithinMs } = sagaOptions;
   checkIdentifier("saga", name);
   refuseUnknownOptions(`saga '${name}'`, sagaOptions, SAGA_OPTIONS);
   if (startEvent !== undefined) checkEventName("startEvent", startEvent);
@@ -158,6 +159,7 @@ function createBuilder(
       `stepEvents must be true or false, got ${JSON.stringify(stepEvents)}`,
     );
   checkDefaults(defaults);
+  checkSagaDuration("undoWithinMs", undoWithinMs);
   const described = describeInput(name, input);
   const policies = {
     ...pauseLogic(sagaOptions.pauseOn),
@@ -278,7 +280,16 @@ function createBuilder(
     isBuilt = true;
     const inputSchema = described.jsonSchema;
     const onFailure = failureActionsOf(declared.onFailure);
-    const own = { name, version, startEvent, stepEvents, publishResults, inputSchema, onFailure };
+    const own = {
+      name,
+      version,
+      startEvent,
+      stepEvents,
+      publishResults,
+      undoWithinMs,
+      inputSchema,
+      onFailure,
+    };
     return buildSagaChart({ ...declared, ...own });
   };
 

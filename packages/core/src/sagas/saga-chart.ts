@@ -23,10 +23,11 @@ export function buildSagaChart(saga: SagaDeclaration): JsonObject {
   const awaited = saga.stages.flatMap((stage) =>
     stage.kind === "wait" ? [stage.events, stage.rejectEvent ?? []].flat() : [],
   );
-  const { startEvent = START_EVENT, inputSchema } = saga;
+  const { startEvent = START_EVENT, inputSchema, undoWithinMs } = saga;
   const meta = {
     ...(awaited.length > 0 && { defer: [...new Set(awaited)] }),
     ...(inputSchema && { schemas: { [startEvent]: structuredClone(inputSchema) } }),
+    ...(undoWithinMs !== undefined && { undoWithinMs }),
   };
   return {
     id: saga.name,

@@ -15,4 +15,5 @@ export interface SagaDeclaration extends SagaEvents {
   readonly keys: MachineLogic["keys"];
   readonly onFailure: readonly string[];
   readonly publishResults: readonly string[] | undefined;
+  readonly undoWithinMs: number | undefined;
 }

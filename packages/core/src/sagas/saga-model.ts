@@ -35,6 +35,8 @@ export interface SagaModel {
   readonly compensations: readonly ModelCompensation[];
   /** The steps whose results the end events carry. Absent if they carry the whole context. */
   readonly publishResults?: readonly string[];
+  /** Absent unless the saga declares it. */
+  readonly undoWithinMs?: number;
 }
 
 /** A declared step. */
@@ -193,7 +195,12 @@ function readModel(chart: Chart): SagaModel | undefined {
   if (steps.length === 0 || (calls.size === 0 && !hasContext)) return undefined;
   const [startEvent] = Object.keys(states[SAGA_STATES.idle]?.on ?? {});
   const publishResults = publishedResultsOf(states[SAGA_STATES.failed]);
-  const optional = { ...(pivot && { pivot }), ...(publishResults && { publishResults }) };
+  const undoWithinMs = chart.meta?.undoWithinMs;
+  const optional = {
+    ...(pivot && { pivot }),
+    ...(publishResults && { publishResults }),
+    ...(typeof undoWithinMs === "number" && { undoWithinMs }),
+  };
   return { startEvent, steps, calls, compensations, ...optional };
 }
 

@@ -55,6 +55,16 @@ export function hasAcceptedCancellation(snapshot: unknown): boolean {
   return typeof stored?.context?.cancellation?.step === "string";
 }
 
+/** Whether a saga's cancellation comes from an undo of that saga or of its root. */
+export function hasAcceptedUndo(snapshot: unknown): boolean {
+  return Object(Object(Object(snapshot).context).cancellation).isUndo === true;
+}
+
+/** Whether a saga had completed when an undo began to compensate it. */
+export function isUndoneAfterCompletion(snapshot: unknown): boolean {
+  return Object(Object(Object(snapshot).context).cancellation).wasCompleted === true;
+}
+
 /** The reason that the engine gave if it cancelled a saga after its `cancelAfterMs`. It quotes none of the saga's data. */
 export function overdueReasonOf(snapshot: unknown): string | undefined {
   const { isOverdue, reason } = Object(Object(Object(snapshot).context).cancellation);

@@ -22,6 +22,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "client.cancel": "cancel through the client API",
   "client.send": "send an event through the client API",
   "client.start": "start through the client API",
+  "client.undo": "undo through the client API",
   "client.wake": "wake through the client API",
   erase: "erase a customer",
   "feed forget": "delete a feed",

@@ -76,6 +76,7 @@ export const HTTP_ROUTES: readonly HttpRoute[] = [
   { path: INSTANCE_PATH, methods: ["GET"], may: CLIENT_READ },
   { path: `${INSTANCE_PATH}/events`, methods: ["POST"], may: CLIENT_WRITE },
   { path: `${INSTANCE_PATH}/cancel`, methods: ["POST"], may: CLIENT_WRITE },
+  { path: `${INSTANCE_PATH}/undo`, methods: ["POST"], may: CLIENT_WRITE },
   { path: `${INSTANCE_PATH}/result`, methods: ["GET"], may: CLIENT_READ },
   { path: `${INSTANCE_PATH}/start`, methods: ["POST"], may: CLIENT_WRITE },
   { path: `${INSTANCE_PATH}/steps/[step]`, methods: ["GET"], may: CLIENT_READ },

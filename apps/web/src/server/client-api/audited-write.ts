@@ -5,7 +5,7 @@ import { REASON_MAX } from "../../lib/reason-length.ts";
 
 /** A request of the client API that changes an instance. Its payload is not audited. */
 export interface AuditedRequest {
-  readonly action: "start" | "send" | "cancel" | "wake";
+  readonly action: "start" | "send" | "cancel" | "undo" | "wake";
   readonly reason: string | undefined;
   /** The type of the event that is sent. */
   readonly event?: string;

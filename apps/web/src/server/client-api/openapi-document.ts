@@ -63,6 +63,13 @@ export function clientOpenApi(): object {
           cancelBody,
         ),
       },
+      [`${path}/undo`]: {
+        post: send(
+          "undoSaga",
+          "Undo a saga: one that has completed compensates, and one that is running is cancelled.",
+          cancelBody,
+        ),
+      },
       [`${path}/result`]: {
         get: read("getResult", "Wait until an instance has ended or is blocked.", instanceResult, [
           timeoutMs,

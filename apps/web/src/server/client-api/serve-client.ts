@@ -79,13 +79,19 @@ export const answerSend: Answer = operation("/events", async (call) => {
   return answerOf(await display.send(call.machine, call.subject, event, sending));
 });
 
+const cancelOrUndo = (action: "cancel" | "undo"): Answer =>
+  operation(`/${action}`, async (call) => {
+    const options = await bodyOf(call, cancelBody);
+    const served = withServedRequest(call, { action, reason: options.reason }, options);
+    const { display } = processClients(database().pool);
+    return answerOf(await display[action](call.machine, call.subject, served));
+  });
+
 /** `POST …/cancel` */
-export const answerCancel: Answer = operation("/cancel", async (call) => {
-  const options = await bodyOf(call, cancelBody);
-  const cancelling = withServedRequest(call, { action: "cancel", reason: options.reason }, options);
-  const { display } = processClients(database().pool);
-  return answerOf(await display.cancel(call.machine, call.subject, cancelling));
-});
+export const answerCancel: Answer = cancelOrUndo("cancel");
+
+/** `POST …/undo` */
+export const answerUndo: Answer = cancelOrUndo("undo");
 
 /** `POST …/wake` */
 export const answerWake: Answer = operation("/wake", async (call) => {
@@ -135,6 +141,7 @@ const answerWatch: Answer<Response | JsonAnswer> = operation(WATCH_PATH, streamP
 export const serveStart: Serve = forNext(answerStart);
 export const serveSend: Serve = forNext(answerSend);
 export const serveCancel: Serve = forNext(answerCancel);
+export const serveUndo: Serve = forNext(answerUndo);
 export const serveGet: Serve = forNext(answerGet);
 export const serveResult: Serve = forNext(answerResult);
 export const serveStep: Serve = forNext(answerStep);

@@ -5,6 +5,7 @@ import {
   answerSend,
   answerStart,
   answerStep,
+  answerUndo,
   answerWake,
 } from "../client-api/serve-client.ts";
 import type { ApiRequest, JsonAnswer } from "../http/api-exchange.ts";
@@ -16,7 +17,7 @@ export type DirectHandler = (request: ApiRequest) => Promise<JsonAnswer>;
 const SEGMENT = String.raw`([^/\\?#]+)`;
 const EVENTS = new RegExp(String.raw`^/api/events/${SEGMENT}(?:\?|$)`);
 const INSTANCE = new RegExp(
-  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(?:(/start|/events|/cancel|/result|/wake)|/steps/${SEGMENT})?(?:\?|$)`,
+  String.raw`^/api/v1/machines/${SEGMENT}/instances/${SEGMENT}(?:(/start|/events|/cancel|/undo|/result|/wake)|/steps/${SEGMENT})?(?:\?|$)`,
 );
 
 const INSTANCE_HANDLERS = new Map([
@@ -24,6 +25,7 @@ const INSTANCE_HANDLERS = new Map([
   ["POST/start", answerStart],
   ["POST/events", answerSend],
   ["POST/cancel", answerCancel],
+  ["POST/undo", answerUndo],
   ["GET/result", answerResult],
   ["GET/steps", answerStep],
   ["POST/wake", answerWake],

@@ -4,8 +4,10 @@ import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import type { PreparedWork } from "../../planner/plan-work.ts";
 import { NOTHING_LOADED, type PlanningData } from "../../planner/planning-data.ts";
 import { mayBeContradicted } from "../../planner/saga/contradicted-step.ts";
+import type { UndoFacts } from "../../planner/saga/decide-undo.ts";
 import { isItem } from "../../planner/saga/item-groups.ts";
 import { isUnawaitedReply } from "../../planner/saga/plan-reply.ts";
+import { isUndoRequest } from "../../planner/saga/undo-request.ts";
 import { receiptKeysOf } from "../../planner/work/dedup.ts";
 import { laneKey, laneOf } from "../../planner/work/work.ts";
 import type { InstanceKey, LaneStore, ReceiptKey } from "../../ports/engine-store.ts";
@@ -17,6 +19,7 @@ import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { readFirstStart } from "./read-first-start.ts";
 import { readLine } from "./read-line.ts";
+import { readUndoFacts } from "./read-undo-facts.ts";
 import { isUndoneAbove } from "./undone-above.ts";
 
 export interface LoadDependencies {
@@ -87,7 +90,7 @@ export async function loadUnknown(
   };
   await prepareChartsOf(deps, lanes, work);
   const late = lanesWithLedgers(prepared, work);
-  const whole = late.length === 0 ? work : await withLedgers(deps, late, work);
+  const whole = late.length === 0 ? work : await withLedgers(deps, late, work, prepared);
   const leftOut = stored
     ? prepared.filter((item) => lanesOf([item]).some((lane) => stored.isLeftOut(lane)))
     : [];
@@ -117,7 +120,7 @@ export async function load(
     if (query)
       recent.set(laneKey(lane), await deps.store.findRecentReceipts(query.scope, query.event));
   }
-  const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work);
+  const whole = await withLedgers(deps, lanesWithLedgers(prepared, work), work, prepared);
   return {
     ...whole,
     firstStart: (key) => starts.get(laneKey(key)),
@@ -125,24 +128,36 @@ export async function load(
   };
 }
 
-/** Instances whose ledger the planner needs, to judge a late reply or to stop a request after a contradicted step. */
+/** Instances whose ledger the planner needs, to judge an undo or a late reply, or to stop a request after a contradicted step. */
 function lanesWithLedgers(
   prepared: readonly PreparedWork[],
   loaded: PlanningData,
 ): readonly InstanceRecord[] {
-  return prepared.flatMap(({ work, decoded }) => {
+  return prepared.flatMap((item) => {
+    const { work, decoded } = item;
     const instance = needsInstance(work) ? loaded.instance(laneOf(work)) : undefined;
     if (instance === undefined) return [];
     const isLate = decoded?.kind === "decoded" && isUnawaitedReply(decoded.envelope, instance);
-    return isLate || (mayBeContradicted(instance) && hasRequests(instance)) ? instance : [];
+    return isLate || isUndo(item) || (mayBeContradicted(instance) && hasRequests(instance))
+      ? instance
+      : [];
   });
 }
 
+function isUndo({ work, decoded }: PreparedWork): boolean {
+  const type = decoded?.kind === "decoded" ? decoded.envelope.type : undefined;
+  return work.kind === "delivery" && isUndoRequest(type, work.delivery.topic);
+}
+
 async function withLedgers(
-  { store }: LoadDependencies,
+  deps: LoadDependencies,
   lanes: readonly InstanceRecord[],
   loaded: PlanningData,
+  prepared: readonly PreparedWork[],
 ): Promise<PlanningData> {
+  const { store } = deps;
+  const undone = new Set(lanesOf(prepared.filter(isUndo)).map(laneKey));
+  const undos = new Map<string, UndoFacts>();
   const ledgers = new Map<string, readonly LedgerEntry[] | undefined>();
   const undoneAbove = new Set<string>();
   const letters = new Map<string, readonly PastLetter[] | undefined>();
@@ -157,11 +172,14 @@ async function withLedgers(
     ledgers.set(laneKey(lane), await store.findLedger(lane));
     letters.set(laneKey(lane), await store.findPastLetters(lane));
     if (await isUndoneAbove(store, lane)) undoneAbove.add(laneKey(lane));
+    if (undone.has(laneKey(lane)))
+      undos.set(laneKey(lane), await readUndoFacts(deps, lane, line, ledgers.get(laneKey(lane))));
   }
   return {
     ...loaded,
     ledger: (key) => ledgers.get(laneKey(key)),
     isUndoneAbove: (key) => undoneAbove.has(laneKey(key)),
+    undo: (key) => undos.get(laneKey(key)),
     line: (key) => lines.get(laneKey(key)),
     pastLetters: (key) => letters.get(laneKey(key)),
   };

@@ -1,6 +1,6 @@
 import type { LaneStore } from "../../ports/engine-store.ts";
 import { parentKeyOf } from "../../ports/family-members.ts";
-import type { ReadMember } from "../../ports/records.ts";
+import type { FamilyMember } from "../../ports/records.ts";
 import type { MemberKey } from "../../ports/step-commit.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { MemberKey } from "../../ports/step-commit.ts";
 export async function readLine(
   store: Pick<LaneStore, "findMembers">,
   { machineId, subject, callKey }: MemberKey,
-): Promise<readonly ReadMember[]> {
+): Promise<readonly FamilyMember[]> {
   const members = await store.findMembers([{ machineId, subject, callKey }]);
   const instance = members[0]?.instance;
   const parent = instance && parentKeyOf(instance);

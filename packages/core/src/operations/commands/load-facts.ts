@@ -1,4 +1,5 @@
 import { parseChart } from "../../charts/parse-chart.ts";
+import { UNDO_EVENT } from "../../envelope/event-names.ts";
 import { sagaLedgerOf } from "../../ledger/entries/saga-ledger.ts";
 import { versionOf } from "../../planner/machines/machine-runtime.ts";
 import { laneKey } from "../../planner/work/work.ts";
@@ -70,7 +71,7 @@ export async function loadFacts(
 
 /**
  * The instance that a dead letter is about and, for a child that may never have started, its parent. An event has neither,
- * unless its resolution may set a saga's timeout again.
+ * unless it is an undo, or its resolution may set a saga's timeout again.
  */
 function familyOfLetter(
   { keys, env }: OperationDependencies,
@@ -79,6 +80,7 @@ function familyOfLetter(
 ): readonly [own?: InstanceKey, parent?: MemberKey] {
   if (letter === undefined) return [];
   if (letter.source === "effect" || letter.source === "state") return [keyOfOwner(letter)];
+  if (kind === "replay" && letter.eventType === UNDO_EVENT) return [keyOfOwner(letter)];
   const command = parentCommandIn(letter, keys);
   if (command) return [keyOfOwner(letter), command.parentKey];
   if (kind !== "resolve" || !isOfFailedStep(letter)) return [];

@@ -2,6 +2,7 @@ import type { Chart } from "../../charts/chart.ts";
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
+import { type UndoFacts, undoMemberOf } from "../../planner/saga/decide-undo.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
 
@@ -59,4 +60,20 @@ export function callsOf(member: Member | undefined): readonly PastCall[] {
 /** The instance whose dead letter this is. */
 export function keyOfOwner({ consumer: machineId, subject }: LetterRecord): InstanceKey {
   return { machineId, subject };
+}
+
+/** The facts that decide an undo of the command's own instance; undefined if it does not exist. */
+export function undoFactsOf(facts: RepairFacts, key: InstanceKey): UndoFacts | undefined {
+  const own = facts.member(key);
+  if (own?.instance === undefined) return undefined;
+  return {
+    ...undoMemberOf(own.instance, own.lookup),
+    ledger: own.read?.ledger ?? [],
+    finishedMsAgo: own.finishedMsAgo ?? 0,
+    root: facts.members[0] === own ? undefined : facts.members[0],
+    descendant(child) {
+      const member = facts.member(child);
+      return member?.instance && undoMemberOf(member.instance, member.lookup);
+    },
+  };
 }

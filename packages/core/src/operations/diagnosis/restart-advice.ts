@@ -1,4 +1,4 @@
-import { CANCEL_EVENT, defaultEventName } from "../../envelope/event-names.ts";
+import { defaultEventName, isCancelOrUndo } from "../../envelope/event-names.ts";
 import { refusalOf } from "../../ledger/entries/stored-refusal.ts";
 import { leavesOf } from "../../ledger/ledger-standing.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
@@ -94,7 +94,7 @@ export function allowsRestart(
   const { subject, chart, ledger = [] } = instance;
   const saga = sagaModelOf(chart);
   const isCancelled = facts.events.some(
-    (event) => event.subject === subject && defaultEventName(event.type) === CANCEL_EVENT,
+    (event) => event.subject === subject && isCancelOrUndo(defaultEventName(event.type)),
   );
   if (saga === undefined || isCancelled || ledger.some(({ isPending }) => isPending)) return false;
   const known = [...facts.instances, ...(facts.consumers ?? [])];

@@ -88,7 +88,7 @@ async function planKindOfAction(
     case "compensate":
       return now(() => planCompensate({ ...situation, action }));
     case "undo":
-      return now(() => planUndo({ ...situation, action }));
+      return now(() => planUndo({ ...situation, action }, facts));
     case "rewind": {
       const step = await loadStep(deps, situation, action.revision);
       return now(() => planRewind({ ...situation, action }, step, facts));

@@ -7,7 +7,7 @@ import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { standingOf } from "../../ledger/ledger-standing.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
-import { takesEvent } from "../../planner/machines/machine-runtime.ts";
+import { type MachineRuntime, takesEvent } from "../../planner/machines/machine-runtime.ts";
 import { endsInRefusal } from "../../ports/ending-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { OpenCall } from "../../ports/records.ts";
@@ -34,7 +34,7 @@ export function planCompensate(situation: ActionContext<CompensateAction>): Inst
 }
 
 function cancelFindings(situation: ActionContext): readonly Finding[] {
-  const { lookup, instance, read } = situation;
+  const { lookup, instance } = situation;
   if (lookup.kind === "missing" || instance.status !== "active") return [];
   const { runtime } = lookup;
   const { saga } = runtime;
@@ -53,12 +53,23 @@ function cancelFindings(situation: ActionContext): readonly Finding[] {
         `it is too late: ${tooLate}; handle the cancellation outside the saga, for example as a return`,
       ),
     ];
-  const pivot = saga.pivot && progressOf(saga.pivot, instance).isAtStep ? saga.pivot : undefined;
   if (instance.phase === "compensating" || isCancelling(runtime.compiled, instance.snapshot)) {
     const state = instance.phase === "compensating" ? "compensating" : "being cancelled";
-    const advice = pivot ? `; ${ABANDON_ADVICE}` : "";
+    const advice =
+      saga.pivot && progressOf(saga.pivot, instance).isAtStep ? `; ${ABANDON_ADVICE}` : "";
     return [finding("Saga", "refusal", `the saga is already ${state}${advice}`)];
   }
+  return compensationFindings(situation, runtime, saga);
+}
+
+/** What a saga will compensate, and what it will leave, once it has accepted a cancellation or an undo. */
+export function compensationFindings(
+  situation: ActionContext,
+  runtime: MachineRuntime,
+  saga: SagaModel,
+): readonly Finding[] {
+  const { instance, read } = situation;
+  const pivot = saga.pivot && progressOf(saga.pivot, instance).isAtStep ? saga.pivot : undefined;
   const ledger = (read?.ledger ?? []).map(
     (entry): LedgerEntry => (isCleared(read, entry) ? { ...entry, state: "undone" } : entry),
   );
@@ -131,7 +142,7 @@ function keptFinding(step: string): Finding {
 function sagaFindings(
   saga: SagaModel,
   ledger: readonly LedgerEntry[],
-  { instance, work, read }: ActionContext,
+  { instance, work, read, action }: ActionContext,
   endings: ReadonlyMap<string, PredictedEnding>,
 ): readonly Finding[] {
   const open = work.calls.filter(({ kind }) => kind === "invoke");
@@ -183,7 +194,10 @@ function sagaFindings(
     ...saga.steps
       .filter(
         ({ name, child, compensation }) =>
-          child && compensation && (isRunning(name) || applied.some(({ step }) => step === name)),
+          action.kind !== "undo" &&
+          child &&
+          compensation &&
+          (isRunning(name) || applied.some(({ step }) => step === name)),
       )
       .map(({ child }) =>
         finding(
@@ -193,7 +207,7 @@ function sagaFindings(
         ),
       ),
     ...leftovers,
-    ...(decisive === undefined
+    ...(decisive === undefined || action.kind === "undo"
       ? []
       : [
           finding(

@@ -55,8 +55,17 @@ export function planEvent(
   event: MachineEvent,
   findings: readonly Finding[],
 ): InstancePlan {
+  return planCheckedEvent(situation, event, [...runningFindings(situation), ...findings]);
+}
+
+/** Like {@link planEvent}, for an event that does not need an active instance. The findings are all of its checks. */
+export function planCheckedEvent(
+  situation: ActionContext,
+  event: MachineEvent,
+  findings: readonly Finding[],
+): InstancePlan {
   const { env, command, instance, lookup } = situation;
-  const report = reportOf(situation, [...runningFindings(situation), ...findings]);
+  const report = reportOf(situation, findings);
   if (report.refusals.length > 0 || lookup.kind === "missing") return refusedPlan(command, report);
   const { runtime } = lookup;
   const { type, payload } = event;

@@ -12,7 +12,7 @@ import {
 } from "../../ports/saga-work-keys.ts";
 import { instanceKeyOf, MISSING_KEY } from "../../projects/instance-key.ts";
 import { checkTarget, roleFindings } from "../commands/check-target.ts";
-import { keyOfOwner } from "../commands/repair-facts.ts";
+import { keyOfOwner, undoFactsOf } from "../commands/repair-facts.ts";
 import { finding } from "../findings.ts";
 import type { CheckedTarget } from "../instances/action-context.ts";
 import type { CommandPlan } from "../instances/instance-report.ts";
@@ -161,6 +161,8 @@ async function planReplay(
 interface ReplayDependencies
   extends Pick<Planning, "env" | "keys" | "routes" | "project" | "prepareCharts"> {
   readonly lanes: Omit<Planning["lanes"], "findKeyCalls">;
+  /** Only the replay of an undo needs them. */
+  readonly facts?: Planning["facts"];
 }
 
 /** Plan the replay of the envelope that a dead letter stores. Nothing is written. */
@@ -216,10 +218,12 @@ export async function planStoredReplay(
   const { keys } = deps;
   const event = target.kind === "machine" ? target.event : undefined;
   const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
+  const undo = deps.facts && undoFactsOf(deps.facts, key);
   const stored = {
     instance,
     receipt,
     firstStart,
+    undo,
     keyTag: loaded.keyTag(key),
     preStartEvents: loaded.preStartEvents(key),
   };

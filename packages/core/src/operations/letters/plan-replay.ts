@@ -8,6 +8,7 @@ import { versionOf } from "../../planner/machines/machine-runtime.ts";
 import type { Plan } from "../../planner/plan.ts";
 import { planDelivery } from "../../planner/plan-delivery.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
+import type { UndoFacts } from "../../planner/saga/decide-undo.ts";
 import type { DecodedEnvelope, Dedup } from "../../planner/work/delivery-work.ts";
 import type { FirstStart } from "../../ports/first-start.ts";
 import type { PreStartEvent } from "../../ports/kept-events.ts";
@@ -48,6 +49,8 @@ export interface EnvelopeReplay {
   readonly instance: InstanceRecord | undefined;
   readonly receipt: StoredReceipt | undefined;
   readonly firstStart?: FirstStart | undefined;
+  /** See `PlanningData.undo`. */
+  readonly undo?: UndoFacts | undefined;
   readonly dedup: Dedup;
   /** See `LoadedWork.keyTag`. */
   readonly keyTag?: string | undefined;
@@ -124,6 +127,7 @@ function prepareStep(
       instance: replay.instance,
       receipt: replay.receipt,
       firstStart: replay.firstStart,
+      undo: replay.undo,
       dedup: replay.dedup,
       keyTag: replay.keyTag,
       preStartEvents: replay.preStartEvents,

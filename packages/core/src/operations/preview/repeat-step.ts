@@ -112,6 +112,7 @@ function repeatDelivery(
       delivery,
       instance,
       preStartEvents,
+      undo: "accepted",
       receipt: undefined,
       dedup: { kind: "never" },
       attemptsMax: 1,

@@ -3,7 +3,7 @@ import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { isDeferred } from "../../charts/deferrals.ts";
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
 import { matchesEvent } from "../../charts/matches-event.ts";
-import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
+import { CANCEL_EVENT, isCancelOrUndo, START_EVENT } from "../../envelope/event-names.ts";
 import { hasOpenCall, hasTimer } from "../../instances/active-work.ts";
 import { snapshotContext } from "../../instances/context-diff.ts";
 import { DEFERRED_MAX, deferredEventsOf } from "../../instances/deferred-events.ts";
@@ -33,7 +33,7 @@ export function responseOf(
 ): ChartResponse {
   const { type } = event;
   // XState ignores an actor's event that no state takes, and a saga ignores a cancellation only if it is compensating anyway.
-  if (event.address !== undefined || (type === CANCEL_EVENT && sagaOfMachine(machine)))
+  if (event.address !== undefined || (isCancelOrUndo(type) && sagaOfMachine(machine)))
     return "takes";
   if (before === undefined && (type === START_EVENT || type === machine.logic.startEvent))
     return "takes";
@@ -56,7 +56,7 @@ export function chartFactsOf(
 ): ChartFacts {
   const isRunning = before?.status === "active";
   const outlook = isRunning ? eventOutlookOf(machine.chart, before.states, type) : undefined;
-  const isCancellation = type === CANCEL_EVENT;
+  const isCancellation = isCancelOrUndo(type);
   const hasData = isJsonObject(payload) ? Object.keys(payload).length > 0 : payload !== undefined;
   return {
     instance: before === undefined ? "missing" : isRunning ? "running" : "ended",

@@ -1,4 +1,9 @@
-import { CANCEL_EVENT, START_EVENT } from "../../envelope/event-names.ts";
+import {
+  CANCEL_EVENT,
+  isCancelOrUndo,
+  START_EVENT,
+  UNDO_EVENT,
+} from "../../envelope/event-names.ts";
 import { hasSenderId } from "../../envelope/generated-id.ts";
 import { identityDigestOf } from "../../inbox/fingerprint.ts";
 import type { ReceiptResult } from "../../inbox/receipt.ts";
@@ -69,7 +74,9 @@ export function planEvent(
   const cause = causeOf(handling, sent);
   const missedWait = instance && findMissedWait(runtime, instance, sent.type);
   const isOffered = instance
-    ? (instance.status === "active" && !missedWait) || command !== undefined
+    ? (instance.status === "active" && !missedWait) ||
+      command !== undefined ||
+      sent.type === UNDO_EVENT
     : mayCreateInstance(handling);
   // The engine writes a parent's cancellation, so a route's schema does not apply to it.
   const hasSchema =
@@ -119,7 +126,7 @@ function planUntaken(arrival: Arrival, response: ChartResponse): Plan {
   // when it expires.
   const mayBeLate = facts.instance === "ended" || (!instance && hasId && !mayKeep);
   const isOptedOut =
-    event.type !== CANCEL_EVENT &&
+    !isCancelOrUndo(event.type) &&
     ((mayBeLate && runtime.definition.afterEnd === "ignore") ||
       (facts.isEarly && env.ignoresEarly?.(delivery.sink, delivery.topic, envelope.type) === true));
   const isRepeat = original !== undefined;

@@ -1,4 +1,4 @@
-import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import { isCancelOrUndo } from "../../envelope/event-names.ts";
 import { DEFAULT_RECEIPT_TTL_MS, type Receipt } from "../../inbox/receipt.ts";
 import { deferredEventsOf, withDeferred } from "../../instances/deferred-events.ts";
 import type { StepResult } from "../../instances/step-result.ts";
@@ -106,7 +106,7 @@ export function planPreStartExpiry(
   const ignoresLate =
     lookup.kind === "found" &&
     lookup.runtime.definition.afterEnd === "ignore" &&
-    event !== CANCEL_EVENT;
+    !isCancelOrUndo(event);
   if (!plan.commit || lookup.kind === "missing") return plan;
   if (!ignoresLate) return withReportReceipt(env, lookup.runtime, plan, found.receipt);
   const deadLetters = plan.commit.deadLetters.map((one) => ({ ...one, resolution: NEVER_STARTED }));

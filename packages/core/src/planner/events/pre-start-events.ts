@@ -3,7 +3,7 @@
 
 import type { CompiledMachine } from "../../charts/compile-chart.ts";
 import { eventOutlookOf } from "../../charts/event-outlook.ts";
-import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import { isCancelOrUndo } from "../../envelope/event-names.ts";
 import type { Receipt } from "../../inbox/receipt.ts";
 import {
   deferredEventsOf,
@@ -68,7 +68,7 @@ function receive(
 ): StepResult {
   const event = withoutMarks(kept);
   const isRunning = before.status === "active";
-  if (event.type === CANCEL_EVENT && phaseOf(before) === "compensated") return before;
+  if (isCancelOrUndo(event.type) && phaseOf(before) === "compensated") return before;
   let step: StepResult;
   try {
     step = stepInstance(machine, before.snapshot, event);

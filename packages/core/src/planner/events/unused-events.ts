@@ -3,7 +3,7 @@ import { wireOf } from "../../dead-letters/build-letter.ts";
 import { toErrorRecord } from "../../dead-letters/capture.ts";
 import { envelopeWorkKey } from "../../dead-letters/envelope-work-key.ts";
 import type { DeadLetterReason, ErrorRecord, NewDeadLetter } from "../../dead-letters/letter.ts";
-import { CANCEL_EVENT, UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
+import { isCancelOrUndo, UNUSED_EVENT_SOURCE } from "../../envelope/event-names.ts";
 import { maskKeptErrors } from "../../instances/actors/error-masks.ts";
 import { deferredEventsOf, withoutMarks } from "../../instances/deferred-events.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
@@ -69,7 +69,7 @@ export function unusedEventLetters(
     const copy = texts.slice(0, index).filter((text) => text === texts[index]).length;
     return eventLetter(env, runtime, position, event, {
       identity: `${copy}${texts[index]}`,
-      reason: event.type === CANCEL_EVENT && status !== "active" ? "too_late" : "unused_event",
+      reason: isCancelOrUndo(event.type) && status !== "active" ? "too_late" : "unused_event",
       error: unusedError(`event '${event.type}' was kept and never used: ${why}`),
     });
   });

@@ -9,7 +9,7 @@ import {
   type PlannedTimer,
   type StepResult,
 } from "../../instances/step-result.ts";
-import { TIME_UNITS } from "../../kernel/time-units.ts";
+import { exactDurationText } from "../../kernel/time-units.ts";
 import { CANCEL_AFTER_TIMER } from "../../ports/cancel-after.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { runOf, type SagaRun } from "../../ports/saga-snapshot.ts";
@@ -101,8 +101,6 @@ function withoutCancelAfter({ cancelAfterMs: _lapsed, ...run }: SagaRun): SagaRu
 }
 
 function cancellationAfter(ms: number): MachineEvent {
-  const [unit, unitMs] = TIME_UNITS.find(([, length]) => ms % length === 0) ?? ["millisecond", 1];
-  const count = ms / unitMs;
-  const reason = `it did not finish within ${count} ${unit}${count === 1 ? "" : "s"} (cancelAfterMs)`;
+  const reason = `it did not finish within ${exactDurationText(ms)} (cancelAfterMs)`;
   return { type: CANCEL_EVENT, payload: { reason }, scope: "overdue" };
 }

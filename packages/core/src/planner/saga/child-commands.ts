@@ -20,6 +20,8 @@ const PARENT_SUBJECT = "parentsubject";
 export interface ParentCommand {
   readonly action: "start" | "cancel" | "undo";
   readonly parent: ParentLink;
+  /** Set if the parent is being undone by `client.undo` or an operator, so that the child ends as an undone saga too. */
+  readonly isRootUndo?: true;
 }
 
 /** What caused a command. */
@@ -33,7 +35,7 @@ export type CommandCause = Pick<EffectWrite, "causeEventId" | "causeDepth"> & {
 export function childCommand(
   env: { readonly clock: Clock; readonly newId: () => string },
   child: InstanceKey,
-  { action, parent: { machineId, subject, ...call } }: ParentCommand,
+  { action, isRootUndo, parent: { machineId, subject, ...call } }: ParentCommand,
   cause: CommandCause,
   input?: JsonValue,
 ): EventWrite {
@@ -41,7 +43,7 @@ export function childCommand(
     id: env.newId(),
     type: action === "start" ? START_EVENT : CANCEL_EVENT,
     data: action === "start" ? input : { reason: `requested by its parent '${machineId}'` },
-    details: JSON.stringify({ action, ...call }),
+    details: JSON.stringify({ action, isRootUndo, ...call }),
   });
 }
 
@@ -94,7 +96,8 @@ export function parentCommandOf(
   const details = extensions[DETAILS];
   if (typeof details !== "string" || machineOfTopic(topic) === undefined) return undefined;
   try {
-    const { action, ref, effectIds, distrustsErrors, pausesOnBugs } = JSON.parse(details);
+    const { action, isRootUndo, ref, effectIds, distrustsErrors, pausesOnBugs } =
+      JSON.parse(details);
     const parent = {
       machineId: source.replace(/^xsm\//, ""),
       subject: String(extensions[PARENT_SUBJECT]),
@@ -103,7 +106,11 @@ export function parentCommandOf(
       ...(distrustsErrors === true && { distrustsErrors: true as const }),
       ...(pausesOnBugs === true && { pausesOnBugs: true as const }),
     };
-    return { action, parent: { ...parent, ref, effectIds: [...effectIds], ...policy } };
+    return {
+      action,
+      parent: { ...parent, ref, effectIds: [...effectIds], ...policy },
+      ...(isRootUndo === true && { isRootUndo }),
+    };
   } catch {
     return undefined;
   }

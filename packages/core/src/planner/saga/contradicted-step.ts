@@ -6,7 +6,6 @@ import { joinSteps, type StepResult } from "../../instances/step-result.ts";
 import { findContradicted } from "../../ledger/ledger-standing.ts";
 import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
-import { parentOf } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
 import { ownUndoOf, reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
@@ -19,11 +18,8 @@ import type { PlanEnvironment } from "../plan-environment.ts";
 
 /** Whether the plan of a saga's next transition needs its ledger. */
 export function mayBeContradicted({ phase, snapshot }: InstanceRecord): boolean {
-  // A parent can still undo a child that has completed.
-  const mayGoOn =
-    phase === "running" ||
-    phase === "compensating" ||
-    (phase === "completed" && parentOf(snapshot) !== undefined);
+  // A saga that has completed can still be undone.
+  const mayGoOn = phase === "running" || phase === "compensating" || phase === "completed";
   return mayGoOn && reliesOnOperator(runOf(snapshot));
 }
 

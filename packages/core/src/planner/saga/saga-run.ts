@@ -1,4 +1,4 @@
-import { CANCEL_EVENT } from "../../envelope/event-names.ts";
+import { isCancelOrUndo } from "../../envelope/event-names.ts";
 import type { MachineEvent } from "../../instances/machine-events.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
@@ -29,7 +29,7 @@ export function runOfStep(
   if (instance === undefined || carried !== undefined) {
     const hasRequests = saga.steps.some(({ kind }) => kind === "request");
     const origin = hasRequests && { origin: stored?.origin ?? cause.id };
-    const cancellationId = preStartEvents.find(({ type }) => type === CANCEL_EVENT)?.envelopeId;
+    const cancellationId = preStartEvents.find(({ type }) => isCancelOrUndo(type))?.envelopeId;
     return {
       ...(cancellationId && { cancellationId }),
       number: revision,
@@ -45,7 +45,7 @@ export function runOfStep(
     (step) => step.kind === "request" && instance.states.some((one) => one === step.request.paused),
   );
   if (resent && cause.event === RESEND_EVENT) return { ...stored, revision, retried: resent.name };
-  const isCancellation = cause.kind === "event" && cause.event === CANCEL_EVENT;
+  const isCancellation = cause.kind === "event" && isCancelOrUndo(cause.event);
   return { ...(isCancellation && { cancellationId: cause.id }), ...stored, revision };
 }
 

@@ -8,6 +8,7 @@ import type { PreStartEvent } from "../../ports/kept-events.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { DeliveryRecord, InstanceRecord, PastLetter } from "../../ports/records.ts";
 import type { Settlement } from "../../ports/step-commit.ts";
+import type { UndoFacts } from "../saga/decide-undo.ts";
 
 /** A delivery's envelope, or the error from decoding it. */
 export type DecodedEnvelope =
@@ -55,6 +56,8 @@ export interface DeliveryWork {
   readonly isReplay?: boolean;
   /** See `PlanningData.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
+  /** See `PlanningData.undo`. The history preview passes `accepted`, because it repeats only an undo that was. */
+  readonly undo?: UndoFacts | "accepted" | undefined;
   /** See `PlanningData.isUndoneAbove`. */
   readonly isUndoneAbove?: boolean | undefined;
   /** See `PlanningData.pastLetters`. */

@@ -12,7 +12,7 @@ import {
 } from "../../client/client-store.ts";
 import { UnknownMachineError } from "../../client/errors.ts";
 import { createStoreClient } from "../../client/store-client.ts";
-import { CANCEL_EVENT, defaultEventName, START_EVENT } from "../../envelope/event-names.ts";
+import { defaultEventName, isCancelOrUndo, START_EVENT } from "../../envelope/event-names.ts";
 import { createIdMinter } from "../../kernel/ids.ts";
 import { isLimitQueue, isWithdrawn } from "../../ports/call-limits.ts";
 import { awaitedChildOf } from "../../ports/child-calls.ts";
@@ -77,7 +77,7 @@ function memoryClientStore(engine: DrivenEngine): ClientStore {
     db.deliveries.rows().filter((row) => row.sink === machineId && row.subject === subject);
   const pendingEvents = (key: InstanceKey): number => deliveriesOf(key).length;
   const awaitsCancellation = (key: InstanceKey): boolean =>
-    deliveriesOf(key).some(({ type }) => defaultEventName(type) === CANCEL_EVENT);
+    deliveriesOf(key).some(({ type }) => isCancelOrUndo(defaultEventName(type)));
   const openLetters = (key: InstanceKey) =>
     db.letters.rows().filter((row) => isOf(key)(row) && row.resolvedAtMs === undefined);
   const instanceOf = async (key: InstanceKey) => (await lanes.load([key], [])).instance(key);

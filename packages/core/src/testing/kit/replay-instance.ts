@@ -176,10 +176,9 @@ function repeatCommand(
     return request && resendStep({ compiled }, { snapshot }, request);
   }
   const { kind, reason } = database.commands.get(causeId) ?? {};
-  if (kind !== "compensate") return undefined;
+  if (kind !== "compensate" && kind !== "undo") return undefined;
   const payload: JsonObject = reason === undefined ? {} : { reason };
-  if (event !== ABANDON_EVENT)
-    return stepInstance(compiled, snapshot, { type: CANCEL_EVENT, payload });
+  if (event !== ABANDON_EVENT) return stepInstance(compiled, snapshot, { type: event, payload });
   const pivot = sagaModelOf(compiled.chart)?.pivot;
   return abandonStep(compiled, snapshot, payload, pivot?.kind === "call" ? pivot.name : undefined);
 }

@@ -4,6 +4,7 @@ import { LOOKUP_PREFIX, stepOfCompensation } from "../../../sagas/saga-names.ts"
 import type { MemoryDatabase } from "../memory-database.ts";
 import { findWork } from "../operations/find-work.ts";
 import type { EffectRow } from "../rows.ts";
+import { keyOf } from "../table.ts";
 import { loadWork } from "./load-work.ts";
 import { findOwnPast, toPastCall } from "./read-ledger.ts";
 
@@ -11,7 +12,9 @@ import { findOwnPast, toPastCall } from "./read-ledger.ts";
 export function findMember(db: MemoryDatabase, project: string, key: MemberKey): FamilyMember {
   const instance = loadWork(db, [key], []).instance(key);
   const work = findWork(db, project, key);
-  const member = { ...key, instance, work, version: versionOf(db, key) };
+  const finishedAtMs = db.instances.get(keyOf(key.machineId, key.subject))?.finishedAtMs;
+  const finishedMsAgo = finishedAtMs === undefined ? undefined : db.nowMs() - finishedAtMs;
+  const member = { ...key, instance, work, finishedMsAgo, version: versionOf(db, key) };
   if (key.callKey !== undefined) {
     const calls = work.calls.filter(({ idempotencyKey }) => idempotencyKey === key.callKey);
     return { ...member, work: { calls, timers: [], letters: [] }, past: undefined, actions: [] };

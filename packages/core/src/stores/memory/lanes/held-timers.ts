@@ -1,4 +1,4 @@
-import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
+import { defaultEventName, isCancelOrUndo } from "../../../envelope/event-names.ts";
 import type { HeldTimers } from "../../../ports/intake-store.ts";
 import { KEPT_TIMER_EVENT } from "../../../ports/kept-events.ts";
 import type { MemoryDatabase } from "../memory-database.ts";
@@ -24,7 +24,7 @@ export function passHeldTimers(db: MemoryDatabase, held: readonly HeldTimers[]):
     );
     const times = ahead.filter((timer) => isHeld(db, timer, held)).map(({ dueAtMs }) => dueAtMs);
     const event = db.subscriptions.get(keyOf(topic, type, sink))?.event ?? defaultEventName(type);
-    const passes = event === CANCEL_EVENT || ahead.every((one) => one.event === KEPT_TIMER_EVENT);
+    const passes = isCancelOrUndo(event) || ahead.every((one) => one.event === KEPT_TIMER_EVENT);
     if (kind === "queue" && passes && times.length > 0)
       db.deliveries.put(keyOf(row.id), { ...row, storedAtMs: Math.min(...times) - 1 });
   }

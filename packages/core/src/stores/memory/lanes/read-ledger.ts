@@ -1,7 +1,7 @@
 import { parseChart } from "../../../charts/parse-chart.ts";
 import type { SagaReading } from "../../../client/client-store.ts";
 import { WAITING_EVENT_SUFFIX } from "../../../dead-letters/envelope-work-key.ts";
-import { CANCEL_EVENT, defaultEventName } from "../../../envelope/event-names.ts";
+import { defaultEventName, isCancelOrUndo } from "../../../envelope/event-names.ts";
 import { readJson } from "../../../kernel/read-json.ts";
 import { type SagaLedger, sagaLedgerOf } from "../../../ledger/entries/saga-ledger.ts";
 import { awaitedChildOf } from "../../../ports/child-calls.ts";
@@ -57,7 +57,7 @@ export function readLedger(
 export function findOwnPast(db: MemoryDatabase, key: InstanceKey): SagaPast {
   const isCancelRequested = db.events
     .rows()
-    .some((row) => row.subject === key.subject && defaultEventName(row.type) === CANCEL_EVENT);
+    .some((row) => row.subject === key.subject && isCancelOrUndo(defaultEventName(row.type)));
   return { ...findSagaRecords(db, key), isCancelRequested };
 }
 

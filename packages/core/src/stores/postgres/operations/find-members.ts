@@ -36,7 +36,8 @@ const FIND_MEMBERS = `
          CASE WHEN ${isReferringSql("i.snapshot")} THEN i.snapshot::text END AS stored,
          ${WORK} AS work, ${MEMBER_VERSION} AS version, CASE WHEN k.call_key IS NULL THEN ${SAGA_RECORDS} END AS records,
          CASE WHEN k.call_key IS NULL THEN (SELECT json_agg(r) FROM (${ACTIONS}) r) END AS actions,
-         k.call_key IS NULL AND ${IS_CANCEL_REQUESTED} AS is_cancel_requested
+         k.call_key IS NULL AND ${IS_CANCEL_REQUESTED} AS is_cancel_requested,
+         (extract(epoch FROM clock_timestamp() - i.finished_at) * 1000)::float8 AS finished_ms_ago
   FROM ${MEMBER_KEYS} LEFT JOIN LATERAL (
     SELECT * FROM sagascope.instance WHERE machine_id = k.machine_id AND subject = k.subject LIMIT 1) i ON true
   ORDER BY k.at`;
@@ -50,6 +51,7 @@ interface Row {
   readonly work: WorkRow;
   readonly actions: readonly PastCallRow[] | null;
   readonly is_cancel_requested: boolean;
+  readonly finished_ms_ago: number | null;
 }
 
 export function memberKeyValues(keys: readonly MemberKey[]): readonly (string | null)[][] {
@@ -74,6 +76,7 @@ export async function findMembers(
     ...(keys[at] as MemberKey),
     instance: row.instance ?? undefined,
     work: toWork(row.work),
+    finishedMsAgo: row.finished_ms_ago ?? undefined,
     past: row.records
       ? { ...toSagaRecords(row.records), isCancelRequested: row.is_cancel_requested }
       : undefined,

@@ -1,5 +1,5 @@
 import { WAITING_EVENT_SUFFIX } from "../../../dead-letters/envelope-work-key.ts";
-import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
+import { CANCEL_EVENT, UNDO_EVENT } from "../../../envelope/event-names.ts";
 import type { JsonObject } from "../../../kernel/json.ts";
 import { readJson } from "../../../kernel/read-json.ts";
 import type { InstanceKey } from "../../../ports/engine-store.ts";
@@ -100,13 +100,14 @@ export const SAGA_RECORDS = `json_build_object(
   'letters', (SELECT coalesce(json_agg(r), '[]') FROM (${LETTERS}) r))`;
 
 /** In two parts, because the console takes any name after `sagascope.` for a table when it restricts a statement to a role. */
-const CANCEL_TYPE = `('${CANCEL_EVENT.replace(".", "' || '.")}')`;
+const typeSql = (type: string): string => `('${type.replace(".", "' || '.")}')`;
+const CANCEL_TYPE = typeSql(CANCEL_EVENT);
 
 /**
- * Whether event `e` is a cancellation. A compensating or failed saga ignores a cancellation, so the event is the only
+ * Whether event `e` is a cancellation or an undo. A compensating or failed saga ignores a cancellation, so the event is the only
  * record of it.
  */
-export const IS_CANCELLATION = `(e.type = ${CANCEL_TYPE} OR e.type LIKE 'xsm.%.' || ${CANCEL_TYPE})`;
+export const IS_CANCELLATION = `(e.type IN (${CANCEL_TYPE}, ${typeSql(UNDO_EVENT)}) OR e.type LIKE 'xsm.%.' || ${CANCEL_TYPE})`;
 
 /** Whether a row `i` of `sagascope.instance` was asked to cancel. */
 export const IS_CANCEL_REQUESTED = `EXISTS (

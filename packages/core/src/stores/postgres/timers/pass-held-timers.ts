@@ -1,4 +1,4 @@
-import { CANCEL_EVENT } from "../../../envelope/event-names.ts";
+import { CANCEL_EVENT, UNDO_EVENT } from "../../../envelope/event-names.ts";
 import type { HeldTimers } from "../../../ports/intake-store.ts";
 import { NOW } from "../now.ts";
 import type { Sql } from "../sql.ts";
@@ -11,7 +11,7 @@ const IS_HELD = `t.project = $1 AND t.due_at <= ${NOW} AND ${isHeldSql("t", "$2:
 const IS_CANCELLATION = `(
   SELECT coalesce(
     (SELECT r.event FROM sagascope.subscription r WHERE r.topic = d.topic AND r.type = e.type AND r.sink = d.sink),
-    regexp_replace(e.type, '^xsm[.][^.]*[.]', '')) = $3
+    regexp_replace(e.type, '^xsm[.][^.]*[.]', '')) = ANY ($3::text[])
   FROM sagascope.event e WHERE e.seq = d.event_seq AND e.recorded_at = d.event_at)`;
 
 /** Whether the delivery `d` waits for a timer that does more than expire a kept event. */
@@ -40,6 +40,6 @@ export async function passHeldTimers(
   project: string,
   held: readonly HeldTimers[],
 ): Promise<boolean> {
-  const values = [project, JSON.stringify(held), CANCEL_EVENT];
+  const values = [project, JSON.stringify(held), [CANCEL_EVENT, UNDO_EVENT]];
   return (await sql.query("pass held timers", PASS, values)).length > 0;
 }
